@@ -8,7 +8,7 @@ import {
   THUMB,
 } from '../../src/catalog/thumbnail.ts'
 import type { ArrowPicture, ClusterPicture, NodePicture } from '../../src/kit/pictures/picture.ts'
-import { along, direction, moved, type Point } from '../../src/ui/figures/shared/geometry.ts'
+import { lerpPoint, direction, translatePoint, type Point } from '../../src/ui/figures/shared/geometry.ts'
 import { type Label, placeLabels } from './labels.ts'
 
 type Positions = ReadonlyMap<string, Point>
@@ -124,7 +124,7 @@ function selectArrows(
 }
 
 function findCrossing(a: Point, b: Point, wall?: number): Point | null {
-  return wall === undefined || a.x < wall === b.x < wall ? null : along(a, b, (wall - a.x) / (b.x - a.x))
+  return wall === undefined || a.x < wall === b.x < wall ? null : lerpPoint(a, b, (wall - a.x) / (b.x - a.x))
 }
 
 /** A third node is in the way if the detour through its center is negligible. */
@@ -146,9 +146,9 @@ function drawArrow(
   wall?: number,
 ): StillMessage {
   const [sender, receiver] = [positions.get(from)!, positions.get(to)!]
-  const start = moved(sender, direction(sender, receiver), NODE_RADIUS + 4)
-  const target = moved(receiver, direction(sender, receiver), -NODE_RADIUS - 9)
-  const end = fate === 'lost' ? (findCrossing(sender, receiver, wall) ?? along(start, target, 0.6)) : target
+  const start = translatePoint(sender, direction(sender, receiver), NODE_RADIUS + 4)
+  const target = translatePoint(receiver, direction(sender, receiver), -NODE_RADIUS - 9)
+  const end = fate === 'lost' ? (findCrossing(sender, receiver, wall) ?? lerpPoint(start, target, 0.6)) : target
   const { round } = Math
   return [round(start.x), round(start.y), round(end.x), round(end.y), fate === 'lost' ? 'lost' : mark, hue]
 }

@@ -5,7 +5,7 @@ import { findPlace } from '../../src/document/document.ts'
 import type { Scenario, StepFigure } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import type { Frame } from '../../src/lab/run/frame.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { drawCluster, scoreCluster } from './cluster.ts'
 import { drawFlow, scoreFlow } from './flow.ts'
 import { drawLanes, listHolds } from './lanes.ts'
@@ -42,7 +42,7 @@ ${entries.join('\n')}
 
 /** A scenario without steps yields the frame at which it opens. */
 function playSteps(sims: readonly Sim[], id: string): readonly Step[] {
-  const session = sessionWith(sims, findPlace(sims, id)!)
+  const session = createDefaultSession(sims, findPlace(sims, id)!)
   session.predict('skip')
   const steps = session.state.run.beats.map(({ row, show }) => {
     session.seek({ row })

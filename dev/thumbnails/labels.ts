@@ -2,7 +2,7 @@
 
 import { type ClusterStill, NODE_RADIUS, type StillNote, THUMB } from '../../src/catalog/thumbnail.ts'
 import type { Hue } from '../../src/kit/pictures/picture.ts'
-import { along, overlap, type Point } from '../../src/ui/figures/shared/geometry.ts'
+import { lerpPoint, overlap, type Point } from '../../src/ui/figures/shared/geometry.ts'
 
 export interface Label {
   readonly text: string
@@ -60,7 +60,7 @@ function listObstacles({ nodes, messages, wall }: Drawing): Box[] {
     ...nodes.map(([x, y]) => boxAround({ x, y }, 2 * NODE_RADIUS, 2 * NODE_RADIUS)),
     ...messages.flatMap(([x1, y1, x2, y2]) =>
       Array.from({ length: SAMPLES_PER_LINE + 1 }, (_, i) =>
-        boxAround(along({ x: x1, y: y1 }, { x: x2, y: y2 }, i / SAMPLES_PER_LINE), 4, 4),
+        boxAround(lerpPoint({ x: x1, y: y1 }, { x: x2, y: y2 }, i / SAMPLES_PER_LINE), 4, 4),
       ),
     ),
     ...(wall === undefined ? [] : [boxAround({ x: wall, y: THUMB.height / 2 }, 12, THUMB.height)]),

@@ -11,7 +11,7 @@ import {
 import type { Hue, NodePicture, TrailPicture } from '../../src/kit/pictures/picture.ts'
 import type { HoldPicture } from '../../src/kit/pictures/transactionsPicture.ts'
 import type { Frame } from '../../src/lab/run/frame.ts'
-import { along } from '../../src/ui/figures/shared/geometry.ts'
+import { lerpPoint } from '../../src/ui/figures/shared/geometry.ts'
 
 interface Interval<Style> {
   readonly node: string
@@ -116,6 +116,6 @@ function drawSpans<Style>(
 function drawTrail({ from, to, sentUs, endUs, mark, hue, lost }: TrailPicture, { x, y }: Axes): StillMessage {
   const down = Math.sign(y.get(to)! - y.get(from)!)
   const start = { x: x(sentUs), y: y.get(from)! + 3 * down }
-  const end = along(start, { x: x(endUs), y: y.get(to)! - 5 * down }, lost === null ? 1 : 0.7)
+  const end = lerpPoint(start, { x: x(endUs), y: y.get(to)! - 5 * down }, lost === null ? 1 : 0.7)
   return [start.x, start.y, Math.round(end.x), Math.round(end.y), lost === null ? mark : 'lost', hue]
 }

@@ -5,9 +5,9 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -38,19 +38,19 @@ const were = (count: number) => (count === 1 ? 'was' : 'were')
 export const account: AccountWords<EventsSystem> = {
   events: {
     writerStarts: ({ end }, node, { nowUs }) =>
-      nowUs > 0 ? { text: `${node} rebuilt its state from a log of ${counted(end, 'event')}` } : null,
+      nowUs > 0 ? { text: `${node} rebuilt its state from a log of ${pluralize(end, 'event')}` } : null,
     starts: ({ offset }, node, { nowUs }) =>
       nowUs > 0
         ? { topic: `starts ${node}`, text: `${node} resumed from its committed offset, ${offset}` }
         : null,
-    passesOver: ({ count }, node) => ({ text: `${node} ignored ${counted(count, 'redelivered event')}` }),
+    passesOver: ({ count }, node) => ({ text: `${node} ignored ${pluralize(count, 'redelivered event')}` }),
     repeated: ({ client }, node) => ({
       text: `${node} recognized ${client}’s retry by its idempotency key`,
       isMinor: true,
     }),
     rebuilt: ({ upTo }, node) => ({
       topic: `rebuilt ${node}`,
-      text: `${node} finished replaying ${counted(upTo, 'event')}`,
+      text: `${node} finished replaying ${pluralize(upTo, 'event')}`,
     }),
     stands: ({ offset }, node) => ({ topic: `stands ${node}`, text: `${node} stopped at event ${offset}` }),
     waitsFor: ({ client }, node) => ({
@@ -66,22 +66,22 @@ export const account: AccountWords<EventsSystem> = {
     return f !== 'read' && outcome === 'ok' ? 'The writer appended it to the log' : null
   },
   harms: {
-    eventsSkipped: (n) => `${counted(n, 'event')} ${were(n)} skipped by a read model`,
-    eventsAppliedTwice: (n) => `${counted(n, 'event')} ${were(n)} applied twice`,
-    wrongReads: (n) => `${counted(n, 'read')} returned a wrong balance`,
-    overdrafts: (n) => `${counted(n, 'withdrawal')} overdrew an account`,
+    eventsSkipped: (n) => `${pluralize(n, 'event')} ${were(n)} skipped by a read model`,
+    eventsAppliedTwice: (n) => `${pluralize(n, 'event')} ${were(n)} applied twice`,
+    wrongReads: (n) => `${pluralize(n, 'read')} returned a wrong balance`,
+    overdrafts: (n) => `${pluralize(n, 'withdrawal')} overdrew an account`,
   },
 }
 
 function conditions(view: View): readonly Condition[] {
   const writer = nodesRunning(view.nodes, 'writer')[0]!
   const models = nodesRunning(view.nodes, 'projector')
-  const running = models.filter(({ id }) => haltedAs(view, id) === null)
+  const running = models.filter(({ id }) => haltedStatusOf(view, id) === null)
   const behind = running.filter((model) => lagOf(model, writer.disk.log, view.nowUs).us > NORMAL_LAG_US)
   const writing = nodesRunning(view.nodes, 'client')
     .filter(
       ({ id, memory }) =>
-        memory?.task && view.history[memory.operation]!.f !== 'read' && haltedAs(view, id) === null,
+        memory?.task && view.history[memory.operation]!.f !== 'read' && haltedStatusOf(view, id) === null,
     )
     .map(({ id }) => id)
     .filter((id) => !canTalk(view, id, writer.id))

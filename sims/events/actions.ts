@@ -7,7 +7,7 @@ import type { ActionSpec, NodeView } from './system.ts'
 const isProjector = (node: NodeView) => node.process === 'projector' && node.up
 const diskOf = (node: NodeView): ProjectorDisk => asProcess(node, 'projector').disk
 
-const ofClients = forClients([
+const clientActions = forClients([
   {
     id: 'deposit',
     title: 'Deposit 50 in x',
@@ -37,7 +37,7 @@ const ofClients = forClients([
   },
 ])
 
-const ofProjectors: readonly ActionSpec[] = [
+const projectorActions: readonly ActionSpec[] = [
   {
     id: 'stop',
     title: 'Stop following the log',
@@ -64,4 +64,4 @@ const ofProjectors: readonly ActionSpec[] = [
   },
 ]
 
-export const actions: readonly ActionSpec[] = [...ofClients, ...ofProjectors]
+export const actions: readonly ActionSpec[] = [...clientActions, ...projectorActions]

@@ -2,7 +2,7 @@
 
 import {
   completionOf,
-  counted,
+  pluralize,
   type Detail,
   type Findings,
   harmfulDetail,
@@ -36,13 +36,13 @@ export function outcome(view: View): Findings {
         'wrongReads',
         'wrong reads',
         wrong,
-        `${counted(wrong.count, 'read')} returned a wrong balance`,
+        `${pluralize(wrong.count, 'read')} returned a wrong balance`,
       ),
       harmfulDetail(
         'overdrafts',
         'overdrafts',
         overdrawn,
-        `${counted(overdrawn.count, 'withdrawal')} overdrew an account`,
+        `${pluralize(overdrawn.count, 'withdrawal')} overdrew an account`,
       ),
       ...lag(view),
     ],
@@ -76,13 +76,13 @@ function modelFlaws({ models, ledger }: Truth): readonly Detail[] {
       'eventsSkipped',
       'events lost by read models',
       skipped,
-      `${counted(skipped.count, 'event')} lost by read models`,
+      `${pluralize(skipped.count, 'event')} lost by read models`,
     ),
     harmfulDetail(
       'eventsAppliedTwice',
       'events applied twice',
       repeated,
-      `${counted(repeated.count, 'event')} applied twice by read models`,
+      `${pluralize(repeated.count, 'event')} applied twice by read models`,
     ),
   ]
 }

@@ -1,12 +1,12 @@
 // Practice tasks for the event sourcing and CQRS stories.
 
-import { broken, type Row } from '../../src/kit/index.ts'
+import { violationGoal, type Row } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { logOf, MS, operation } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 
 /** The row at which the client's nth operation succeeded with a result that satisfies `isIt`, or null. */
-function answered(story: Story, client: string, nth: number, isIt: (result: number) => boolean): Row | null {
+function findMatchingReply(story: Story, client: string, nth: number, isIt: (result: number) => boolean): Row | null {
   const one = operation(story, client, nth)
   return one?.outcome === 'ok' && isIt(Number(one.result)) ? one.completedRow : null
 }
@@ -44,7 +44,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c1’s first read has not shown 100.',
-        at: (story) => answered(story, 'c1', 1, (result) => result === 100),
+        at: (story) => findMatchingReply(story, 'c1', 1, (result) => result === 100),
         say: 'c1 reads 100: its own deposit is in the response.',
       },
     ],
@@ -59,7 +59,7 @@ export const practice: readonly Practice[] = [
     task: 'Disable one rule so that the account is overdrawn.',
     allowed: { rules: 1 },
     fromMs: 190,
-    goal: [broken(invariants, 'noOverdraft', 'The account has not been overdrawn.')],
+    goal: [violationGoal(invariants, 'noOverdraft', 'The account has not been overdrawn.')],
     hints: [
       'c1 sees 100 in an outdated read model, and 20 are left. Why is its withdrawal rejected?',
       'The writer validates against its own state. Make it trust the balance that the client read.',
@@ -153,7 +153,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c1 has not read during the rebuild, or read a partial balance.',
-        at: (story) => answered(story, 'c1', 1, (result) => result >= 800),
+        at: (story) => findMatchingReply(story, 'c1', 1, (result) => result >= 800),
         say: 'c1 reads the whole balance, although r1 is not done yet.',
       },
     ],

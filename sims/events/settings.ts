@@ -1,6 +1,6 @@
 // The settings: offset commit mode, projector speed, read consistency level, network and clients.
 
-import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
 /**
  * When the offset is committed: before the events are applied, after they are applied, or atomically with the read
@@ -96,24 +96,24 @@ const clients = defineSettings([
     ],
     help: 'An individual read can override this.',
   },
-  common('clientTimeoutUs', {
+  commonSetting('clientTimeoutUs', {
     default: 200 * MS,
     help: 'Without a response for this long, a client retries with the same idempotency key. A read goes to the next read model, and finally to the writer if it needs the client’s own writes.',
   }),
-  common('clientRetries'),
-  common('workloadEveryUs'),
-  common('workloadReads'),
-  common('workloadKeys', { help: 'How many accounts the automatic operations use.' }),
+  commonSetting('clientRetries'),
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads'),
+  commonSetting('workloadKeys', { help: 'How many accounts the automatic operations use.' }),
 ])
 
 export const settings = defineSettings([
   ...projecting,
   ...writing,
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
   ...clients,
 ])
 

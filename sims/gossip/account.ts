@@ -6,9 +6,9 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -52,9 +52,9 @@ export const account: AccountWords<System> = {
   conditions,
   reply,
   harms: {
-    misroutedRequests: (n) => `${counted(n, 'request')} went to a crashed instance`,
+    misroutedRequests: (n) => `${pluralize(n, 'request')} went to a crashed instance`,
     falsePositives: (n) =>
-      `${counted(n, 'false positive')}: ${n === 1 ? 'a live member was' : 'live members were'} declared dead`,
+      `${pluralize(n, 'false positive')}: ${n === 1 ? 'a live member was' : 'live members were'} declared dead`,
   },
 }
 
@@ -80,7 +80,7 @@ function describeDeath({ member }: { readonly member: NodeId }, node: NodeId, vi
 
 function conditions(view: View): readonly Condition[] {
   const members = membersIn(view)
-  const running = members.filter((id) => haltedAs(view, id) === null)
+  const running = members.filter((id) => haltedStatusOf(view, id) === null)
   if (running.length === 0) return [stuck('noMembers', 'No member [is|was] running')]
   const reason = findReason(view, running)
   return [...strandedClients(view, members, 'any member'), ...(reason === null ? [] : [safe(reason)])]
@@ -116,7 +116,7 @@ function reply({ id, f, client, outcome, result }: Operation, view: View): strin
       ? `The request failed: ${awaitedBy(memory)} did not reply`
       : 'The request failed'
   if (f === 'request') return `${result} served it`
-  const halted = memory.instances.filter((each) => haltedAs(view, each) !== null)
+  const halted = memory.instances.filter((each) => haltedStatusOf(view, each) !== null)
   const stale = halted.length === 0 ? '' : `, including ${describeAbsent(view, halted)}`
-  return `${client} got a list of ${counted(memory.instances.length, 'instance')}${stale}`
+  return `${client} got a list of ${pluralize(memory.instances.length, 'instance')}${stale}`
 }

@@ -1,7 +1,7 @@
 // The settings, and the values that random runs draw from.
 
 import {
-  common,
+  commonSetting,
   defineSettings,
   MS,
   type NumberSpec,
@@ -85,16 +85,16 @@ export const settings = defineSettings([
     0,
     'How long a client reuses its list of instances. 0: it looks them up before every request.',
   ),
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('clientTimeoutUs', {
     default: 150 * MS,
     help: 'Without a reply for this long, a client retries at the next instance.',
   }),
-  common('clientRetries', { default: 2 }),
-  common('workloadEveryUs'),
+  commonSetting('clientRetries', { default: 2 }),
+  commonSetting('workloadEveryUs'),
 ])
 
 export type GossipSettings = SettingsFrom<typeof settings>

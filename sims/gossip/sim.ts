@@ -23,7 +23,7 @@ const longOutage: kit.FaultPlan = {
   steps(dice, { servers, fromUs }) {
     const node = dice.pick(servers)
     const fault: kit.Command =
-      dice.unit() < 0.5 ? { kind: 'crash', node } : { kind: 'cut', ...kit.alone(node, servers) }
+      dice.unit() < 0.5 ? { kind: 'crash', node } : { kind: 'cut', ...kit.isolateFromServers(node, servers) }
     return [{ atUs: dice.integer(fromUs, 3 * fromUs), do: fault }]
   },
 }
@@ -127,7 +127,7 @@ export const sim = kit.defineSim<System>({
   },
   measurement: {
     metrics: ({ truth, history, nowUs }) => [
-      { ...kit.answered('requests answered', kit.answersTo(history, nowUs)), insteadOf: 'writes answered' },
+      { ...kit.answeredMetric('requests answered', kit.responseTimesOf(history, nowUs)), insteadOf: 'writes answered' },
       { ...kit.harm('false positives', truth.falsePositives.count), insteadOf: 'acknowledged writes lost' },
       { ...kit.harm('requests to a crashed instance', truth.misrouted.count), insteadOf: 'stale reads' },
       {

@@ -4,13 +4,13 @@ import {
   type AccountEvent,
   type AccountView,
   type AccountWords,
-  absence,
+  unavailabilityReason,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  grouped,
-  haltedAs,
+  formatThousands,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -18,7 +18,7 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { copiesIn, isMember, keysOf, type Layout, needed, ownersOf } from './protocol/layout.ts'
+import { copiesIn, isMember, keysOf, type Layout, quorumSizeOf, ownersOf } from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
 
@@ -46,11 +46,11 @@ export const account: AccountWords<HashingSystem> = {
       if (canTalk(view, node, directory)) return null
       return {
         topic: `wishes ${node}`,
-        text: `${node} had to wait for the directory, which was ${absence(view, directory)}`,
+        text: `${node} had to wait for the directory, which was ${unavailabilityReason(view, directory)}`,
       }
     },
     keepsIn: ({ member, copies }) => ({
-      text: `${member} could not leave: every key needs ${counted(copies, 'replica')}`,
+      text: `${member} could not leave: every key needs ${pluralize(copies, 'replica')}`,
     }),
     announces: ({ epoch }, node) => ({
       topic: `map ${epoch}`,
@@ -77,8 +77,8 @@ export const account: AccountWords<HashingSystem> = {
   },
   order: (order, node) => ORDERS[order.name]?.(order, node) ?? null,
   harms: {
-    keysLost: (n) => `${counted(n, 'key')} lost ${n === 1 ? 'its' : 'their'} last copy`,
-    partialWrites: (n) => `${counted(n, 'two-key write')} ${n === 1 ? 'was' : 'were'} only half applied`,
+    keysLost: (n) => `${pluralize(n, 'key')} lost ${n === 1 ? 'its' : 'their'} last copy`,
+    partialWrites: (n) => `${pluralize(n, 'two-key write')} ${n === 1 ? 'was' : 'were'} only half applied`,
   },
 }
 
@@ -108,10 +108,10 @@ function describeMove(view: View): AccountEvent | null {
   const where = targets!.length === 1 ? ` to ${target}` : sources!.length === 1 ? ` off ${sources![0]}` : ''
   const isNew = targets!.length === 1 && !isMember(before, target!)
   const copies = isNew ? keys.filter((key) => ownersOf(layout, key).indexOf(target!) > 0).length : 0
-  const also = copies > 0 ? `, which also replicates ${grouped(copies)} more` : ''
+  const also = copies > 0 ? `, which also replicates ${formatThousands(copies)} more` : ''
   return {
     topic,
-    text: `${grouped(moved.length)} of ${counted(keys.length, 'key')} ${where === '' ? 'changed owner' : `moved${where}`}${also}`,
+    text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? 'changed owner' : `moved${where}`}${also}`,
   }
 }
 
@@ -123,14 +123,14 @@ function conditions(view: View): readonly Condition[] {
     // With one replica per key, rebalancing also needs the previous owners.
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
     const absent = [...new Set(members.map(({ id }) => id))].filter((id) => !canTalk(view, directory.id, id))
-    const awaited = haltedAs(view, directory.id) === null ? absent : [directory.id]
+    const awaited = haltedStatusOf(view, directory.id) === null ? absent : [directory.id]
     return awaited.length === 0
       ? []
       : [stuck('rebalancing', `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}`)]
   }
   const database = nodesRunning(view.nodes, 'database')[0]
   if (database !== undefined)
-    return haltedAs(view, database.id) === null
+    return haltedStatusOf(view, database.id) === null
       ? []
       : [
           stuck(
@@ -139,12 +139,12 @@ function conditions(view: View): readonly Condition[] {
           ),
         ]
   const found = keyConditions(view, map.now)
-  if (found.length > 0 || haltedAs(view, directory.id) === null) return found
+  if (found.length > 0 || haltedStatusOf(view, directory.id) === null) return found
   return map.now.scheme === 'directory'
     ? [
         stuck(
           'directory',
-          `Clients [cannot|could not] look up keys: the directory [is|was] ${absence(view, directory.id)}`,
+          `Clients [cannot|could not] look up keys: the directory [is|was] ${unavailabilityReason(view, directory.id)}`,
         ),
       ]
     : [safe('Clients routed requests by their own copy of the cluster map')]
@@ -153,16 +153,16 @@ function conditions(view: View): readonly Condition[] {
 /**
  * Caches the result, because checking every key is costly and the result changes only with the faults or the layout.
  */
-const known = new WeakMap<View['faults'], { readonly layout: Layout; readonly found: readonly Condition[] }>()
+const keyConditionsCache = new WeakMap<View['faults'], { readonly layout: Layout; readonly found: readonly Condition[] }>()
 
 function keyConditions(view: View, layout: Layout): readonly Condition[] {
-  if (known.get(view.faults)?.layout !== layout)
-    known.set(view.faults, { layout, found: checkKeys(view, layout) })
-  return known.get(view.faults)!.found
+  if (keyConditionsCache.get(view.faults)?.layout !== layout)
+    keyConditionsCache.set(view.faults, { layout, found: checkKeys(view, layout) })
+  return keyConditionsCache.get(view.faults)!.found
 }
 
 function checkKeys(view: View, layout: Layout): readonly Condition[] {
-  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedAs(view, id) === null)
+  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedStatusOf(view, id) === null)
   if (clients.length === 0) return []
   const members = layout.members.map(({ id }) => id)
   const entries = listEntryNodes(
@@ -177,14 +177,14 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   })
   const copies = copiesIn(layout)
   const [unreadable, unwritable] = [layout.reads, layout.writes].map(
-    (policy) => reached.filter((count) => count < needed(policy, copies)).length,
+    (policy) => reached.filter((count) => count < quorumSizeOf(policy, copies)).length,
   ) as [number, number]
   const fewest = reached.reduce((a, b) => Math.min(a, b), copies)
   if (unreadable + unwritable === 0)
     return fewest === copies ? [] : [safe(`Every key still [has|had] ${fewest} of its ${copies} replicas`)]
   const what = unreadable === unwritable ? 'read or written' : unreadable > unwritable ? 'read' : 'written'
   const absent = members.filter((id) => !entries.includes(id))
-  const keys = `${grouped(Math.max(unreadable, unwritable))} of ${counted(reached.length, 'key')}`
+  const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
   const reason = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the partition'
   return [stuck('keysUnavailable', `${keys} [cannot|could not] be ${what} ${reason}`)]
 }

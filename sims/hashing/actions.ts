@@ -28,7 +28,7 @@ function weightOf(node: NodeView): number {
  * The split point for this node: the median partition key of the largest range that another node owns. Null if no range
  * can be split.
  */
-function middleOfLargest(node: NodeView): string | null {
+function findSplitPoint(node: NodeView): string | null {
   const layout = layoutOf(node)
   const { owners = [], starts } = layout?.deal ?? {}
   if (layout === null || starts === undefined) return null
@@ -44,7 +44,7 @@ function middleOfLargest(node: NodeView): string | null {
 }
 
 /** The last partition of the other node that has the most partitions for its weight, or -1 if no other node has any. */
-function partOfFullest(node: NodeView): number {
+function findPartitionToTakeOver(node: NodeView): number {
   const layout = layoutOf(node)
   const owners = layout?.deal?.owners ?? []
   const load = ({ id, weight }: Layout['members'][number]) =>
@@ -57,7 +57,7 @@ function partOfFullest(node: NodeView): number {
   return fullest === null ? -1 : owners.lastIndexOf(fullest.id)
 }
 
-const ofMembers: readonly ActionSpec[] = [
+const memberActions: readonly ActionSpec[] = [
   {
     id: 'join',
     title: 'Join the cluster',
@@ -94,20 +94,20 @@ const ofMembers: readonly ActionSpec[] = [
   },
 ]
 
-const ofParts: readonly ActionSpec[] = [
+const partitionActions: readonly ActionSpec[] = [
   {
     id: 'split',
     title: 'Take over half of another node’s largest range',
-    appliesTo: (node) => middleOfLargest(node) !== null,
+    appliesTo: (node) => findSplitPoint(node) !== null,
     to: 'directory',
-    order: (node) => ({ name: 'split', key: middleOfLargest(node)!, node: node.id }),
+    order: (node) => ({ name: 'split', key: findSplitPoint(node)!, node: node.id }),
   },
   {
     id: 'assign',
     title: 'Take over a partition from the largest node',
-    appliesTo: (node) => partOfFullest(node) >= 0,
+    appliesTo: (node) => findPartitionToTakeOver(node) >= 0,
     to: 'directory',
-    order: (node) => ({ name: 'assign', part: partOfFullest(node), node: node.id }),
+    order: (node) => ({ name: 'assign', part: findPartitionToTakeOver(node), node: node.id }),
   },
 ]
 
@@ -122,7 +122,7 @@ function postsKnownTo(node: NodeView): number {
     : 100
 }
 
-const ofClients = forClients<HashingSystem>([
+const clientActions = forClients<HashingSystem>([
   {
     id: 'write',
     title: 'Write a new value',
@@ -150,4 +150,4 @@ const ofClients = forClients<HashingSystem>([
   },
 ])
 
-export const actions: readonly ActionSpec[] = [...ofMembers, ...ofParts, ...ofClients]
+export const actions: readonly ActionSpec[] = [...memberActions, ...partitionActions, ...clientActions]

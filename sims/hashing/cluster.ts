@@ -5,13 +5,13 @@ import {
   type ClusterNode,
   type Json,
   nodeKind,
-  type Objection,
+  type ClusterProblem,
   type OwnCluster,
   ofKind,
   optionOf,
   quoted,
 } from '../../src/kit/index.ts'
-import type { Seat } from './protocol/directory.ts'
+import type { KnownNode } from './protocol/directory.ts'
 import { NAMED_KEYS_PLAN } from './protocol/keys.ts'
 
 const OPTIONS = ['spare', 'weight 2', 'rack r1', 'host h1']
@@ -46,7 +46,7 @@ export const own: OwnCluster = {
     const named = nodes.some((node) => optionOf(node, 'named') !== null) ? NAMED_KEYS_PLAN : null
     if (kind === 'client' && named !== null) return { plan: named }
     if (kind !== 'directory') return {}
-    const disk = { seats: keepersOf(nodes).map(seatOf), view: null } as unknown as Json
+    const disk = { seats: dataNodesOf(nodes).map(knownNodeOf), view: null } as unknown as Json
     const copies = fixedCopies(nodes)
     return named === null && copies === null
       ? { disk }
@@ -61,17 +61,17 @@ export const own: OwnCluster = {
 
 /** The replication factor that overrides the `copies` setting: the shard size, or 1 for caches. Null otherwise. */
 function fixedCopies(nodes: readonly ClusterNode[]): number | null {
-  const shard = optionOf(keepersOf(nodes)[0]!, 'shard')
+  const shard = optionOf(dataNodesOf(nodes)[0]!, 'shard')
   if (shard !== null) return replicasOf(shard, nodes)
   return ofKind(nodes, 'cache').length > 0 ? 1 : null
 }
 
-function keepersOf(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
+function dataNodesOf(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
   return [...ofKind(nodes, 'store'), ...ofKind(nodes, 'cache')]
 }
 
 /** The directory's record of a node. The node's region serves as its zone. */
-function seatOf(node: ClusterNode): Seat {
+function knownNodeOf(node: ClusterNode): KnownNode {
   const { id, region } = node
   const domain = [region, optionOf(node, 'rack'), optionOf(node, 'host')]
     .filter((part) => part !== null)
@@ -93,9 +93,9 @@ function replicasOf(shard: string, nodes: readonly ClusterNode[]): number {
   return nodes.filter((node) => optionOf(node, 'shard') === shard && !isSpare(node)).length
 }
 
-function mixProblem(nodes: readonly ClusterNode[]): Objection | null {
+function mixProblem(nodes: readonly ClusterNode[]): ClusterProblem | null {
   const [store, cache, database] = ['store', 'cache', 'database'].map((kind) => ofKind(nodes, kind)[0])
-  if (keepersOf(nodes).every(isSpare))
+  if (dataNodesOf(nodes).every(isSpare))
     return { error: 'The cluster needs at least 1 storage node that is not a spare' }
   if (store && cache)
     return {
@@ -109,7 +109,7 @@ function mixProblem(nodes: readonly ClusterNode[]): Objection | null {
   return null
 }
 
-function weightProblem(nodes: readonly ClusterNode[]): Objection | null {
+function weightProblem(nodes: readonly ClusterNode[]): ClusterProblem | null {
   const node = nodes.find((one) => !(weightOf(one) >= 0.25 && weightOf(one) <= 8))
   if (node === undefined) return null
   return {
@@ -119,10 +119,10 @@ function weightProblem(nodes: readonly ClusterNode[]): Objection | null {
 }
 
 /** All keys use the same quorum sizes, so all shards must have the same number of replicas. */
-function shardProblem(nodes: readonly ClusterNode[]): Objection | null {
+function shardProblem(nodes: readonly ClusterNode[]): ClusterProblem | null {
   const [first] = nodes.flatMap((node) => optionOf(node, 'shard') ?? [])
   if (first === undefined) return null
-  for (const node of keepersOf(nodes)) {
+  for (const node of dataNodesOf(nodes)) {
     const shard = optionOf(node, 'shard')
     if (shard === null)
       return { error: `${node.id} is in no shard: write ${node.id}(shard ${quoted(first)})`, node }

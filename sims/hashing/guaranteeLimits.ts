@@ -1,6 +1,6 @@
 // The settings and schemes under which a guarantee does not apply, and why.
 
-import { needed } from './protocol/layout.ts'
+import { quorumSizeOf } from './protocol/layout.ts'
 import { schemeOf } from './protocol/placement/schemes.ts'
 import type { StoreSettings } from './settings.ts'
 
@@ -11,7 +11,7 @@ type Unless = (settings: StoreSettings) => string | null
 
 export const whyNotFresh: Unless = (settings) => {
   const { copies, reads, writes, meanwhile, clientCacheUs } = settings
-  const [r, w] = [needed(reads, copies), needed(writes, copies)]
+  const [r, w] = [quorumSizeOf(reads, copies), quorumSizeOf(writes, copies)]
   if (r + w <= copies || 2 * w <= copies) return `of ${copies} replicas, a read asks ${r} and a write ${w}`
   if (meanwhile === 'miss') return 'reads do not find keys that are moving'
   return clientCacheUs > 0 ? 'clients may read from their own cache' : null
@@ -28,7 +28,7 @@ export const whyNotFair: Unless = (settings) => {
   return tokens < FAIR_TOKENS ? `it takes ${FAIR_TOKENS} virtual nodes per node` : null
 }
 
-export const whyNoLid: Unless = (settings) =>
+export const whyNoLoadLimit: Unless = (settings) =>
   settings.scheme === 'bounded' ? null : 'this scheme has no load limit'
 
 export const whyNotApart: Unless = (settings) => {

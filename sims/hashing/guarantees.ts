@@ -1,7 +1,7 @@
 // The store's guarantees and their descriptions. The observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { whyNoLid, whyNotApart, whyNotFair, whyNotFresh, whyNotLeast } from './guaranteeLimits.ts'
+import { whyNoLoadLimit, whyNotApart, whyNotFair, whyNotFresh, whyNotLeast } from './guaranteeLimits.ts'
 
 export const invariants = defineGuarantees([
   {
@@ -59,7 +59,7 @@ export const invariants = defineGuarantees([
     paper: 'Mirrokni et al., SODA 2018',
     fields: ['member', 'count', 'limit'],
     broken: '{member} has {count} partitions, and its limit is {limit}',
-    unless: whyNoLid,
+    unless: whyNoLoadLimit,
   },
   {
     id: 'apart',

@@ -3,7 +3,7 @@
 import {
   ALL_COPIES_LOST,
   completionOf,
-  counted,
+  pluralize,
   countWrongAnswers,
   type Detail,
   type Findings,
@@ -13,7 +13,7 @@ import {
 } from '../../src/kit/index.ts'
 import { listLostKeys } from './observer/lostKeys.ts'
 import type { Truth } from './observer/truth.ts'
-import { halfDone } from './protocol/pairs.ts'
+import { listPartialWrites } from './protocol/pairs.ts'
 import type { HashingSystem } from './system.ts'
 
 export function outcome(view: OutcomeView<Truth, HashingSystem>): Findings {
@@ -29,11 +29,11 @@ function lostKeys({ truth, nodes }: OutcomeView<Truth, HashingSystem>): Detail {
   const first = truth.firstKeyLoss
   const count = first === null ? 0 : listLostKeys(nodes, truth.layout!).length
   const incidents = { count, first, explanation: ALL_COPIES_LOST }
-  return harmfulDetail('keysLost', 'keys lost', incidents, `${counted(count, 'key')} lost`)
+  return harmfulDetail('keysLost', 'keys lost', incidents, `${pluralize(count, 'key')} lost`)
 }
 
 function partialWrites({ nodes, history }: OutcomeView<Truth, HashingSystem>): Detail {
-  const events = halfDone(nodes, history).map(completionOf)
+  const events = listPartialWrites(nodes, history).map(completionOf)
   const incidents = {
     ...incidentsAt(events),
     explanation: 'A write across shards is not atomic without a transaction.',
@@ -42,6 +42,6 @@ function partialWrites({ nodes, history }: OutcomeView<Truth, HashingSystem>): D
     'partialWrites',
     'partial writes',
     incidents,
-    `${counted(events.length, 'two-key write')} only half applied`,
+    `${pluralize(events.length, 'two-key write')} only half applied`,
   )
 }

@@ -1,6 +1,6 @@
 // Practice tasks for the sharding stories.
 
-import { MS, nodeNamed, until } from '../../src/kit/index.ts'
+import { MS, nodeNamed, holdsUntilGoal } from '../../src/kit/index.ts'
 import type { DirectoryDisk } from './protocol/directory.ts'
 import { placementOf } from './protocol/layout.ts'
 import { evenness } from './protocol/placement/measure.ts'
@@ -56,7 +56,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 90,
     goal: [
-      until(
+      holdsUntilGoal(
         350,
         'One node has more than one and a half times its fair share.',
         'The shares are nearly even.',
@@ -98,7 +98,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 200,
     goal: [
-      until(
+      holdsUntilGoal(
         1_000,
         'It is not 1,000 ms yet, or too many reads have missed.',
         'Most reads are still answered by a cache.',
@@ -118,7 +118,7 @@ export const practice: readonly Practice[] = [
     start: { settings: { meanwhile: 'miss' } },
     fromMs: 280,
     goal: [
-      until(
+      holdsUntilGoal(
         1_250,
         'It is not 1,250 ms yet, or a read has found nothing.',
         'All keys have moved, and every read has found its key.',
@@ -157,7 +157,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 50,
     goal: [
-      until(
+      holdsUntilGoal(
         880,
         'It is not 880 ms yet, or fewer than 20 of these requests were answered.',
         'The clients did not need the directory.',
@@ -176,7 +176,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 20,
     goal: [
-      until(
+      holdsUntilGoal(
         950,
         'The run has not reached 950 ms, or a request has failed.',
         'Zone a is down, and no request has failed.',

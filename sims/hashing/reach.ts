@@ -1,6 +1,6 @@
 // How many replicas of a key a request can reach under the faults in effect.
 
-import { canTalk, haltedAs, type NodeId } from '../../src/kit/index.ts'
+import { canTalk, haltedStatusOf, type NodeId } from '../../src/kit/index.ts'
 import type { PictureView } from './system.ts'
 
 type Faults = Pick<PictureView, 'faults'>
@@ -11,7 +11,7 @@ export function listEntryNodes(
   clients: readonly NodeId[],
   servers: readonly NodeId[],
 ): NodeId[] {
-  const running = clients.filter((id) => haltedAs(view, id) === null)
+  const running = clients.filter((id) => haltedStatusOf(view, id) === null)
   return servers.filter((id) =>
     (running.length === 0 ? [id] : running).some((from) => canTalk(view, from, id)),
   )

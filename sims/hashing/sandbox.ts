@@ -2,7 +2,7 @@
 
 import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyNotLeast } from './guaranteeLimits.ts'
-import { needed } from './protocol/layout.ts'
+import { quorumSizeOf } from './protocol/layout.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'
 import type { StoreSettings } from './settings.ts'
 import type { HashingSystem } from './system.ts'
@@ -31,7 +31,7 @@ function describeGuarantee(settings: StoreSettings): string {
       ? 'A join moves only the new node’s keys.'
       : 'A join can move keys between old nodes.'
   if (copies === 1) return `${moves} A key is unavailable while its node is down.`
-  const quorum = Math.max(needed(reads, copies), needed(writes, copies))
+  const quorum = Math.max(quorumSizeOf(reads, copies), quorumSizeOf(writes, copies))
   return `${moves} A key is available while ${quorum} of its ${copies} replicas are.`
 }
 

@@ -1,7 +1,7 @@
 // The store's settings: placement, replication, rebalancing cost, network and clients. The directory applies changed
 // placement settings at its next tick and announces a new view.
 
-import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { SCHEMES } from './protocol/placement/schemes.ts'
 
 const POLICIES = [
@@ -184,18 +184,18 @@ const machines = defineSettings([
     max: 1_000 * MS,
     help: 'What a cache miss costs the database behind the caches.',
   },
-  common('latencyMinUs', { default: 2 * MS }),
-  common('latencyMaxUs', { default: 5 * MS }),
-  common('lossProbability'),
-  common('diskSyncUs'),
+  commonSetting('latencyMinUs', { default: 2 * MS }),
+  commonSetting('latencyMaxUs', { default: 5 * MS }),
+  commonSetting('lossProbability'),
+  commonSetting('diskSyncUs'),
 ])
 
 const clients = defineSettings([
-  common('clientTimeoutUs', {
+  commonSetting('clientTimeoutUs', {
     default: 200 * MS,
     help: 'After this timeout, the client retries on another replica.',
   }),
-  common('clientRetries', { default: 6 }),
+  commonSetting('clientRetries', { default: 6 }),
   {
     key: 'readFrom',
     title: 'Reads go to',
@@ -207,8 +207,8 @@ const clients = defineSettings([
     ],
     help: 'Spreading reads over replicas helps only if one read does not ask all of them.',
   },
-  common('workloadEveryUs'),
-  common('workloadReads', {
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads', {
     default: 0.7,
     help: 'The share of reads among the automatic operations on a single key.',
   }),

@@ -11,8 +11,8 @@ import { cache } from './protocol/cache.ts'
 import { client } from './protocol/client.ts'
 import { database } from './protocol/database.ts'
 import { directory } from './protocol/directory.ts'
-import { singles } from './protocol/pairs.ts'
-import { FIRST } from './protocol/state.ts'
+import { listSingleKeyOperations } from './protocol/pairs.ts'
+import { INITIAL_RECORD } from './protocol/state.ts'
 import { store } from './protocol/store.ts'
 import { rules } from './rules.ts'
 import { cacheTopology, topology } from './scenarios/cluster.ts'
@@ -58,7 +58,7 @@ export const sim = defineSim<HashingSystem>({
     settings,
     rules,
   },
-  checks: { invariants, observer, outcome, judged: { initial: FIRST.value, meant: singles } },
+  checks: { invariants, observer, outcome, judged: { initial: INITIAL_RECORD.value, meant: listSingleKeyOperations } },
   chaos: {
     traffic,
     swarm,

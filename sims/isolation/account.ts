@@ -4,12 +4,12 @@
 import {
   type AccountView,
   type AccountWords,
-  absence,
+  unavailabilityReason,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   listNodes,
   nodesRunning,
   type Operation,
@@ -46,13 +46,13 @@ export const account: AccountWords<System> = {
           text: `${node} ${isEmpty ? 'came back with an empty table' : 'had nothing to replay from its WAL'}`,
         }
       const rest = discarded === 0 ? '' : ` and discarded ${discarded} without a commit record`
-      return { text: `${node} replayed ${counted(redone, 'transaction')} from its WAL${rest}` }
+      return { text: `${node} replayed ${pluralize(redone, 'transaction')} from its WAL${rest}` }
     },
     aborted: ({ xid, why }, node) =>
       why === 'connectionLost'
         ? {
             text: `${node} rolled back T${xid}, whose session it had lost`,
-            repeats: (count) => `${counted(count, 'more transaction')} ${were(count)} rolled back`,
+            repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} rolled back`,
           }
         : null,
     unknownTransaction: ({ xid, client }, node) => ({
@@ -78,13 +78,13 @@ export const account: AccountWords<System> = {
   },
   reply,
   harms: {
-    lostWrites: (n) => `${counted(n, 'acknowledged commit')} ${were(n)} lost`,
-    lostUpdates: (n) => `${counted(n, 'update')} ${were(n)} lost`,
-    nonRepeatableReads: (n) => `${counted(n, 'transaction')} committed with a non-repeatable read`,
-    phantomReads: (n) => `${counted(n, 'transaction')} committed with a phantom read`,
-    readSkews: (n) => `${counted(n, 'transaction')} committed with read skew`,
-    writeSkews: (n) => `${counted(n, 'transaction')} committed with write skew`,
-    abandonedTransactions: (n) => `${counted(n, 'transaction')} ${were(n)} abandoned after an abort`,
+    lostWrites: (n) => `${pluralize(n, 'acknowledged commit')} ${were(n)} lost`,
+    lostUpdates: (n) => `${pluralize(n, 'update')} ${were(n)} lost`,
+    nonRepeatableReads: (n) => `${pluralize(n, 'transaction')} committed with a non-repeatable read`,
+    phantomReads: (n) => `${pluralize(n, 'transaction')} committed with a phantom read`,
+    readSkews: (n) => `${pluralize(n, 'transaction')} committed with read skew`,
+    writeSkews: (n) => `${pluralize(n, 'transaction')} committed with write skew`,
+    abandonedTransactions: (n) => `${pluralize(n, 'transaction')} ${were(n)} abandoned after an abort`,
   },
 }
 
@@ -94,8 +94,8 @@ function databaseIn({ nodes }: View): NodeView<'database'> {
 
 function conditions(view: View): readonly Condition[] {
   const { id, memory } = databaseIn(view)
-  if (memory === null || haltedAs(view, id) !== null)
-    return [stuck('database', `No statement [can|could] run while ${id} [is|was] ${absence(view, id)}`)]
+  if (memory === null || haltedStatusOf(view, id) !== null)
+    return [stuck('database', `No statement [can|could] run while ${id} [is|was] ${unavailabilityReason(view, id)}`)]
   const { store, bootUs } = memory
   const sessionOf = (xid: number) => findTransaction(store, xid)?.session ?? id
   const isAbsent = (session: string) => !canTalk(view, id, session)

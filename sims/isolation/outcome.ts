@@ -4,7 +4,7 @@
 import {
   completionOf,
   count,
-  counted,
+  pluralize,
   duration,
   type Findings,
   harm,
@@ -114,15 +114,15 @@ export function outcome(view: View): Findings {
       ...ANOMALIES.map(([id, kind]) => {
         const incidents = truth.anomalies[kind]
         const text = kind.endsWith('skew')
-          ? `${counted(incidents.count, 'transaction')} with ${kind}`
-          : counted(incidents.count, kind)
+          ? `${pluralize(incidents.count, 'transaction')} with ${kind}`
+          : pluralize(incidents.count, kind)
         return harmfulDetail(id, `${kind}s`, incidents, text)
       }),
       harmfulDetail(
         'abandonedTransactions',
         'abandoned transactions',
         abandoned,
-        `${counted(abandoned.count, 'transaction')} abandoned after an abort`,
+        `${pluralize(abandoned.count, 'transaction')} abandoned after an abort`,
       ),
       { id: 'commits', title: 'commits', value: countCommits(history), isNeutral: true },
       { id: 'deadlocks', title: 'deadlocks', value: deadlocks },

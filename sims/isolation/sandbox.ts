@@ -51,7 +51,7 @@ function trafficControl(everyUs: number): SettingControl {
   }
 }
 
-const PROMISES: Readonly<Record<Level, string>> = {
+const GUARANTEE_TEXTS: Readonly<Record<Level, string>> = {
   'read-committed': 'Reads see only committed data. Lost updates, read skew and write skew are possible.',
   snapshot: 'Each transaction reads one snapshot, and no update is lost. Write skew is possible.',
   serializable: 'Committed transactions behave as if they ran one at a time. Some must abort and retry.',
@@ -59,7 +59,7 @@ const PROMISES: Readonly<Record<Level, string>> = {
 
 export const sandbox: Sandbox<System> = {
   guarantee: ({ isolation, synchronousCommit }) =>
-    PROMISES[isolation as Level] + (synchronousCommit ? '' : ' A crash can lose commits.'),
+    GUARANTEE_TEXTS[isolation as Level] + (synchronousCommit ? '' : ' A crash can lose commits.'),
   controls: ({ workloadEveryUs }) => [LEVEL, COMMIT, trafficControl(Number(workloadEveryUs))],
   requests: [
     { action: 'add-0', title: 'Write', icon: 'write' },

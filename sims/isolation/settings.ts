@@ -1,6 +1,6 @@
 // The settings of the database and its clients, and the table that they start with.
 
-import { common, defineSettings, MS, type Plan, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type Plan, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Row } from './protocol/sql.ts'
 
 /** The table's description. A lesson passes its own schema in every node's plan. */
@@ -65,18 +65,18 @@ export const settings = defineSettings([
     max: 60_000 * MS,
     help: 'The database aborts the transaction of a client that is silent for this long. Idle clients send keepalives.',
   },
-  common('latencyMinUs', { default: 800 }),
-  common('latencyMaxUs', { default: 1_200 }),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs', { default: 5 * MS }),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs', { default: 800 }),
+  commonSetting('latencyMaxUs', { default: 1_200 }),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs', { default: 5 * MS }),
+  commonSetting('clientTimeoutUs', {
     help: 'Without a reply for this long, a client retransmits its statement. The database runs it only once.',
   }),
-  common('clientRetries', {
+  commonSetting('clientRetries', {
     help: 'After this many unanswered retransmissions, a client gives up. A COMMIT may still have taken effect.',
   }),
-  common('workloadEveryUs', {
+  commonSetting('workloadEveryUs', {
     help: 'Mean pause between the automatic transactions of a client. 0: clients run only the statements that you send.',
   }),
 ])

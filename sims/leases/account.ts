@@ -6,9 +6,9 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   milliseconds,
   type NodeId,
   nodesRunning,
@@ -63,7 +63,7 @@ export const account: AccountWords<LeasesSystem> = {
     return nodesRunning(nodes, 'storage')[0]!.id === node ? 'the storage' : null
   },
   order: ({ name, count }) => (name === 'add' ? `asked to add ${count} to the file` : null),
-  harms: { lostWrites: (n) => `Updates from ${counted(n, 'acknowledged job')} were lost` },
+  harms: { lostWrites: (n) => `Updates from ${pluralize(n, 'acknowledged job')} were lost` },
   reply: ({ outcome, result }) =>
     outcome === 'ok' ? `The job finished and left the file at ${result}` : null,
 }
@@ -71,7 +71,7 @@ export const account: AccountWords<LeasesSystem> = {
 function conditions(view: View): readonly Condition[] {
   const lock = nodesRunning(view.nodes, 'lock')[0]!
   const storage = nodesRunning(view.nodes, 'storage')[0]!
-  const workers = nodesRunning(view.nodes, 'worker').filter(({ id }) => haltedAs(view, id) === null)
+  const workers = nodesRunning(view.nodes, 'worker').filter(({ id }) => haltedStatusOf(view, id) === null)
   const inPhase = (...phases: Phase[]) =>
     workers.filter(({ memory }) => phases.includes(memory!.phase)).map(({ id }) => id)
   const blocked = (ids: readonly NodeId[], server: NodeId, what: string) => {
@@ -91,7 +91,7 @@ function conditions(view: View): readonly Condition[] {
     ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${holder}’s lease to expire`)] : []),
     ...nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
       const worker = workerOf(view.nodes, id)
-      const isWaiting = memory?.task && haltedAs(view, id) === null && worker !== holder && !holds(worker)
+      const isWaiting = memory?.task && haltedStatusOf(view, id) === null && worker !== holder && !holds(worker)
       return isWaiting ? blocked([id], worker, worker) : []
     }),
   ]

@@ -1,11 +1,11 @@
 // Practice tasks based on the distributed lock lessons.
 
-import { broken } from '../../src/kit/index.ts'
+import { violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
-import { believes, MS, of } from './scenarios/cluster.ts'
+import { believesItHoldsLock, MS, noteAbout } from './scenarios/cluster.ts'
 import type { Practice } from './system.ts'
 
-const updateLost = broken(invariants, 'noLostUpdate', 'No update is lost yet.')
+const updateLost = violationGoal(invariants, 'noLostUpdate', 'No update is lost yet.')
 
 export const practice: readonly Practice[] = [
   {
@@ -50,7 +50,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'w2 does not have the lock yet, or had to wait too long.',
         at: (story) => {
-          const note = of(story, 'holds', 'w2')
+          const note = noteAbout(story, 'holds', 'w2')
           return note !== null && note.atUs < 600 * MS ? note : null
         },
         say: '{node} acquires the lock with token {token}.',
@@ -71,7 +71,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'At most one worker believes that it holds the lock.',
-        at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believes(story, 'w1', row)),
+        at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
         say: '{node} acquires the lock with token {token}, and w1 still believes that it has it.',
       },
     ],
@@ -87,7 +87,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 1, rules: 1 },
     start: { without: ['crash', 'back'] },
     fromMs: 100,
-    goal: [broken(invariants, 'oneLease', 'The lock has not been granted twice yet.')],
+    goal: [violationGoal(invariants, 'oneLease', 'The lock has not been granted twice yet.')],
     hints: [
       'The lock server keeps leases in memory. After a restart it waits, because someone may still hold the lock.',
       'Disable the rule that makes it wait. Then crash and restart it while w1 holds the lock.',
@@ -100,7 +100,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 1, rules: 1 },
     start: { without: ['crash', 'back'] },
     fromMs: 500,
-    goal: [broken(invariants, 'noStaleWrite', 'No older holder has written after a newer one yet.')],
+    goal: [violationGoal(invariants, 'noStaleWrite', 'No older holder has written after a newer one yet.')],
     hints: [
       'The storage rejects w1 because it remembers w2’s token. When could it forget that?',
       'Let it keep the newest token in memory only. Then restart it before w1 resumes at 900 ms.',

@@ -1,6 +1,6 @@
 // Settings for the lock, the workers, the storage, the clocks, the network and the clients.
 
-import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Ctx } from './system.ts'
 
 /** The node's current time on the clock that is used for leases: wall or monotonic, depending on the setting. */
@@ -100,17 +100,17 @@ export const settings = defineSettings([
     max: 60_000 * MS,
     help: 'Without a response for this long, a worker retries with the same idempotency key.',
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
+  commonSetting('clientTimeoutUs', {
     default: 2_000 * MS,
     help: 'Without a response for this long, a client retries at its worker, with the same idempotency key.',
   }),
-  common('clientRetries'),
-  common('workloadEveryUs'),
+  commonSetting('clientRetries'),
+  commonSetting('workloadEveryUs'),
 ])
 
 export type LeaseSettings = SettingsFrom<typeof settings>

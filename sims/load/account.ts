@@ -6,9 +6,9 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   FAILED_REQUEST,
-  haltedAs,
+  haltedStatusOf,
   safe,
   stuck,
 } from '../../src/kit/index.ts'
@@ -66,13 +66,13 @@ export const account: AccountWords<LoadSystem> = {
     visibleAgain: (_, node) => ({ subject: node, text: 'requeued jobs after their visibility timeout' }),
     sessionOver: ({ worker, box }) => ({ subject: worker, text: `dropped out of the consumer group ${box}` }),
     assigns: ({ partitions, consumers }, node) => ({
-      text: `${node} rebalanced ${counted(partitions, 'partition')} across ${counted(consumers, 'consumer')}`,
+      text: `${node} rebalanced ${pluralize(partitions, 'partition')} across ${pluralize(consumers, 'consumer')}`,
     }),
     leads: (_, node, { nodes }) =>
       nodes.some(({ id, process }) => id === node && process === 'raftNode')
         ? {
             text: `${node} was elected leader`,
-            repeats: (count) => `${counted(count, 'more election')} followed`,
+            repeats: (count) => `${pluralize(count, 'more election')} followed`,
           }
         : null,
     'replication promotes': ({ primary, previous }) =>
@@ -80,7 +80,7 @@ export const account: AccountWords<LoadSystem> = {
         ? null
         : {
             text: `${primary} was promoted`,
-            repeats: (count) => `${counted(count, 'more failover')} followed`,
+            repeats: (count) => `${pluralize(count, 'more failover')} followed`,
           },
     'replication dropped': (_, node) => ({
       subject: node,
@@ -94,10 +94,10 @@ export const account: AccountWords<LoadSystem> = {
     knownKey: (_, node) => ({ subject: node, text: 'ignored duplicates by their idempotency keys' }),
     scalesUp: ({ before, servers }, node) => ({
       text: `${node} scaled up from ${before} to ${servers} servers`,
-      repeats: (count) => `It scaled up ${counted(count, 'more time')}`,
+      repeats: (count) => `It scaled up ${pluralize(count, 'more time')}`,
     }),
     scalesDown: ({ before, servers }, node) => ({
-      text: `${node} scaled down from ${before} to ${counted(servers, 'server')}`,
+      text: `${node} scaled down from ${before} to ${pluralize(servers, 'server')}`,
     }),
   },
   conditions: (view) => [...findOutages(view), ...describeShards(view), ...view.nodes.flatMap(findQueue)],
@@ -110,8 +110,8 @@ export const account: AccountWords<LoadSystem> = {
         : null,
   commands: ['ask'],
   harms: {
-    backlog: (n) => `At least ${counted(n, 'job')} waited for more than 5 s`,
-    deadLetters: (n) => `${counted(n, 'job')} went to the dead-letter queue`,
+    backlog: (n) => `At least ${pluralize(n, 'job')} waited for more than 5 s`,
+    deadLetters: (n) => `${pluralize(n, 'job')} went to the dead-letter queue`,
   },
   arrivalTimers: ['next', 'think'],
   requestFields: { note: 'request', message: 'n' },
@@ -142,7 +142,7 @@ function findQueue(node: NodeView): readonly Condition[] {
 
 function findOutages(view: View): readonly Condition[] {
   if (view.faults.length === 0) return []
-  const callers = view.nodes.filter(({ id, process }) => process !== 'scaler' && haltedAs(view, id) === null)
+  const callers = view.nodes.filter(({ id, process }) => process !== 'scaler' && haltedStatusOf(view, id) === null)
   const found = new Map<string, Condition>()
   for (const caller of callers)
     for (const [box, { to, cache, groups }] of Object.entries(boxPlan(caller).calls)) {
@@ -154,7 +154,7 @@ function findOutages(view: View): readonly Condition[] {
       if (reached > 0 && groups !== undefined) continue
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${caller.id}`
-        : `${to.every((id) => haltedAs(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] reach ${to.length === 1 ? to[0] : `any ${box} server`}`
+        : `${to.every((id) => haltedStatusOf(view, id) !== null) ? boxPlan(caller).box : caller.id} [cannot|could not] reach ${to.length === 1 ? to[0] : `any ${box} server`}`
       found.set(
         box,
         reached === 0

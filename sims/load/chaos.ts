@@ -1,8 +1,8 @@
 // The topologies and fault plans of random runs. Every topology has spare capacity, so it must recover once all faults
 // are healed.
 
-import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
-import type { Command, Dice, FaultPlan, NodeId, Plan, ScenarioNode, Step } from '../../src/kit/index.ts'
+import { nodesFromLine } from '../../src/design/legacy/grammar1/nodes.ts'
+import type { Command, RandomSource, FaultPlan, NodeId, Plan, ScenarioNode, Step } from '../../src/kit/index.ts'
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   'users(90/s, 3 tries, 300ms timeout) -> db(2 workers, 10ms, 40 places)',
@@ -25,10 +25,10 @@ export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
     -> worker*3(2 workers, 15ms, commits every 500ms) -> db(4 workers, 5ms)`,
   `users(60/s, 2 tries, 400ms timeout) -> lb(two choices, checks every 300ms)
     -> api*6(2 workers, 25ms, scales from 2, target 50%, starts in 300ms, looks every 500ms, window of 3s)`,
-].map(boxes)
+].map(nodesFromLine)
 
 /** Ways in which a component can be degraded without being down. */
-const AILMENTS: readonly { readonly name: string; readonly plan: Plan }[] = [
+const DEGRADATIONS: readonly { readonly name: string; readonly plan: Plan }[] = [
   { name: 'five times slower', plan: { slower: 5 } },
   { name: 'fifty times slower', plan: { slower: 50 } },
   { name: 'failing half of all requests', plan: { errors: 0.5 } },
@@ -36,20 +36,20 @@ const AILMENTS: readonly { readonly name: string; readonly plan: Plan }[] = [
 ]
 
 /** A series of faults, each of which makes a random server slow or faulty for a while. */
-const ailing: FaultPlan = {
+const degradationPlan: FaultPlan = {
   settings: [{}],
   steps(dice, { servers, fromUs, untilUs }) {
     const steps: Step[] = []
     for (let atUs = fromUs; atUs < untilUs; atUs += dice.integer(200_000, 3_000_000)) {
       const forUs = Math.min(dice.integer(100_000, 4_000_000), untilUs - atUs)
-      steps.push({ atUs, do: ailment(dice, servers), forUs })
+      steps.push({ atUs, do: randomDegradation(dice, servers), forUs })
     }
     return steps
   },
 }
 
-function ailment(dice: Dice, servers: readonly NodeId[]): Command {
-  return { kind: 'degrade', node: dice.pick(servers), ...dice.pick(AILMENTS) }
+function randomDegradation(dice: RandomSource, servers: readonly NodeId[]): Command {
+  return { kind: 'degrade', node: dice.pick(servers), ...dice.pick(DEGRADATIONS) }
 }
 
 /** Pauses all servers long enough for their callers to retry. */
@@ -76,4 +76,4 @@ const restart: FaultPlan = {
   },
 }
 
-export const faultPlans: readonly FaultPlan[] = [ailing, outage, restart]
+export const faultPlans: readonly FaultPlan[] = [degradationPlan, outage, restart]

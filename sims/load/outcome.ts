@@ -1,7 +1,7 @@
 // What the users of a design experienced over the whole run, read from the observer's ledger.
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
-import { counted, type Detail, type Findings, incidentsAt, type OutcomeView } from '../../src/kit/index.ts'
+import { pluralize, type Detail, type Findings, incidentsAt, type OutcomeView } from '../../src/kit/index.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
 import { downstreamOf } from './ledger/design.ts'
@@ -79,7 +79,7 @@ function backlog({ nodes, nowUs }: View, waiting: readonly QueuedJob[]): Detail 
     value: nodes.some(isQueue) ? waiting.length : null,
     harm: {
       ...stalled,
-      text: `${counted(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
+      text: `${pluralize(stalled.count, 'accepted job')} still unprocessed after more than ${STALLED_US / 1_000_000} s`,
       explanation: 'A queue accepts jobs whether or not its consumers keep up.',
     },
   }
@@ -98,7 +98,7 @@ function deadLetters({ nodes, truth }: View, count: number): Detail {
     harm: {
       count,
       first: truth.ledger.firstDeadLetter,
-      text: `${counted(count, 'job')} dead-lettered`,
+      text: `${pluralize(count, 'job')} dead-lettered`,
       explanation: 'The queue stops delivering a job after its maximum number of attempts.',
     },
   }

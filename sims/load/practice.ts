@@ -1,17 +1,17 @@
 // Practice tasks based on the load lessons.
 
-import { broken, nodeNamed, until } from '../../src/kit/index.ts'
+import { violationGoal, nodeNamed, holdsUntilGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
-import { queueDisk, runs } from './scenarios/jobs/queued.ts'
-import { answers, degrade, doing, heal, inForce } from './scenarios/measure.ts'
+import { queueDisk, countDeliveries } from './scenarios/jobs/queued.ts'
+import { requestStatsOf, degrade, serverStatsOf, heal, enforceRule } from './scenarios/measure.ts'
 import type { Practice, Story } from './system.ts'
 
 /**
  * True if, between `fromS` and `toS`, at least `least` requests per second completed and at least `share` of them
  * succeeded.
  */
-function answered(story: Story, fromS: number, toS: number, share: number, least: number): boolean {
-  const users = answers(story, fromS, toS)
+function meetsSuccessRate(story: Story, fromS: number, toS: number, share: number, least: number): boolean {
+  const users = requestStatsOf(story, fromS, toS)
   return users !== null && users.share >= share && users.inTime + users.failed >= least * (toS - fromS)
 }
 
@@ -27,18 +27,18 @@ export const practice: readonly Practice[] = [
     },
     fromMs: 12_000,
     goal: [
-      until(
+      holdsUntilGoal(
         35_000,
         'At the end of the run, traffic is still reduced or too many requests fail.',
         'Traffic is back to normal and requests succeed.',
-        (story) => answered(story, 31, 35, 0.85, 110),
+        (story) => meetsSuccessRate(story, 31, 35, 0.85, 110),
       ),
-      until(
+      holdsUntilGoal(
         35_000,
         'db has crashed.',
         'db stayed up throughout.',
         // A crash resets this counter, so a high count shows that db stayed up.
-        (story) => (doing(story, 'db', 11, 35)?.served ?? 0) > 1_000,
+        (story) => (serverStatsOf(story, 'db', 11, 35)?.served ?? 0) > 1_000,
       ),
     ],
     hints: [
@@ -54,11 +54,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 4_100,
     goal: [
-      until(
+      holdsUntilGoal(
         14_000,
         'Too many requests fail or time out.',
         'At least 98% of requests succeeded in the last five seconds.',
-        (story) => answered(story, 9, 14, 0.98, 140),
+        (story) => meetsSuccessRate(story, 9, 14, 0.98, 140),
       ),
     ],
     hints: [
@@ -73,11 +73,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 4_100,
     goal: [
-      until(
+      holdsUntilGoal(
         14_000,
         'Too many requests fail.',
         'At least 98% of requests succeeded in the last five seconds.',
-        (story) => answered(story, 9, 14, 0.98, 140),
+        (story) => meetsSuccessRate(story, 9, 14, 0.98, 140),
       ),
     ],
     hints: [
@@ -92,11 +92,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 9_000,
     goal: [
-      until(
+      holdsUntilGoal(
         20_000,
         'Too many requests fail or time out.',
         'At least 95% of requests succeeded in the last four seconds.',
-        (story) => answered(story, 16, 20, 0.95, 150),
+        (story) => meetsSuccessRate(story, 16, 20, 0.95, 150),
       ),
     ],
     hints: [
@@ -112,11 +112,11 @@ export const practice: readonly Practice[] = [
     start: { without: ['newest'] },
     fromMs: 5_000,
     goal: [
-      until(
+      holdsUntilGoal(
         20_000,
         'Too many requests time out.',
         'Most requests succeeded in the last five seconds.',
-        (story) => answered(story, 15, 20, 0.6, 100),
+        (story) => meetsSuccessRate(story, 15, 20, 0.6, 100),
       ),
     ],
     hints: [
@@ -161,11 +161,11 @@ export const practice: readonly Practice[] = [
           story.first('breaker', ({ node, fields }) => node === 'api' && fields.state === 'open'),
         say: '{node} opens its circuit breaker for {box}.',
       },
-      until(
+      holdsUntilGoal(
         14_000,
         'Too many requests still succeed.',
         'Fewer than 30% of requests succeeded in the last four seconds.',
-        (story) => (answers(story, 10, 14)?.share ?? 1) < 0.3,
+        (story) => (requestStatsOf(story, 10, 14)?.share ?? 1) < 0.3,
       ),
     ],
     hints: [
@@ -180,11 +180,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 900,
     goal: [
-      until(
+      holdsUntilGoal(
         140_000,
         'The job was delivered to more than one worker.',
         'The job was delivered once and completed.',
-        (story) => runs(story) === 1 && queueDisk(story).done.length === 1,
+        (story) => countDeliveries(story) === 1 && queueDisk(story).done.length === 1,
       ),
     ],
     hints: [
@@ -198,7 +198,7 @@ export const practice: readonly Practice[] = [
     task: 'Lose an accepted job by disabling one rule and injecting one fault.',
     allowed: { faults: 1, rules: 1 },
     fromMs: 900,
-    goal: [broken(invariants, 'noJobLost', 'The job has not been lost yet.')],
+    goal: [violationGoal(invariants, 'noJobLost', 'The job has not been lost yet.')],
     hints: [
       'If a worker crashes, its job is normally still in the queue. When would it not be?',
       'Make workers delete jobs before processing them, then crash the worker that has the job.',
@@ -211,11 +211,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 10_000,
     goal: [
-      until(
+      holdsUntilGoal(
         130_000,
         'Too many requests fail or time out.',
         'At least 95% of requests succeeded between 70 and 130 seconds.',
-        (story) => answered(story, 70, 130, 0.95, 20),
+        (story) => meetsSuccessRate(story, 70, 130, 0.95, 20),
       ),
     ],
     hints: [
@@ -230,11 +230,11 @@ export const practice: readonly Practice[] = [
     allowed: { options: 1 },
     fromMs: 5_500,
     goal: [
-      until(
+      holdsUntilGoal(
         9_000,
         'Some requests fail.',
         'The key expired and every request succeeded.',
-        (story) => answered(story, 6, 9, 1, 150) && story.first('miss', undefined, 6_000_000) !== null,
+        (story) => meetsSuccessRate(story, 6, 9, 1, 150) && story.first('miss', undefined, 6_000_000) !== null,
       ),
     ],
     hints: [
@@ -247,14 +247,14 @@ export const practice: readonly Practice[] = [
     scenario: 'load/three-gates',
     task: 'The gateways now share one counter. Use one fault to get more than twice the rate limit through.',
     allowed: { faults: 1 },
-    start: { add: [inForce('countsLocally')] },
+    start: { add: [enforceRule('countsLocally')] },
     fromMs: 1_000,
     goal: [
-      until(
+      holdsUntilGoal(
         10_000,
         'At the end of the run, no more than 100 req/s get through.',
         'api received more than 100 req/s in the last five seconds.',
-        (story) => (doing(story, 'api', 5, 10)?.came ?? 0) > 500,
+        (story) => (serverStatsOf(story, 'api', 5, 10)?.came ?? 0) > 500,
       ),
     ],
     hints: [

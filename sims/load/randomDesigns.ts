@@ -1,7 +1,7 @@
 // Random designs for `sweep load --any-cluster`. Each has spare capacity and short recovery timers, so an outage that
 // outlasts the faults points to a bug in the model and not in the design. Rates are low to keep sweeps fast.
 
-import { type Dice, diceFrom, type RandomDesigns, S } from '../../src/kit/index.ts'
+import { type RandomSource, createRandomSource, type RandomDesigns, S } from '../../src/kit/index.ts'
 
 const ROUTING = ['by turns', 'random', 'two choices', 'least busy', 'by key']
 const LIMITERS = [
@@ -17,13 +17,13 @@ const DELAYING_LIMITERS = ['leaky bucket', 'leaky bucket, 2 undelayed']
 const HIGH_LIMIT_PER_S = 30
 
 export const randomDesigns: RandomDesigns = {
-  draw: (seed) => design(diceFrom(seed, 'any design')),
+  draw: (seed) => design(createRandomSource(seed, 'any design')),
   // An ejection ends only at the next 10 s sweep, and a breaker may then have to close.
   settings: { recoveryUs: 16 * S },
   durationUs: 60 * S,
 }
 
-function design(dice: Dice): string {
+function design(dice: RandomSource): string {
   const front = [users(dice, 'users'), ...maybe(dice, 0.6, balancer(dice)), service(dice, 'api')]
   return [
     [...front, ...backend(dice)].join(' -> '),
@@ -36,7 +36,7 @@ function design(dice: Dice): string {
   ].join('; ')
 }
 
-function backend(dice: Dice): string[] {
+function backend(dice: RandomSource): string[] {
   return dice.pick<() => string[]>([
     () => maybe(dice, 0.7, store(dice)),
     () => [service(dice, 'core', ...maybe(dice, 0.3, '50% of requests')), store(dice)],
@@ -55,7 +55,7 @@ function backend(dice: Dice): string[] {
 
 // Components.
 
-function users(dice: Dice, name: string): string {
+function users(dice: RandomSource, name: string): string {
   const rate = `${dice.integer(3, 15)}/s`
   const people = `${dice.integer(2, 8)} people, think ${dice.pick([600, 1000])}ms`
   return component(name, 1, [
@@ -68,16 +68,16 @@ function users(dice: Dice, name: string): string {
 }
 
 /** The balancer's rate limit can be below the offered load. */
-function balancer(dice: Dice): string {
+function balancer(dice: RandomSource): string {
   const limit = maybe(dice, 0.4, limiter(dice, [2.5, 8, 40]))
   return component('lb', dice.pick([1, 1, 2]), [dice.pick(ROUTING), ...healthChecks(dice), ...limit])
 }
 
-function service(dice: Dice, name: string, ...options: string[]): string {
+function service(dice: RandomSource, name: string, ...options: string[]): string {
   return server(dice, name, [...resilience(dice), ...options])
 }
 
-function server(dice: Dice, name: string, options: readonly string[]): string {
+function server(dice: RandomSource, name: string, options: readonly string[]): string {
   const count = dice.integer(1, 4)
   const scaling = `scales from 1, target ${dice.pick([2, 50])}%, starts in 1s, looks every 1s, window of 4s`
   return component(name, count, [
@@ -90,11 +90,11 @@ function server(dice: Dice, name: string, options: readonly string[]): string {
   ])
 }
 
-function store(dice: Dice): string {
+function store(dice: RandomSource): string {
   return component('db', dice.integer(1, 3), [...work(dice), ...resilience(dice)])
 }
 
-function cache(dice: Dice, name: string): string {
+function cache(dice: RandomSource, name: string): string {
   return component(name, dice.integer(1, 3), [
     dice.pick(['300ms', '2s', '60s']),
     dice.pick(['cache-aside', 'write-through', 'write-back']),
@@ -104,7 +104,7 @@ function cache(dice: Dice, name: string): string {
   ])
 }
 
-function queue(dice: Dice): string[] {
+function queue(dice: RandomSource): string[] {
   const options = [dice.pick(['1s', '3s']), ...someOf(dice, ['aside after 4']), ...resilience(dice)]
   return [
     component('jobs', dice.pick([1, 1, 2]), options),
@@ -112,7 +112,7 @@ function queue(dice: Dice): string[] {
   ]
 }
 
-function log(dice: Dice): string[] {
+function log(dice: RandomSource): string[] {
   const options = [
     `${dice.integer(2, 8)} partitions, session of ${dice.pick([1, 2, 3, 5, 10])}s`,
     ...maybe(dice, 0.5, 'cooperative'),
@@ -125,7 +125,7 @@ function log(dice: Dice): string[] {
 }
 
 /** A second group of users, behind gateways that share one rate limit. */
-function sharedLimit(dice: Dice): string {
+function sharedLimit(dice: RandomSource): string {
   const gate = component('gate', dice.integer(2, 3), ['1ms', limiter(dice, [4, 30])])
   const counter = component('counter:store', dice.integer(1, 2), [
     'counts for all',
@@ -137,7 +137,7 @@ function sharedLimit(dice: Dice): string {
 
 // Options.
 
-function work(dice: Dice): string[] {
+function work(dice: RandomSource): string[] {
   return [
     `${dice.integer(2, 6)} workers, ${dice.integer(1, 10)}ms`,
     ...someOf(dice, [
@@ -150,7 +150,7 @@ function work(dice: Dice): string[] {
 }
 
 /** Options with which a caller protects itself from the component. */
-function resilience(dice: Dice): string[] {
+function resilience(dice: RandomSource): string[] {
   const breaker = `breaker at 50%, breaker of ${dice.pick([4, 20])}, tries again after 1s, ${dice.integer(2, 5)} probes`
   return someOf(dice, [
     `${dice.pick([400, 2000])}ms timeout`,
@@ -162,14 +162,14 @@ function resilience(dice: Dice): string[] {
   ])
 }
 
-function healthChecks(dice: Dice): string[] {
+function healthChecks(dice: RandomSource): string[] {
   return someOf(dice, [
     `checks every ${dice.pick([500, 1000])}ms`,
     `out after ${dice.integer(2, 5)} errors, out for 500ms`,
   ])
 }
 
-function limiter(dice: Dice, rates: readonly number[]): string {
+function limiter(dice: RandomSource, rates: readonly number[]): string {
   const rate = dice.pick(rates)
   const kinds = rate < HIGH_LIMIT_PER_S ? LIMITERS : [...LIMITERS, ...DELAYING_LIMITERS]
   const limit = `at most ${rate}/s, bursts of ${dice.pick([3, 10, 30])}`
@@ -180,10 +180,10 @@ function component(name: string, count: number, options: readonly string[]): str
   return `${name}${count > 1 ? `*${count}` : ''}(${options.join(', ')})`
 }
 
-function maybe(dice: Dice, probability: number, text: string): string[] {
+function maybe(dice: RandomSource, probability: number, text: string): string[] {
   return dice.unit() < probability ? [text] : []
 }
 
-function someOf(dice: Dice, options: readonly string[]): string[] {
+function someOf(dice: RandomSource, options: readonly string[]): string[] {
   return options.flatMap((option) => maybe(dice, 0.3, option))
 }

@@ -1,12 +1,12 @@
 // System-wide settings. All other options are set per component.
 
-import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
 export const settings = defineSettings([
-  common('latencyMinUs', { default: 500 }),
-  common('latencyMaxUs', { default: 1_500 }),
-  common('lossProbability'),
-  common('diskSyncUs'),
+  commonSetting('latencyMinUs', { default: 500 }),
+  commonSetting('latencyMaxUs', { default: 1_500 }),
+  commonSetting('lossProbability'),
+  commonSetting('diskSyncUs'),
   {
     key: 'goalUs',
     title: 'p99 latency target',

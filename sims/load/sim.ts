@@ -19,13 +19,13 @@ import { invariants, rules } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
 import { cache } from './protocol/components/cache.ts'
-import { elected } from './protocol/components/elected.ts'
+import { withLeaderElection } from './protocol/components/elected.ts'
 import { log } from './protocol/components/log.ts'
 import { queue } from './protocol/components/queue.ts'
 import { scaler } from './protocol/components/scaler.ts'
 import { balancer, service } from './protocol/components/service.ts'
 import { store } from './protocol/components/store.ts'
-import { switched } from './protocol/components/switched.ts'
+import { withAutoscaling } from './protocol/components/switched.ts'
 import { users } from './protocol/components/users.ts'
 import { worker } from './protocol/components/worker.ts'
 import { randomDesigns } from './randomDesigns.ts'
@@ -78,12 +78,12 @@ export const sim = defineSim<LoadSystem>({
     processes: {
       users,
       balancer,
-      service: switched(elected(service)),
+      service: withAutoscaling(withLeaderElection(service)),
       cache,
       store,
       queue,
       log,
-      worker: switched(elected(worker)),
+      worker: withAutoscaling(withLeaderElection(worker)),
       scaler,
       ...databaseProcesses,
     },

@@ -4,8 +4,8 @@ import type * as kit from '../../src/kit/index.ts'
 import type { DatabaseMemory } from './database/server.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
-import type { Missing } from './parts/entries.ts'
-import type { LoadMessage, Why } from './parts/messages.ts'
+import type { MissReason } from './parts/entries.ts'
+import type { LoadMessage, FailureReason } from './parts/messages.ts'
 import type { Breaker } from './protocol/call/breaker.ts'
 import type { Versions } from './protocol/call/known.ts'
 import type { CacheMemory } from './protocol/components/cache.ts'
@@ -29,8 +29,8 @@ export interface Fields
   box: string
   members: string
   whose: string
-  why: Why
-  cause: Missing
+  why: FailureReason
+  cause: MissReason
   state: Breaker['state']
 }
 

@@ -5,10 +5,10 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
-  listed,
+  haltedStatusOf,
+  joinWithAnd,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -43,7 +43,7 @@ export const account: AccountWords<System> = {
       const { counts } = view.truth.regions.find(({ id }) => id === peer)!
       const isMissed = (id: number) => view.nowUs - view.history[id]!.invokedUs >= MIN_MISSED_US
       if (!log.some((write) => !hasSeen(counts, write) && isMissed(write.id))) return null
-      return { text: `Anti-entropy sent ${peer} ${counted(count, 'write')} that it had missed` }
+      return { text: `Anti-entropy sent ${peer} ${pluralize(count, 'write')} that it had missed` }
     },
     replays: (_, node) => ({ subject: node, text: 'replayed the local log', isMinor: true }),
     newActor: (_, node) => ({ text: `${node} came back with an empty log` }),
@@ -55,8 +55,8 @@ export const account: AccountWords<System> = {
   reply,
   findHarmed,
   harms: {
-    resurrectedItems: (n) => `${counted(n, 'removed item')} returned to the cart`,
-    overdrafts: (n) => `${counted(n, 'withdrawal')} overdrew the account`,
+    resurrectedItems: (n) => `${pluralize(n, 'removed item')} returned to the cart`,
+    overdrafts: (n) => `${pluralize(n, 'withdrawal')} overdrew the account`,
   },
 }
 
@@ -74,7 +74,7 @@ function findHarmed(row: number, { truth, history }: View): Operation | undefine
 }
 
 function findWaitingClients(view: View): readonly Condition[] {
-  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedAs(view, id) === null)
+  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedStatusOf(view, id) === null)
   const stranded = clients.filter(({ id, memory }) => !canTalk(view, id, memory!.region))
   const home = view.truth.regions[0]!.id
   const isForwarding = ({ memory }: (typeof clients)[number]) =>
@@ -96,7 +96,7 @@ function findWaitingClients(view: View): readonly Condition[] {
 
 function describeRegions(view: View): readonly Condition[] {
   const { regions } = view.truth
-  const running = regions.filter(({ id }) => haltedAs(view, id) === null)
+  const running = regions.filter(({ id }) => haltedStatusOf(view, id) === null)
   const pairs = running.flatMap((a, i) => running.slice(i + 1).map((b) => [a, b] as const))
   const apart = pairs.filter(([a, b]) => !canTalk(view, a.id, b.id))
   const findRelay = ([a, b]: readonly [RegionRecord, RegionRecord]) =>
@@ -143,5 +143,5 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
 
 /** `value` is a formatted cart, such as "jam+tea". */
 function describeCart(value: string): string {
-  return value === 'empty' ? 'an empty cart' : `a cart containing ${listed(value.split('+'))}`
+  return value === 'empty' ? 'an empty cart' : `a cart containing ${joinWithAnd(value.split('+'))}`
 }

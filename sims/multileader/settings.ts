@@ -1,6 +1,6 @@
 // Multi-leader settings, and the values that chaos testing picks from.
 
-import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
 export type Resolution = 'wallClock' | 'lamport' | 'siblings' | 'crdt'
 
@@ -50,15 +50,15 @@ export const settings = defineSettings([
     ],
     help: 'The data that the automatic operations of clients read and change.',
   },
-  common('workloadEveryUs'),
-  common('workloadReads'),
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('diskSyncUs'),
-  common('clientTimeoutUs', {
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads'),
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('diskSyncUs'),
+  commonSetting('clientTimeoutUs', {
     help: 'After this long, a client retries in its own region with the same idempotency key.',
   }),
-  common('clientRetries', { default: 3 }),
+  commonSetting('clientRetries', { default: 3 }),
 ])
 
 export type MultiLeaderSettings = SettingsFrom<typeof settings>

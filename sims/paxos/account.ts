@@ -5,8 +5,8 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
-  haltedAs,
+  pluralize,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -32,7 +32,7 @@ export const account: AccountWords<System> = {
     leaderTimedOut: (_, node) => ({ text: `${node} timed out waiting for the leader`, isMinor: true }),
     elected: ({ ballot }, node) => ({
       text: `${node} became the leader with ballot ${ballot}`,
-      repeats: (count) => `A leader was elected ${counted(count, 'more time')}`,
+      repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
     }),
     // Adopting the value of a competitor that is still running is routine.
     adopts({ key, value, earlier }, node, view) {
@@ -51,7 +51,7 @@ export const account: AccountWords<System> = {
   conditions,
   role: (node, view) => (findLeader(view) === node ? 'the leader' : null),
   reply,
-  harms: { conflicts: (n) => `Two different values were chosen for ${counted(n, 'register')}` },
+  harms: { conflicts: (n) => `Two different values were chosen for ${pluralize(n, 'register')}` },
 }
 
 function describeRecovery(log: readonly LogRecord[]): string {
@@ -64,7 +64,7 @@ function describeLoss(log: readonly LogRecord[], forgotten: readonly LogRecord[]
   const accepted = forgotten.filter(({ value }) => value !== null).map(({ key, value }) => `${key}=${value}`)
   if (accepted.length === 0) return `${start} promising ballot ${forgotten.at(-1)!.ballot}`
   const others = new Set(accepted).size - 1
-  return `${start} accepting ${accepted.at(-1)}${others > 0 ? ` and ${counted(others, 'other value')}` : ''}`
+  return `${start} accepting ${accepted.at(-1)}${others > 0 ? ` and ${pluralize(others, 'other value')}` : ''}`
 }
 
 function idsOf({ nodes }: View, process: 'proposer' | 'acceptor'): readonly NodeId[] {
@@ -96,7 +96,7 @@ function conditions(view: View): readonly Condition[] {
   const others = proposers.filter((id) => !able.includes(id))
   const reason =
     reached < acceptors.length
-      ? `${reached} of ${counted(acceptors.length, 'acceptor')} still [form|formed] a majority`
+      ? `${reached} of ${pluralize(acceptors.length, 'acceptor')} still [form|formed] a majority`
       : others.length > 0
         ? `${listNodes(able)} [can|could] propose without ${listNodes(others)}`
         : 'Every proposer [reaches|reached] every acceptor'
@@ -104,11 +104,11 @@ function conditions(view: View): readonly Condition[] {
 }
 
 function describeOutage(view: View, needed: number): string {
-  const isRunning = (id: NodeId) => haltedAs(view, id) === null
+  const isRunning = (id: NodeId) => haltedStatusOf(view, id) === null
   const acceptors = idsOf(view, 'acceptor')
   const running = acceptors.filter(isRunning).length
   if (running < needed)
-    return `${running === 0 ? 'None' : `Only ${running}`} of ${counted(acceptors.length, 'acceptor')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
+    return `${running === 0 ? 'None' : `Only ${running}`} of ${pluralize(acceptors.length, 'acceptor')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
   return idsOf(view, 'proposer').some(isRunning)
     ? 'No proposer [can|could] reach a majority of the acceptors'
     : 'No proposer [is|was] running'
@@ -135,5 +135,5 @@ function reply({ f, key, outcome, result }: Operation, view: View): string | nul
     .map(({ id }) => id)
   const absent = lacking.filter((id) => !idsOf(view, 'proposer').some((from) => canTalk(view, from, id)))
   if (absent.length > 0) return `Chosen without ${listNodes(absent)}`
-  return `Chosen: ${acceptors.length - lacking.length} of ${counted(acceptors.length, 'acceptor')} accepted it`
+  return `Chosen: ${acceptors.length - lacking.length} of ${pluralize(acceptors.length, 'acceptor')} accepted it`
 }

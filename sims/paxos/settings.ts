@@ -1,6 +1,6 @@
 // Paxos settings, and the values that chaos testing picks from.
 
-import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
 export const settings = defineSettings([
   {
@@ -37,18 +37,18 @@ export const settings = defineSettings([
     min: MS,
     max: 60_000 * MS,
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
+  commonSetting('clientTimeoutUs', {
     default: 500 * MS,
     help: 'Without a reply for this long, a client retries at the next proposer.',
   }),
-  common('clientRetries', { default: 3 }),
-  common('workloadEveryUs'),
-  common('workloadReads', { default: 0.3 }),
+  commonSetting('clientRetries', { default: 3 }),
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads', { default: 0.3 }),
   {
     key: 'workloadCompetes',
     title: 'Clients compete for registers',

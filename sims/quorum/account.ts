@@ -5,8 +5,8 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
-  haltedAs,
+  pluralize,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -15,7 +15,7 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { preferenceList } from './protocol/ring.ts'
-import { needsOf, versionsAt } from './protocol/state.ts'
+import { quorumSizesOf, versionsAt } from './protocol/state.ts'
 import type { QuorumSystem } from './system.ts'
 
 type View = AccountView<QuorumSystem>
@@ -70,9 +70,9 @@ function ringIn({ nodes }: View): readonly NodeId[] {
  */
 function conditions(view: View): readonly Condition[] {
   const ring = ringIn(view)
-  const { copies, r, w, isStrict } = needsOf('default', ring.length, view.settings)
+  const { copies, r, w, isStrict } = quorumSizesOf('default', ring.length, view.settings)
   const keys = new Set(nodesRunning(view.nodes, 'replica').flatMap(({ disk }) => Object.keys(disk.data)))
-  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedAs(view, id) === null)
+  const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedStatusOf(view, id) === null)
   const cases = clients.flatMap(({ id: client }) => {
     const coordinators = ring.filter((id) => canTalk(view, client, id))
     return [...keys].map((key) => {
@@ -85,7 +85,7 @@ function conditions(view: View): readonly Condition[] {
   const { client, key, reached } = cases.reduce((a, b) => (b.reached < a.reached ? b : a))
   if (reached < 0) return [stuck('noQuorum', `${client} [cannot|could not] reach any node`)]
   if (reached === copies) return [safe(`Every key [has|had] all of its replicas`)]
-  const replicas = `${reached} of ${counted(copies, 'replica')}`
+  const replicas = `${reached} of ${pluralize(copies, 'replica')}`
   if (reached >= Math.max(r, w))
     return [safe(`${replicas} ${reached === 1 ? '[is|was]' : '[are|were]'} enough for R=${r} and W=${w}`)]
   if (!isStrict) return [safe('A sloppy quorum kept the store available')]

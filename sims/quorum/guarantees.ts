@@ -13,7 +13,7 @@ export const invariants = defineGuarantees([
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['key', 'value', 'write', 'agoUs'],
     broken: 'A read of {key} returned {value}, although {write} had been acknowledged {agoUs:ms} before',
-    unless: (settings: QuorumSettings) => (meets(settings) ? null : 'R+W is not more than N'),
+    unless: (settings: QuorumSettings) => (quorumsOverlap(settings) ? null : 'R+W is not more than N'),
   },
   {
     id: 'noInversion',
@@ -25,7 +25,7 @@ export const invariants = defineGuarantees([
     broken: 'A read of {key} returned {value}, after {client} had read {other}',
     unless: (settings: QuorumSettings) => {
       if (!settings.writeBack) return 'reads do not write back'
-      return meets(settings) ? null : 'R+W is not more than N'
+      return quorumsOverlap(settings) ? null : 'R+W is not more than N'
     },
   },
   {
@@ -61,7 +61,7 @@ export const invariants = defineGuarantees([
       const { conflicts, whenCutOff } = settings
       if (conflicts !== 'lww') return null
       if (whenCutOff === 'answer') return 'last write wins also drops writes across a partition'
-      return meets(settings) ? null : 'last write wins, and R+W is not more than N'
+      return quorumsOverlap(settings) ? null : 'last write wins, and R+W is not more than N'
     },
   },
   {
@@ -105,7 +105,7 @@ export const invariants = defineGuarantees([
   },
 ])
 
-function meets(settings: QuorumSettings): boolean {
+function quorumsOverlap(settings: QuorumSettings): boolean {
   const { n, r, w } = settings
   return Math.min(r, n) + Math.min(w, n) > n
 }

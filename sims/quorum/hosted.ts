@@ -5,13 +5,13 @@ import type { HostedProtocol } from '../../src/kit/index.ts'
 import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'
 import { replica } from './protocol/quorum.ts'
 import { type Disk, type Memory, versionsAt } from './protocol/state.ts'
-import { highestStamp, type Seen } from './protocol/versions.ts'
+import { highestStamp, type VersionVector } from './protocol/versions.ts'
 import { settings } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
 /** Last write wins needs no version vector. */
-const NOTHING_SEEN: Seen = Object.freeze({})
+const EMPTY_VECTOR: VersionVector = Object.freeze({})
 
 export const hosted: HostedProtocol<Disk, Memory> = {
   id: 'quorum',
@@ -26,7 +26,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   }),
   toMessage({ serial, key, value, isForWrite = false }, { id: writer }): Get | Put {
     if (value === null) return { type: 'Get', serial, key, level: 'default', isAsk: isForWrite }
-    const version = Object.freeze({ value, writer, n: value, stamp: value, seen: NOTHING_SEEN })
+    const version = Object.freeze({ value, writer, n: value, stamp: value, seen: EMPTY_VECTOR })
     return { type: 'Put', serial, key, level: 'default', shows: String(value), stamp: value, writer, version }
   },
   toReply: ({ serial, status, stamp }: GetReply | PutReply) => ({

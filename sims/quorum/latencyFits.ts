@@ -5,7 +5,7 @@
 import type { Distribution } from '../../src/kit/index.ts'
 import type { QuorumMessage } from './protocol/messages.ts'
 
-export type Fit = 'ssd' | 'disk' | 'ymmr'
+export type LatencyFit = 'ssd' | 'disk' | 'ymmr'
 
 /** A mixture of a Pareto body and an exponential tail. `rate` is the tail's rate per ms. */
 interface Shape {
@@ -20,7 +20,7 @@ const DISK_WRITE: Shape = { paretoShare: 0.38, minMs: 1.05, shape: 1.51, rate: 0
 const YMMR_WRITE: Shape = { paretoShare: 0.939, minMs: 3, shape: 3.35, rate: 0.0028 }
 const YMMR: Shape = { paretoShare: 0.982, minMs: 1.5, shape: 3.8, rate: 0.0217 }
 
-const FITS: Readonly<Record<Fit, { readonly write: Shape; readonly other: Shape }>> = {
+const FITS: Readonly<Record<LatencyFit, { readonly write: Shape; readonly other: Shape }>> = {
   ssd: { write: SSD, other: SSD },
   disk: { write: DISK_WRITE, other: SSD },
   ymmr: { write: YMMR_WRITE, other: YMMR },
@@ -41,7 +41,7 @@ const NONE: Distribution = { kind: 'constant', us: 0 }
  * The latency of each message type on a link that adds `plusUs`. As in the paper, there is no latency between a client
  * and its coordinator.
  */
-export function legsOf(fit: Fit, plusUs = 0): Readonly<Record<QuorumMessage['type'], Distribution>> {
+export function messageLatenciesOf(fit: LatencyFit, plusUs = 0): Readonly<Record<QuorumMessage['type'], Distribution>> {
   const write = latency(FITS[fit].write, plusUs)
   const other = latency(FITS[fit].other, plusUs)
   return {

@@ -2,18 +2,18 @@
 
 import type { Operation } from '../../src/kit/index.ts'
 import { REFUSED } from './protocol/client.ts'
-import { textOf } from './protocol/versions.ts'
+import { valueText } from './protocol/versions.ts'
 
 /** "x=7", "read x", "read x at one" */
-export function label({ f, key, value, level }: Pick<Operation, 'f' | 'key' | 'value' | 'level'>): string {
-  const what = f === 'read' ? `read ${key}` : `${key}=${textOf(value)}`
+export function operationLabel({ f, key, value, level }: Pick<Operation, 'f' | 'key' | 'value' | 'level'>): string {
+  const what = f === 'read' ? `read ${key}` : `${key}=${valueText(value)}`
   return level === undefined ? what : `${what} at ${level}`
 }
 
-export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
+export function operationResultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'fail') return result === REFUSED ? 'refused' : 'no answer'
   if (outcome === 'unknown') return result === REFUSED ? 'refused, unknown' : 'no answer, unknown'
   if (f === 'write') return 'OK'
-  return result === null ? 'nothing' : textOf(result)
+  return result === null ? 'nothing' : valueText(result)
 }

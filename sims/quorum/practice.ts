@@ -1,12 +1,12 @@
 // Practice tasks based on the leaderless replication lessons.
 
-import { MS, operation, until } from '../../src/kit/index.ts'
-import { noted } from './scenarios/store.ts'
+import { MS, operation, holdsUntilGoal } from '../../src/kit/index.ts'
+import { firstNoteAt } from './scenarios/store.ts'
 import type { Practice, Story, StoryNote } from './system.ts'
 
 /** The first note in which this client's read returns `value`, from `fromUs` on. Null if there is none. */
 function readOf(story: Story, client: string, value: number, fromUs = 0): StoryNote<'readDone'> | null {
-  return noted(story, 'readDone', client, fromUs, ({ fields }) => fields.value === String(value))
+  return firstNoteAt(story, 'readDone', client, fromUs, ({ fields }) => fields.value === String(value))
 }
 
 export const practice: readonly Practice[] = [
@@ -21,7 +21,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'c1 has no answer yet.',
         at: (story) => {
-          const note = noted(story, 'readDone', 'c1')
+          const note = firstNoteAt(story, 'readDone', 'c1')
           return note !== null && note.atUs < 1_600 * MS ? note : null
         },
         say: '{server} returns the stale {key}={value} to {node}, trading consistency for availability.',
@@ -42,12 +42,12 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c2 has no OK for y=3 yet.',
-        at: (story) => noted(story, 'writeDone', 'c2'),
+        at: (story) => firstNoteAt(story, 'writeDone', 'c2'),
         say: '{server} acknowledges {key}={value}.',
       },
       {
         missing: 'c1’s write has not been rejected yet.',
-        at: (story) => noted(story, 'refused', 'c1'),
+        at: (story) => firstNoteAt(story, 'refused', 'c1'),
         say: '{server} rejects {node}’s request: {need} of {copies} replicas are needed, and it reaches fewer.',
       },
     ],
@@ -67,7 +67,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'c2 has not read a stale value yet.',
         at: (story) => {
-          const done = noted(story, 'writeDone', 'c1')
+          const done = firstNoteAt(story, 'writeDone', 'c1')
           return done === null ? null : readOf(story, 'c2', 1, done.atUs)
         },
         say: '{node} reads {key}={value} from {server}: the two quorums had no replica in common.',
@@ -85,7 +85,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 90,
     goal: [
-      until(
+      holdsUntilGoal(
         850,
         'The reads have not finished, or the later one returned the older value.',
         'Both reads finished, and neither went back to an older value.',
@@ -116,7 +116,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'c1’s write is not done yet, or took too long.',
         at: (story) => {
-          const note = noted(story, 'writeDone', 'c1')
+          const note = firstNoteAt(story, 'writeDone', 'c1')
           return note !== null && note.atUs < 400 * MS ? note : null
         },
         say: '{server} acknowledges {key}={value}.',
@@ -136,7 +136,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c1 has not read a stale value after its write yet.',
-        at: (story) => noted(story, 'writeDone', 'c1') && readOf(story, 'c1', 1),
+        at: (story) => firstNoteAt(story, 'writeDone', 'c1') && readOf(story, 'c1', 1),
         say: '{node} reads {key}={value}: the read missed every replica that has the write.',
       },
     ],
@@ -155,7 +155,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c3 has not found a conflict yet.',
-        at: (story) => noted(story, 'merges', 'c3'),
+        at: (story) => firstNoteAt(story, 'merges', 'c3'),
         say: '{node} got {count} versions of the cart and merges them: {value}.',
       },
     ],
@@ -193,7 +193,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'n3 still has x=1.',
-        at: (story) => noted(story, 'stored', 'n3', 600 * MS),
+        at: (story) => firstNoteAt(story, 'stored', 'n3', 600 * MS),
         say: '{node} stores {key}={value}.',
       },
     ],
@@ -213,7 +213,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'n3 has no x=2, or somebody has read x.',
         at: (story) =>
-          story.history.some(({ f }) => f === 'read') ? null : noted(story, 'stored', 'n3', 800 * MS),
+          story.history.some(({ f }) => f === 'read') ? null : firstNoteAt(story, 'stored', 'n3', 800 * MS),
         say: '{node} stores {key}={value}, although nobody has asked for it.',
       },
     ],

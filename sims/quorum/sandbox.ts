@@ -8,7 +8,7 @@ import type { QuorumSystem } from './system.ts'
 const MAX_COPIES = 5
 
 /** Turns write-back off for R = 1 and on otherwise, because a read that writes back needs W replicas. */
-function withReadRepair({ title, options }: SettingControl): SettingControl {
+function withWriteBack({ title, options }: SettingControl): SettingControl {
   return {
     title,
     options: options.map((each) => ({
@@ -34,7 +34,7 @@ export const sandbox: Sandbox<QuorumSystem> = {
     const replicas = Math.min(MAX_COPIES, nodes.filter(({ process }) => process === 'replica').length)
     const copies = Math.min(replicas, Number(settings.n))
     return [
-      withReadRepair(countControl('Read quorum (R)', 'R', 'r', copies)),
+      withWriteBack(countControl('Read quorum (R)', 'R', 'r', copies)),
       countControl('Write quorum (W)', 'W', 'w', copies),
       countControl('Replicas (N)', 'N', 'n', replicas),
     ]

@@ -1,15 +1,15 @@
 // Settings for the quorum store, its network, its disks and its clients.
 
 import {
-  common,
+  commonSetting,
   defineSettings,
-  evenNetwork,
+  uniformNetwork,
   MS,
   type NetworkOptions,
   type SettingsFrom,
   type Swarm,
 } from '../../src/kit/index.ts'
-import { legsOf } from './latencyFits.ts'
+import { messageLatenciesOf } from './latencyFits.ts'
 
 export const settings = defineSettings([
   {
@@ -131,12 +131,12 @@ export const settings = defineSettings([
     ],
     help: 'Measured ones are fits of Bailis et al. (2012), different for writes, acknowledgements, reads and answers.',
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs', { min: 0 }),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs', { min: 0 }),
+  commonSetting('clientTimeoutUs', {
     default: 500 * MS,
     help: 'Without an answer for this long, a client gives up. It never retries, so the outcome of a write stays unknown.',
   }),
@@ -147,9 +147,9 @@ export const settings = defineSettings([
     default: false,
     help: 'Each operation goes to a random node. Otherwise a client always uses the same one.',
   },
-  common('workloadEveryUs'),
-  common('workloadReads'),
-  common('workloadKeys'),
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads'),
+  commonSetting('workloadKeys'),
   {
     key: 'workloadLevels',
     title: 'Consistency level',
@@ -167,8 +167,8 @@ export type QuorumSettings = SettingsFrom<typeof settings>
 
 export function network(settings: QuorumSettings): NetworkOptions {
   const { latencies } = settings
-  const even = evenNetwork(settings)
-  return latencies === 'uniform' ? even : { ...even, legs: () => legsOf(latencies) }
+  const even = uniformNetwork(settings)
+  return latencies === 'uniform' ? even : { ...even, legs: () => messageLatenciesOf(latencies) }
 }
 
 /** The values that chaos testing picks from. No combination should violate a guarantee that applies to it. */

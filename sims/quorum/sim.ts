@@ -17,7 +17,7 @@ import { own } from './cluster.ts'
 import { invariants } from './guarantees.ts'
 import { before } from './initialData.ts'
 import { observer } from './observer/observer.ts'
-import { answer, label } from './operations.ts'
+import { operationResultText, operationLabel } from './operations.ts'
 import { outcome } from './outcome.ts'
 import { client } from './protocol/client.ts'
 import type { Level } from './protocol/messages.ts'
@@ -32,21 +32,21 @@ import { metrics } from './view/metrics.ts'
 import { picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
-function at(level: Level, order: (history: readonly Operation[]) => Order): ActionSpec['order'] {
+function atLevel(level: Level, order: (history: readonly Operation[]) => Order): ActionSpec['order'] {
   return (_, history) => ({ ...order(history), level })
 }
 
 const actions = forClients<QuorumSystem>([
   WRITE,
   READ,
-  { id: 'read-one', title: 'Read at level one: one replica is enough', order: at('one', nextRead) },
-  { id: 'read-quorum', title: 'Read at level quorum: a majority, or fail', order: at('quorum', nextRead) },
-  { id: 'write-one', title: 'Write at level one: one replica, or fail', order: at('one', nextWrite) },
-  { id: 'write-any', title: 'Write at level any: a hint is enough', order: at('any', nextWrite) },
+  { id: 'read-one', title: 'Read at level one: one replica is enough', order: atLevel('one', nextRead) },
+  { id: 'read-quorum', title: 'Read at level quorum: a majority, or fail', order: atLevel('quorum', nextRead) },
+  { id: 'write-one', title: 'Write at level one: one replica, or fail', order: atLevel('one', nextWrite) },
+  { id: 'write-any', title: 'Write at level any: a hint is enough', order: atLevel('any', nextWrite) },
   {
     id: 'write-quorum',
     title: 'Write at level quorum: a majority, or fail',
-    order: at('quorum', nextWrite),
+    order: atLevel('quorum', nextWrite),
   },
 ])
 
@@ -95,7 +95,7 @@ export const sim = defineSim<QuorumSystem>({
       stored: ({ tone }) => ({ style: 'follows', hue: hueOf(tone) }),
       restarted: () => ({ style: 'follows', hue: null }),
     }),
-    operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
+    operation: (operation) => ({ label: operationLabel(operation), answer: operationResultText(operation) }),
   },
   narration: {
     words,

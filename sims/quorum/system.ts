@@ -4,7 +4,7 @@ import type * as kit from '../../src/kit/index.ts'
 import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
 import type { ClientDisk, ClientMemory } from './protocol/client.ts'
-import type { QuorumMessage, Why } from './protocol/messages.ts'
+import type { QuorumMessage, WriteReason } from './protocol/messages.ts'
 import type { Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
 import type { QuorumSettings } from './settings.ts'
@@ -14,7 +14,7 @@ import type { notes } from './view/words.ts'
 interface Fields
   extends Record<'replica' | 'from' | 'client' | 'server' | 'owner' | 'fallback' | 'peer', kit.NodeId>,
     Record<'key' | 'value' | 'old' | 'own' | 'latest' | 'other' | 'write' | 'order', string> {
-  why: Why | 'exchange'
+  why: WriteReason | 'exchange'
   op: 'read' | 'write'
   outcome: 'fail' | 'unknown'
 }

@@ -5,8 +5,8 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
-  haltedAs,
+  pluralize,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   type Operation,
@@ -38,15 +38,15 @@ export const account: AccountWords<RaftSystem> = {
   events: {
     candidate: (_, node) => ({
       text: `${node} started an election`,
-      repeats: (count) => `${counted(count, 'more election')} followed`,
+      repeats: (count) => `${pluralize(count, 'more election')} followed`,
       isMinor: true,
     }),
     elected: ({ votes }, node, { nodes }) => {
       const servers = serversIn(nodes)
       const { voters } = configurationOf(servers.find(({ id }) => id === node)!, servers)
       return {
-        text: `${node} won with ${votes} of ${counted(voters.length, 'vote')}`,
-        repeats: (count) => `A leader was elected ${counted(count, 'more time')}`,
+        text: `${node} won with ${votes} of ${pluralize(voters.length, 'vote')}`,
+        repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
       }
     },
     steppedDown: (_, node) => ({ subject: node, text: 'stepped down as leader' }),
@@ -105,11 +105,11 @@ function conditions(view: View): readonly Condition[] {
   const reaches = (from: NodeId) => (id: NodeId) => able.includes(id) && canTalk(view, from, id)
   const hubs = able.filter((id) => isQuorum(members, reaches(id), broken))
   if (hubs.length === 0) {
-    const running = voters.filter((id) => able.includes(id) && haltedAs(view, id) === null).length
+    const running = voters.filter((id) => able.includes(id) && haltedStatusOf(view, id) === null).length
     const needed = majorityOf(voters, broken)
     const reason =
       running < needed
-        ? `${running === 0 ? 'None' : `Only ${running}`} of ${counted(voters.length, 'voter')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
+        ? `${running === 0 ? 'None' : `Only ${running}`} of ${pluralize(voters.length, 'voter')} ${running > 1 ? '[are|were]' : '[is|was]'} available`
         : `No node [can|could] reach a majority${outgoing.length > 0 ? ' of both the old and the new voters' : ''}`
     return [stuck('noMajority', `${reason}, so nothing [can|could] commit`)]
   }
@@ -126,7 +126,7 @@ function conditions(view: View): readonly Condition[] {
     safe(
       isWhole
         ? `The leader, ${hub}, [reaches|reached] every voter`
-        : `${reached} of ${counted(voters.length, 'node')} still [form|formed] a majority`,
+        : `${reached} of ${pluralize(voters.length, 'node')} still [form|formed] a majority`,
     ),
   ]
 }
@@ -148,7 +148,7 @@ function reply(operation: Operation, view: View): string | null {
     .map(({ id }) => id)
   const absent = lacking.filter((id) => !canTalk(view, source.id, id))
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
-  return `Committed on ${voters.length - lacking.length} of ${counted(voters.length, 'node')}`
+  return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`
 }
 
 /** After a timeout, the reply may come from a different server than the one that the user chose. */

@@ -6,7 +6,7 @@ export function whyMayStall({ lossProbability }: RaftSettings): string | null {
   return Number(lossProbability) > 0 ? 'messages get lost' : null
 }
 
-export function whyMayStay({ checkQuorum }: RaftSettings): string | null {
+export function whyMayNotStepDown({ checkQuorum }: RaftSettings): string | null {
   return checkQuorum === true ? null : 'CheckQuorum is off'
 }
 

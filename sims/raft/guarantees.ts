@@ -2,7 +2,7 @@
 // observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { whyMayNotElect, whyMayStall, whyMayStay } from './guaranteeLimits.ts'
+import { whyMayNotElect, whyMayStall, whyMayNotStepDown } from './guaranteeLimits.ts'
 
 export const invariants = defineGuarantees([
   {
@@ -98,7 +98,7 @@ export const invariants = defineGuarantees([
     paper: 'dissertation §6.2',
     fields: ['leader', 'term', 'elapsedMs'],
     broken: '{leader} still leads term {term}, although no majority has answered it for {elapsedMs} ms',
-    unless: whyMayStay,
+    unless: whyMayNotStepDown,
   },
   {
     id: 'sameState',

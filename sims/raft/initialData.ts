@@ -1,11 +1,11 @@
 // The initial state implied by preloaded logs. Entries that all servers have count as applied. The others may or may
 // not ever be committed.
 
-import type { Before, Json } from '../../src/kit/index.ts'
+import type { InitialState, Json } from '../../src/kit/index.ts'
 import { execute, freshMachine, isWrite } from './protocol/machine.ts'
 import type { Disk, Entry } from './protocol/state.ts'
 
-export function before(disks: readonly Json[]): Before {
+export function before(disks: readonly Json[]): InitialState {
   const logs = (disks as unknown as readonly Disk[]).map(({ log }) => log)
   const [first = [], ...others] = logs
   const isEverywhere = (entry: Entry, index: number) => others.every((log) => log[index]?.term === entry.term)
@@ -15,11 +15,11 @@ export function before(disks: readonly Json[]): Before {
   first.slice(0, agreed).forEach((entry, index) => {
     if (isWrite(entry)) execute(machine, entry, index + 1)
   })
-  return { held: machine.values, unsettled: distinct(logs, agreed) }
+  return { held: machine.values, unsettled: distinctWrites(logs, agreed) }
 }
 
 /** The distinct writes from position `from` on. Entries with the same index and term are identical. */
-function distinct(logs: readonly (readonly Entry[])[], from: number): Before['unsettled'] {
+function distinctWrites(logs: readonly (readonly Entry[])[], from: number): InitialState['unsettled'] {
   const entries = new Map<string, Entry>()
   for (const log of logs)
     log.forEach((entry, index) => {

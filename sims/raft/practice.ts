@@ -1,6 +1,6 @@
 // Practice tasks based on the Raft lessons.
 
-import { broken, MS, until } from '../../src/kit/index.ts'
+import { violationGoal, MS, holdsUntilGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { isServer, leads, termsOf } from './scenarios/cluster.ts'
 import { operationPractice } from './scenarios/operations/practice.ts'
@@ -15,7 +15,7 @@ function secondLeader(story: Story): StoryNote<'elected'> | null {
 }
 
 /** Detects a split vote: the first candidacy that follows a term with several candidates and no leader. */
-function lostTerm(story: Story, fromUs: number): StoryNote<'candidate'> | null {
+function findSplitVote(story: Story, fromUs: number): StoryNote<'candidate'> | null {
   return story.first(
     'candidate',
     ({ fields, row }) => {
@@ -28,7 +28,7 @@ function lostTerm(story: Story, fromUs: number): StoryNote<'candidate'> | null {
   )
 }
 
-function answered(
+function findCompletion(
   story: Story,
   key: string,
   value: number,
@@ -51,7 +51,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'No new leader has replied to c1 yet.',
-        at: (story) => answered(story, 'x', 7, ({ fields }) => fields.server !== 'n1'),
+        at: (story) => findCompletion(story, 'x', 7, ({ fields }) => fields.server !== 'n1'),
         say: '{server} acknowledges {key}={value} to {node}. The write survived the failover.',
       },
     ],
@@ -67,7 +67,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 1, rules: 1 },
     start: { without: ['crash'] },
     fromMs: 405,
-    goal: [broken(invariants, 'noLostWrite', 'No acknowledged write is lost yet.')],
+    goal: [violationGoal(invariants, 'noLostWrite', 'No acknowledged write is lost yet.')],
     hints: [
       'Correct Raft never loses one. Which rule protects entries that a new leader does not know are committed?',
       'Followers learn only with the next heartbeat that an entry is committed. A leader may crash before that.',
@@ -81,7 +81,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 3 },
     fromMs: 0,
     goal: [
-      until(
+      holdsUntilGoal(
         1_000,
         'The first second is not over, or a leader was elected.',
         'In the first second no candidate has won a majority.',
@@ -103,7 +103,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'No term has been lost to a split vote yet.',
-        at: (story) => lostTerm(story, 300 * MS),
+        at: (story) => findSplitVote(story, 300 * MS),
         say: '{node} starts an election in term {term}: nobody had won the term before.',
       },
     ],
@@ -138,7 +138,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 1, settings: 1 },
     start: { without: ['cut', 'heal'] },
     fromMs: 290,
-    goal: [broken(invariants, 'freshReads', 'Every read has returned the latest value so far.')],
+    goal: [violationGoal(invariants, 'freshReads', 'Every read has returned the latest value so far.')],
     hints: [
       'c1 reads x from n1 at 2,200 ms. Until then n1 must not hear of x=7, which c2 writes on n3.',
       'Cut n1 off. It still does not answer: before a read it confirms with a majority that it is the leader.',
@@ -155,7 +155,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c1 is still waiting for x=3 to be acknowledged.',
-        at: (story) => answered(story, 'x', 3),
+        at: (story) => findCompletion(story, 'x', 3),
         say: '{server} acknowledges {key}={value} to {node}: a majority is up again, and no write was lost.',
       },
     ],
@@ -210,7 +210,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 2 },
     fromMs: 250,
     goal: [
-      until(
+      holdsUntilGoal(
         5_000,
         'The run is not over, or a leader has been deposed.',
         'The leader never changed: n5 could not depose it.',

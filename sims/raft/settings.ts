@@ -1,6 +1,6 @@
 // Settings for a Raft cluster, its network, its disks and its clients.
 
-import { common, defaultsOf, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
+import { commonSetting, defaultsOf, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
 /** One event changes at most this many entries at the end of a log. The observer relies on this bound. */
 export const MAX_ENTRIES_PER_MESSAGE = 64
@@ -131,16 +131,16 @@ export const settings = defineSettings([
     max: 600_000 * MS,
     help: 'A client session expires after this long without a write. At 0, sessions never expire.',
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
-  common('clientTimeoutUs'),
-  common('clientRetries'),
-  common('workloadEveryUs'),
-  common('workloadReads'),
-  common('workloadKeys'),
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
+  commonSetting('clientTimeoutUs'),
+  commonSetting('clientRetries'),
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads'),
+  commonSetting('workloadKeys'),
 ])
 
 export type RaftSettings = SettingsFrom<typeof settings>

@@ -11,7 +11,7 @@ import { before } from './initialData.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
 import { client } from './protocol/client.ts'
-import { foundersOf, isVoter } from './protocol/configuration.ts'
+import { initialVotersOf, isVoter } from './protocol/configuration.ts'
 import { raft } from './protocol/raft.ts'
 import { isRunning } from './protocol/state.ts'
 import { rules } from './rules.ts'
@@ -20,10 +20,10 @@ import { leaderDies } from './scenarios/leaderDies.ts'
 import { settings } from './settings.ts'
 import type { ActionSpec, NodeView, NoteCode, RaftSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
-import { label } from './view/entryText.ts'
+import { operationLabel } from './view/entryText.ts'
 import { COUNTED_NOTES, metrics } from './view/metrics.ts'
 import { nodeActions } from './view/nodeActions.ts'
-import { answer, picture } from './view/picture.ts'
+import { operationResultText, picture } from './view/picture.ts'
 import { matchNotes, readNote, words } from './view/words.ts'
 
 /** Settings for a single rack, where a failover takes tens of milliseconds. */
@@ -56,7 +56,7 @@ function leader(nodes: readonly NodeView[]): string | null {
 
 const ELECTORATE_NOTES: readonly NoteCode[] = ['configurationAdopted', 'configurationReverted', 'barred']
 const electorate: Electorate = {
-  first: foundersOf,
+  first: initialVotersOf,
   after(note) {
     const { code, fields } = readNote(note)
     if (code === 'barred') return []
@@ -174,7 +174,7 @@ export const sim = defineSim<RaftSystem>({
       conceded: lane('follows'),
       follows: lane('follows'),
     }),
-    operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
+    operation: (operation) => ({ label: operationLabel(operation), answer: operationResultText(operation) }),
   },
   narration: {
     words,

@@ -3,11 +3,11 @@
 import {
   type AccountView,
   type AccountWords,
-  absence,
+  unavailabilityReason,
   type Condition,
   canTalk,
-  counted,
-  haltedAs,
+  pluralize,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -16,7 +16,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { inCharge } from './actions.ts'
+import { findPrimary } from './actions.ts'
 import { explainBlockedFailover } from './diskLoss.ts'
 import { currentOf } from './protocol/master.ts'
 import type { Configuration } from './protocol/messages.ts'
@@ -48,7 +48,7 @@ export const account: AccountWords<ReplicationSystem> = {
         ? null
         : {
             text: `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`,
-            repeats: (count) => `${counted(count, 'more failover')} followed`,
+            repeats: (count) => `${pluralize(count, 'more failover')} followed`,
           },
     keeps(_, node, view) {
       const before = managerIn(view).disk.base?.members ?? []
@@ -82,7 +82,7 @@ export const account: AccountWords<ReplicationSystem> = {
   role(node, view) {
     if (managerIn(view).id === node) return 'the failover manager'
     const group = groupIn(view)
-    if (inCharge(view.nodes) === node && group?.members[0] === node)
+    if (findPrimary(view.nodes) === node && group?.members[0] === node)
       return group.shape === 'chain' ? 'the head' : 'the primary'
     return group?.shape === 'chain' && group.members.at(-1) === node ? 'the tail' : null
   },
@@ -109,7 +109,7 @@ function conditions(view: View): readonly Condition[] {
   if (group === null) return []
   const primary = group.members[0]!
   const { memory } = replicaNamed(view, primary)
-  if (memory === null || haltedAs(view, primary) !== null) return []
+  if (memory === null || haltedStatusOf(view, primary) !== null) return []
   const others = group.members.slice(1)
   const isChain = group.shape === 'chain'
   const absent = others.filter((id, i) => !canTalk(view, isChain ? group.members[i]! : primary, id))
@@ -133,7 +133,7 @@ function conditions(view: View): readonly Condition[] {
   const reason =
     group.acks === 0 || memory.isAsync
       ? `Async replication [does|did] not wait for ${listNodes([...new Set([...away, ...lagging])].sort())}`
-      : `Writes [need|needed] ${counted(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
+      : `Writes [need|needed] ${pluralize(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
   return [...stranded, safe(reason)]
 }
 
@@ -142,11 +142,11 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
   const { whenCutOff, failover, leaseUs } = view.settings
   const replicas = nodesRunning(view.nodes, 'replica')
   if (!replicas.some(({ id }) => canTalk(view, id, manager.id))) {
-    const running = replicas.filter(({ id }) => haltedAs(view, id) === null)
+    const running = replicas.filter(({ id }) => haltedStatusOf(view, id) === null)
     if (running.length === 0) return 'No replica [is|was] running'
     const hasLease = running.some(({ memory }) => memory!.leaseUntilUs > view.nowUs)
     if (hasLease || whenCutOff === 'answer') return null
-    return `Every lease [has|had] expired, and the failover manager [is|was] ${absence(view, manager.id)}`
+    return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
   }
   const change = manager.memory?.change
   // A failover first waits for the old lease to expire.

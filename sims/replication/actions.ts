@@ -8,7 +8,7 @@ function lastKey(history: readonly Operation[]): string {
   return history.findLast(({ f }) => f === 'write' || f === 'append')?.key ?? 'x'
 }
 
-const ofClients = forClients([
+const clientActions = forClients([
   WRITE,
   {
     id: 'read',
@@ -55,7 +55,7 @@ const ofClients = forClients([
 ])
 
 export const actions: readonly ActionSpec[] = [
-  ...ofClients,
+  ...clientActions,
   {
     id: 'promote',
     title: 'Promote to primary',
@@ -72,7 +72,7 @@ function believesItLeads({ disk, memory, id }: NodeView<'replica'>): boolean {
  * The current primary, or null. If several replicas consider themselves primary, returns the one with the highest
  * epoch.
  */
-export function inCharge(nodes: readonly NodeView[]): string | null {
+export function findPrimary(nodes: readonly NodeView[]): string | null {
   const leaders = nodesRunning(nodes, 'replica').filter(believesItLeads)
   leaders.sort((a, b) => b.memory!.configuration!.epoch - a.memory!.configuration!.epoch)
   return leaders[0]?.id ?? null

@@ -11,11 +11,11 @@ export function whyNotDurable(settings: ReplicationSettings): string | null {
   const { whenCutOff, conflicts } = settings
   if (whenCutOff === 'answer' && conflicts === 'lastWriter')
     return 'last write wins drops one of two conflicting writes'
-  return whyLogsMayPart(settings)
+  return whyLogsMayDiverge(settings)
 }
 
 /** Why replicas might commit different entries at the same index. null if their logs cannot diverge. */
-export function whyLogsMayPart(settings: ReplicationSettings): string | null {
+export function whyLogsMayDiverge(settings: ReplicationSettings): string | null {
   const { protocol, acks, semiSyncTimeoutUs, failover } = settings
   if (protocol === 'chain') return null
   if (acks === 'none') return 'writes are acknowledged before another replica has them'
@@ -47,7 +47,7 @@ export function whyNoSession(settings: ReplicationSettings): string | null {
   return whyNotOneHistory(settings)
 }
 
-export function whyNotOnce(settings: ReplicationSettings): string | null {
+export function whyNotExactlyOnce(settings: ReplicationSettings): string | null {
   const { whenCutOff } = settings
   return whenCutOff === 'answer' ? 'both sides of a partition may accept the same write' : null
 }

@@ -2,7 +2,7 @@
 // them after every event. Some apply only under certain settings.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { whyLogsMayPart, whyNoSession, whyNotDurable, whyNotFresh, whyNotOnce } from './guaranteeLimits.ts'
+import { whyLogsMayDiverge, whyNoSession, whyNotDurable, whyNotFresh, whyNotExactlyOnce } from './guaranteeLimits.ts'
 
 export const invariants = defineGuarantees([
   {
@@ -49,7 +49,7 @@ export const invariants = defineGuarantees([
     fields: ['replica', 'index', 'write', 'otherWrite'],
     broken:
       '{replica} has committed {write} as entry {index}, where another replica had committed {otherWrite}',
-    unless: whyLogsMayPart,
+    unless: whyLogsMayDiverge,
   },
   {
     id: 'exactlyOnce',
@@ -58,7 +58,7 @@ export const invariants = defineGuarantees([
     paper: 'Budhiraja et al. 1993, Pb4',
     fields: ['replica', 'client', 'sequenceNum', 'index'],
     broken: '{replica} executed request {sequenceNum} of {client} a second time, at index {index}',
-    unless: whyNotOnce,
+    unless: whyNotExactlyOnce,
   },
   {
     id: 'readYourWrites',

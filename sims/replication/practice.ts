@@ -1,7 +1,7 @@
 // Practice tasks based on the replication and failover lessons.
 
 import { isWaiting, MS, operation } from '../../src/kit/index.ts'
-import { told } from './scenarios/cluster.ts'
+import { completionWithValue } from './scenarios/cluster.ts'
 import type { GoalPart, Practice, Story } from './system.ts'
 
 const writeLost: GoalPart = {
@@ -11,7 +11,7 @@ const writeLost: GoalPart = {
 }
 
 /** A goal that is met when the client receives this value before `untilMs`. */
-function toldIn(
+function receivesValueGoal(
   client: string,
   value: number | string,
   missing: string,
@@ -19,7 +19,7 @@ function toldIn(
   untilMs = 60_000,
 ): GoalPart {
   const at = (story: Story) => {
-    const note = told(story, client, value)
+    const note = completionWithValue(story, client, value)
     return note !== null && note.atUs < untilMs * MS ? note : null
   }
   return { missing, at, say }
@@ -48,7 +48,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 390,
     goal: [
-      toldIn(
+      receivesValueGoal(
         'c2',
         7,
         'c2 has not read x=7 yet.',
@@ -68,7 +68,7 @@ export const practice: readonly Practice[] = [
     start: { without: ['crash'] },
     fromMs: 20,
     goal: [
-      toldIn(
+      receivesValueGoal(
         'c1',
         4,
         'x=4 has not been acknowledged before 400 ms.',
@@ -89,7 +89,7 @@ export const practice: readonly Practice[] = [
     start: { without: ['promote'] },
     fromMs: 395,
     goal: [
-      toldIn(
+      receivesValueGoal(
         'c2',
         7,
         'c2 has not read x=7 yet.',
@@ -110,7 +110,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'x=7 has not been both acknowledged and replicated.',
-        at: (story) => (story.count('writeLost') === 0 ? told(story, 'c1', 7) : null),
+        at: (story) => (story.count('writeLost') === 0 ? completionWithValue(story, 'c1', 7) : null),
         say: '{server} acknowledges {key}={value}, and nothing was lost.',
       },
     ],
@@ -126,7 +126,7 @@ export const practice: readonly Practice[] = [
     allowed: { settings: 1 },
     fromMs: 50,
     goal: [
-      toldIn(
+      receivesValueGoal(
         'c1',
         3,
         'x=3 has not been acknowledged before 800 ms.',
@@ -189,7 +189,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c1 has no OK for x=1 yet.',
-        at: (story) => told(story, 'c1', 1),
+        at: (story) => completionWithValue(story, 'c1', 1),
         say: '{server} acknowledges {key}={value}, although it is cut off: available, but not consistent.',
       },
     ],
@@ -232,7 +232,7 @@ export const practice: readonly Practice[] = [
     start: { without: ['clock'] },
     fromMs: 650,
     goal: [
-      toldIn(
+      receivesValueGoal(
         'c2',
         1,
         'c2 has not read x=1 yet.',
@@ -282,7 +282,7 @@ export const practice: readonly Practice[] = [
       {
         missing: 'c1’s retry has not succeeded yet.',
         at: (story) =>
-          story.count('retries', ({ atUs }) => atUs > 300 * MS) > 0 ? told(story, 'c1', 7) : null,
+          story.count('retries', ({ atUs }) => atUs > 300 * MS) > 0 ? completionWithValue(story, 'c1', 7) : null,
         say: '{server} acknowledges {key}={value}.',
       },
     ],
@@ -297,7 +297,7 @@ export const practice: readonly Practice[] = [
     task: 'Change one setting so that c2 does not read the stale x=5.',
     allowed: { settings: 1 },
     fromMs: 330,
-    goal: [toldIn('c2', 7, 'c2 has not read x=7 yet.', '{node} reads {key}={value} from {server}.')],
+    goal: [receivesValueGoal('c2', 7, 'c2 has not read x=7 yet.', '{node} reads {key}={value} from {server}.')],
     hints: [
       'n1 has x=7, but does not know yet that the write has reached the end of the chain.',
       'Which server in a chain holds only committed writes?',
@@ -313,7 +313,7 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'c2 has not read x=1 after the deletion.',
-        at: (story) => told(story, 'c2', 1, 1_200 * MS),
+        at: (story) => completionWithValue(story, 'c2', 1, 1_200 * MS),
         say: '{node} reads {key}={value}: restoring the backup brought it back.',
       },
     ],

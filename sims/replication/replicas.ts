@@ -15,7 +15,7 @@ export function replicasIn(view: PictureView): readonly Replica[] {
  * The current primary: of the replicas that consider themselves the active primary, the one with the highest epoch.
  * null if there is none.
  */
-export function chiefOf(replicas: readonly Replica[]): LiveReplica | null {
+export function activePrimaryOf(replicas: readonly Replica[]): LiveReplica | null {
   const able = replicas.filter(
     (each): each is LiveReplica => each.memory?.isActive === true && isFirst(each as LiveReplica, each.id),
   )
@@ -41,7 +41,7 @@ export function isCutOffAt(replica: Replica): boolean {
 
 /** The number of entries that the primary has committed and this replica has not applied. */
 export function lagOf(replica: Replica, replicas: readonly Replica[]): number {
-  const chief = chiefOf(replicas)
+  const chief = activePrimaryOf(replicas)
   if (chief === null || replica.memory === null) return 0
   return Math.max(0, chief.memory.commitIndex - replica.memory.machine.applied)
 }

@@ -1,7 +1,7 @@
 // The replication sandbox: when a write is acknowledged, and where reads go.
 
 import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
-import { whyLogsMayPart } from './guaranteeLimits.ts'
+import { whyLogsMayDiverge } from './guaranteeLimits.ts'
 import type { ReplicationSettings } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 
@@ -42,7 +42,7 @@ const PARTITION: SettingControl = {
 
 function guarantee(settings: ReplicationSettings): string {
   const { reads, whenCutOff, conflicts } = settings
-  const isDurable = whyLogsMayPart(settings) === null
+  const isDurable = whyLogsMayDiverge(settings) === null
   if (whenCutOff === 'answer') {
     const fate = conflicts === 'lastWriter' ? 'one of two conflicting writes is lost' : 'writes can conflict'
     return `Isolated nodes keep serving, so ${fate}.${isDurable ? '' : ' A failover can lose writes.'}`

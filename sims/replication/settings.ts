@@ -1,6 +1,6 @@
 // The settings for replicas, master, network, disks and clients, and the number of acks that a write needs under them.
 
-import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
 /** How many replicas besides the primary must have a write on disk before it is acknowledged to the client. */
 export function acksFor(
@@ -157,11 +157,11 @@ export const settings = defineSettings([
     max: 10_000 * MS,
     help: 'How often replicas report to the failover manager, and resend entries that were not acknowledged.',
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
   {
     key: 'queryUs',
     title: 'Read service time',
@@ -189,13 +189,13 @@ export const settings = defineSettings([
     max: 1_000 * MS,
     help: 'At the other replicas.',
   },
-  common('clientTimeoutUs', {
+  commonSetting('clientTimeoutUs', {
     help: 'Without an answer for this long, a client retries at the next replica, with the same idempotency key.',
   }),
-  common('clientRetries'),
-  common('workloadEveryUs'),
-  common('workloadReads'),
-  common('workloadKeys'),
+  commonSetting('clientRetries'),
+  commonSetting('workloadEveryUs'),
+  commonSetting('workloadReads'),
+  commonSetting('workloadKeys'),
 ])
 
 export type ReplicationSettings = SettingsFrom<typeof settings> & {

@@ -8,7 +8,7 @@ import {
   noteReader,
   withOwn,
 } from '../../src/kit/index.ts'
-import { actions, inCharge } from './actions.ts'
+import { actions, findPrimary } from './actions.ts'
 import { own } from './cluster.ts'
 import { invariants } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
@@ -24,14 +24,14 @@ import type { ReplicationSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { label } from './view/operationText.ts'
-import { answer, picture } from './view/picture.ts'
+import { resultText, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 /**
  * Chaos corner case: a fast network and fast disks, with leases so short that a failover takes only a few message
  * delays.
  */
-const QUICK = {
+const FAST_FAILOVER = {
   leaseUs: 15_000,
   heartbeatUs: 4_000,
   latencyMinUs: 200,
@@ -40,7 +40,7 @@ const QUICK = {
 }
 
 /** Chaos corner case: leases so long that the clock drift during one exceeds the duration of a failover. */
-const LONG = { ...QUICK, leaseUs: 1_000_000, heartbeatUs: 20_000 }
+const LONG_LEASES = { ...FAST_FAILOVER, leaseUs: 1_000_000, heartbeatUs: 20_000 }
 
 const { matchNotes } = noteReader<ReplicationSystem['notes']>(words)
 
@@ -104,14 +104,14 @@ export const sim = defineSim<ReplicationSystem>({
       latencyMaxUs: [6_000, 15_000, 30_000],
       diskSyncUs: [200, 1_000, 30_000],
     },
-    corners: [{}, {}, {}, {}, QUICK, LONG],
+    corners: [{}, {}, {}, {}, FAST_FAILOVER, LONG_LEASES],
     chaosTopologies: [null, null, null, topology(2, 2), topology(7, 3)],
     chaosOrders: [{ name: 'promote' }],
   },
   controls: { sandbox: () => import('./sandbox.ts').then(({ sandbox }) => sandbox), actions },
   messages: { describe, look, arrival },
   view: {
-    leader: inCharge,
+    leader: findPrimary,
     legend: {
       committed: 'applied',
       pending: 'not applied yet',
@@ -131,7 +131,7 @@ export const sim = defineSim<ReplicationSystem>({
       restarted: laneOf('follows'),
       follows: laneOf('follows'),
     }),
-    operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
+    operation: (operation) => ({ label: label(operation), answer: resultText(operation) }),
   },
   narration: {
     words,

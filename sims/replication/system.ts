@@ -7,7 +7,7 @@ import type { ClientMemory } from './protocol/client.ts'
 import type { MasterDisk, MasterMemory } from './protocol/master.ts'
 import type { Op, ReplicationMessage } from './protocol/messages.ts'
 import type { Disk, Memory } from './protocol/state.ts'
-import type { Place } from './protocol/views.ts'
+import type { ReplicaRole } from './protocol/views.ts'
 import type { rules } from './rules.ts'
 import type { ReplicationSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
@@ -22,7 +22,7 @@ interface Fields
   why: Reason
   op: Op | 'resolve'
   result: `${Op}Done`
-  role: Place
+  role: ReplicaRole
   policy: ReplicationSettings['conflicts']
   isPrimary: boolean
 }

@@ -51,7 +51,7 @@ export const powerCut: kit.Scenario<System> = {
     claims: [kit.breaks('noLostWrite', 'the acknowledged write is lost')],
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     {
       text: 'c1 is answered after the restart',
       holds: (story) => (answered(story)?.atUs ?? 0) > 60 * kit.MS,

@@ -3,9 +3,9 @@
 import * as kit from '../../src/kit/index.ts'
 
 export const settings = kit.defineSettings([
-  kit.common('latencyMinUs', { default: 1_000 }),
-  kit.common('latencyMaxUs', { default: 3_000 }),
-  kit.common('diskSyncUs', { default: 10_000 }),
-  kit.common('clientTimeoutUs', { default: 50_000, help: 'A client retries after this long.' }),
-  kit.common('workloadEveryUs'),
+  kit.commonSetting('latencyMinUs', { default: 1_000 }),
+  kit.commonSetting('latencyMaxUs', { default: 3_000 }),
+  kit.commonSetting('diskSyncUs', { default: 10_000 }),
+  kit.commonSetting('clientTimeoutUs', { default: 50_000, help: 'A client retries after this long.' }),
+  kit.commonSetting('workloadEveryUs'),
 ])

@@ -6,9 +6,9 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  counted,
+  pluralize,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -52,7 +52,7 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
 
 const were = (count: number) => (count === 1 ? 'was' : 'were')
 const because = (why: unknown) => (String(why) in ABORT_REASONS ? `: ${ABORT_REASONS[String(why)]}` : '')
-const past = (outcome: string | null) => (outcome === 'commit' ? 'committed' : 'aborted')
+const pastTense = (outcome: string | null) => (outcome === 'commit' ? 'committed' : 'aborted')
 
 /** Events of the Raft cluster that stores replicated decisions. */
 const RAFT_EVENTS = {
@@ -64,7 +64,7 @@ export const account: AccountWords<TransactionsSystem> = {
     ...RAFT_EVENTS,
     cancels: ({ tx, why }, node) => ({
       text: `${node} aborted transaction ${tx}${because(why)}`,
-      repeats: (count) => `${counted(count, 'more transaction')} ${were(count)} aborted before the vote`,
+      repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} aborted before the vote`,
     }),
     decides: ({ tx, outcome }, node) =>
       outcome === 'abort' ? { text: `${node} decided to abort transaction ${tx}` } : null,
@@ -74,24 +74,24 @@ export const account: AccountWords<TransactionsSystem> = {
         ? null
         : {
             topic: `recovers ${node}`,
-            text: `${node} found ${counted(inDoubt + open, 'unfinished transaction')} in its log${nameUnfinished(view, node)}`,
+            text: `${node} found ${pluralize(inDoubt + open, 'unfinished transaction')} in its log${nameUnfinished(view, node)}`,
           },
     presumes: ({ tx, outcome }, node) => ({
       text: `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
     }),
     tellsInquirer: ({ from, tx, outcome }, node) => ({
-      text: `${node} told ${from} that ${tx} had ${past(outcome)}`,
+      text: `${node} told ${from} that ${tx} had ${pastTense(outcome)}`,
     }),
     tellsPeer: ({ from, tx, outcome }, node) => ({
-      text: `${node} told ${from} that ${tx} had ${past(outcome)}`,
+      text: `${node} told ${from} that ${tx} had ${pastTense(outcome)}`,
     }),
     abortsAlone: ({ tx }, node) => ({ text: `${node} aborted ${tx} on its own, despite its yes vote` }),
     finishesAlone: ({ tx, outcome }, node) => ({
-      text: `${node} ${past(outcome)} ${tx} without the coordinator`,
+      text: `${node} ${pastTense(outcome)} ${tx} without the coordinator`,
     }),
     takesOver: ({ tx }, node) => ({ text: `${node} took over transaction ${tx}` }),
     clusterSays: ({ tx, outcome }, node) => ({
-      text: `${node} learned from the Raft cluster that ${tx} had ${past(outcome)}`,
+      text: `${node} learned from the Raft cluster that ${tx} had ${pastTense(outcome)}`,
     }),
     endsCircle: ({ tx }, node) => ({ text: `${node} aborted ${tx} to end a deadlock` }),
     asksStep: ({ tx, site, attempt }, node) =>
@@ -117,13 +117,13 @@ export const account: AccountWords<TransactionsSystem> = {
   reply,
   harms: {
     inconsistentOutcomes: (n) =>
-      `${counted(n, 'transaction')} committed at one participant and aborted at another`,
-    lostUpdates: (n) => `${counted(n, 'update')} ${were(n)} lost`,
-    abortedButApplied: (n) => `${counted(n, 'request')} ${were(n)} reported as aborted but took effect`,
-    doubleCharges: (n) => `${counted(n, 'order')} ${were(n)} charged twice`,
-    chargedButAborted: (n) => `${counted(n, 'failed order')} ${were(n)} charged anyway`,
-    oversold: (n) => `${counted(n, 'item')} ${were(n)} oversold`,
-    partialResults: (n) => `${counted(n, 'audit')} saw a wrong total`,
+      `${pluralize(n, 'transaction')} committed at one participant and aborted at another`,
+    lostUpdates: (n) => `${pluralize(n, 'update')} ${were(n)} lost`,
+    abortedButApplied: (n) => `${pluralize(n, 'request')} ${were(n)} reported as aborted but took effect`,
+    doubleCharges: (n) => `${pluralize(n, 'order')} ${were(n)} charged twice`,
+    chargedButAborted: (n) => `${pluralize(n, 'failed order')} ${were(n)} charged anyway`,
+    oversold: (n) => `${pluralize(n, 'item')} ${were(n)} oversold`,
+    partialResults: (n) => `${pluralize(n, 'audit')} saw a wrong total`,
   },
 }
 
@@ -153,7 +153,7 @@ function reply(operation: Operation, view: View): string | null {
 
 function findDoubts(view: View): readonly Condition[] {
   const doubts = nodesRunning(view.nodes, 'participant')
-    .filter(({ id }) => haltedAs(view, id) === null)
+    .filter(({ id }) => haltedStatusOf(view, id) === null)
     .flatMap(({ id, memory }) => Object.values(memory!.tasks).map((task) => ({ id, task })))
     .filter(({ task }) => task.phase === 'prepared' && view.nowUs - task.doubtUs >= NORMAL_DOUBT_US)
     .filter(({ id, task }) => !canTalk(view, id, task.coordinator))
@@ -174,7 +174,7 @@ function findOpenSagas(view: View): readonly Condition[] {
   const waiting = (tx: string, site: NodeId) =>
     stuck('openSaga', `Saga ${tx} [is|was] unfinished and [waits|waited] for ${describeAbsent(view, [site])}`)
   return view.nodes.filter(isSite).flatMap(({ id, disk, memory }) => {
-    if (haltedAs(view, id) === null)
+    if (haltedStatusOf(view, id) === null)
       return Object.values(memory!.sagas).flatMap(({ tx, parts, step }) => {
         const site = parts[step]?.site
         return site === undefined || canTalk(view, id, site) ? [] : [waiting(tx, site)]
@@ -189,7 +189,7 @@ function findWaitingClients(view: View): readonly Condition[] {
   const waiting = nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) =>
     memory?.wish &&
     view.nowUs - view.history[memory.operation]!.invokedUs >= NORMAL_DOUBT_US &&
-    haltedAs(view, id) === null &&
+    haltedStatusOf(view, id) === null &&
     !canTalk(view, id, memory.coordinator)
       ? [{ id, server: memory.coordinator }]
       : [],

@@ -4,7 +4,7 @@ import {
   CLIENT_KIND,
   type ClusterNode,
   nodeKind,
-  type Objection,
+  type ClusterProblem,
   type OwnCluster,
   ofKind,
 } from '../../src/kit/index.ts'
@@ -29,7 +29,7 @@ export const own: OwnCluster = {
     ],
   },
   first: ['coordinator', ...SHOP],
-  objection,
+  objection: checkClientNames,
   equip: (node, nodes) => (node.kind === 'participant' ? { disk: diskWith(rowsOf(node, nodes)) } : {}),
   settings: {
     lockTimeoutUs: 600_000,
@@ -68,7 +68,7 @@ export const own: OwnCluster = {
   },
 }
 
-function objection(nodes: readonly ClusterNode[]): Objection | null {
+function checkClientNames(nodes: readonly ClusterNode[]): ClusterProblem | null {
   const node = ofKind(nodes, 'client').find(({ id }) => !isCard(id))
   return node === undefined
     ? null

@@ -13,7 +13,7 @@ const onlyTwoPhase = (settings: TransactionSettings) =>
 const onlySaga = (settings: TransactionSettings) => (isSaga(settings) ? null : 'this protocol is not a saga')
 const onlyPaxos = (settings: TransactionSettings) =>
   settings.protocol === 'paxosCommit' ? null : 'only Paxos Commit has acceptors'
-const losesNone = (settings: TransactionSettings) =>
+const unlessLossy = (settings: TransactionSettings) =>
   settings.lossProbability > 0 ? 'messages get lost' : null
 
 export const invariants = defineGuarantees([
@@ -51,7 +51,7 @@ export const invariants = defineGuarantees([
     paper: AC,
     fields: ['tx'],
     broken: '{tx} was aborted, although there was no failure and all voted yes',
-    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? losesNone(settings),
+    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? unlessLossy(settings),
   },
   {
     id: 'ac5',
@@ -61,7 +61,7 @@ export const invariants = defineGuarantees([
     paper: AC,
     fields: ['site', 'tx'],
     broken: '{site} still does not know the outcome of {tx}, long after the last fault',
-    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? losesNone(settings),
+    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? unlessLossy(settings),
   },
   {
     id: 'oneValue',

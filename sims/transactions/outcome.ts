@@ -3,7 +3,7 @@
 
 import {
   completionOf,
-  counted,
+  pluralize,
   type Detail,
   type Findings,
   harmfulDetail,
@@ -30,12 +30,12 @@ export function outcome(view: View): Findings {
     duplicateWrites: duplicated,
     details: [
       inconsistentOutcomes(view),
-      harmfulDetail('lostUpdates', 'lost updates', overwrites, counted(overwrites.count, 'lost update')),
+      harmfulDetail('lostUpdates', 'lost updates', overwrites, pluralize(overwrites.count, 'lost update')),
       harmfulDetail(
         'abortedButApplied',
         'aborted but applied',
         applied,
-        `${counted(applied.count, 'request')} reported as aborted but applied`,
+        `${pluralize(applied.count, 'request')} reported as aborted but applied`,
       ),
       doubleCharges(view.truth, duplicated.explanation),
       chargedButAborted(view),
@@ -53,7 +53,7 @@ export function outcome(view: View): Findings {
 function inconsistentOutcomes(view: View): Detail {
   const { parted: count, ledger } = view.truth
   const explanation = view.settings.protocol === 'threePhase' ? THREE_PHASE : null
-  const text = `${counted(count, 'transaction')} committed at one participant and aborted at another`
+  const text = `${pluralize(count, 'transaction')} committed at one participant and aborted at another`
   const detail = harmfulDetail(
     'inconsistentOutcomes',
     'inconsistent outcomes',
@@ -70,7 +70,7 @@ function doubleCharges(
   const incidents = { count, first: ledger.first.doubleCharge, explanation }
   return measuredIf(
     hasProvider,
-    harmfulDetail('doubleCharges', 'double charges', incidents, counted(count, 'double charge')),
+    harmfulDetail('doubleCharges', 'double charges', incidents, pluralize(count, 'double charge')),
   )
 }
 
@@ -84,7 +84,7 @@ function chargedButAborted({ truth, nodes, history }: View): Detail {
   const orders = history.filter(
     (each) => each.outcome === 'fail' && charged.has(truth.ledger.requests[each.id]!.request),
   )
-  const text = `${counted(orders.length, 'failed order')} charged and not refunded`
+  const text = `${pluralize(orders.length, 'failed order')} charged and not refunded`
   return measuredIf(
     truth.hasProvider,
     harmfulDetail('chargedButAborted', 'failed orders charged', incidentsAt(orders.map(completionOf)), text),
@@ -95,7 +95,7 @@ function oversoldItems(truth: Truth): Detail {
   const incidents = { count: oversold(truth), first: truth.ledger.first.oversold, explanation: null }
   return measuredIf(
     ITEM in truth.initial,
-    harmfulDetail('oversold', 'oversold items', incidents, `${counted(incidents.count, 'item')} oversold`),
+    harmfulDetail('oversold', 'oversold items', incidents, `${pluralize(incidents.count, 'item')} oversold`),
   )
 }
 
@@ -110,7 +110,7 @@ function partialResults({ truth, history }: View): Detail {
     'partialResults',
     'wrong audit totals',
     audits,
-    `${counted(audits.count, 'read')} saw a wrong total`,
+    `${pluralize(audits.count, 'read')} saw a wrong total`,
   )
 }
 

@@ -1,6 +1,6 @@
 // Practice tasks based on the distributed transaction lessons.
 
-import { broken, MS, operation, type Row } from '../../src/kit/index.ts'
+import { violationGoal, MS, operation, type Row } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { isOf, lastOf } from './scenarios/cluster.ts'
 import type { GoalPart, Practice, Story } from './system.ts'
@@ -102,7 +102,7 @@ export const practice: readonly Practice[] = [
     allowed: { faults: 1 },
     start: { without: ['cut', 'heal'] },
     fromMs: 80,
-    goal: [broken(invariants, 'ac1', 'Nobody has decided differently from the others yet.')],
+    goal: [violationGoal(invariants, 'ac1', 'Nobody has decided differently from the others yet.')],
     hints: [
       'In three-phase commit, participants that time out decide on their own. That is safe after a crash, but not in a partition.',
       'The stock database gets the pre-commit first. Isolate card and courier right after that.',
@@ -202,7 +202,7 @@ export const practice: readonly Practice[] = [
     fromMs: 45,
     goal: [
       {
-        ...broken(invariants, 'notOversold', 'The seat has not been sold twice.'),
+        ...violationGoal(invariants, 'notOversold', 'The seat has not been sold twice.'),
         say: '{client} is told that it has the seat, and it was sold already.',
       },
     ],
@@ -268,7 +268,7 @@ export const practice: readonly Practice[] = [
     fromMs: 60,
     goal: [
       {
-        ...broken(invariants, 'chargedOnce', 'c1 has not been charged twice.'),
+        ...violationGoal(invariants, 'chargedOnce', 'c1 has not been charged twice.'),
         say: '{card} has been charged twice for one order, under two keys.',
       },
     ],

@@ -1,6 +1,6 @@
 // The settings for transactions, coordinators, the network, disks and clients.
 
-import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { settings as raftSettings } from './raft.ts'
 
 const RAFT_KEYS = [
@@ -309,17 +309,17 @@ export const settings = defineSettings([
     ],
     help: 'Without the reservation, two customers could both see the last item.',
   },
-  common('latencyMinUs'),
-  common('latencyMaxUs'),
-  common('lossProbability'),
-  common('duplicateProbability'),
-  common('diskSyncUs'),
-  common('clientTimeoutUs', {
+  commonSetting('latencyMinUs'),
+  commonSetting('latencyMaxUs'),
+  commonSetting('lossProbability'),
+  commonSetting('duplicateProbability'),
+  commonSetting('diskSyncUs'),
+  commonSetting('clientTimeoutUs', {
     default: 1_000 * MS,
     help: 'Without a response for this long, a client retries with the same idempotency key.',
   }),
-  common('clientRetries'),
-  common('workloadEveryUs'),
+  commonSetting('clientRetries'),
+  commonSetting('workloadEveryUs'),
   {
     key: 'workload',
     title: 'Workload',
@@ -332,11 +332,11 @@ export const settings = defineSettings([
     ],
     help: 'What clients send automatically, in addition to audits.',
   },
-  common('workloadReads', {
+  commonSetting('workloadReads', {
     default: 0.2,
     help: 'The fraction of automatic operations that are audits: they add up all accounts.',
   }),
-  common('workloadKeys', { help: 'The number of accounts, spread over the participants.' }),
+  commonSetting('workloadKeys', { help: 'The number of accounts, spread over the participants.' }),
   // Raft settings, used only if the topology has Raft servers.
   ...raftSettings.filter(isOffered),
 ])

@@ -9,18 +9,18 @@ import { outcome } from './outcome.ts'
 import { client } from './protocol/client.ts'
 import { provider } from './protocol/payment/provider.ts'
 import { isAnswered } from './protocol/requests.ts'
-import { siteNamed } from './protocol/site.ts'
+import { createSiteProcess } from './protocol/site.ts'
 import { raft } from './raft.ts'
 import { rules } from './rules.ts'
 import { shop, topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
-import { paidTopology } from './scenarios/paid.ts'
+import { providerTopology } from './scenarios/paid.ts'
 import { settings, type TransactionSettings } from './settings.ts'
 import type { TransactionsSystem } from './system.ts'
 import { decisions } from './view/decisions.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
-import { answer, label, picture } from './view/picture.ts'
+import { resultText, label, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 const actions = forClients([
@@ -94,8 +94,8 @@ export const sim = defineSim<TransactionsSystem>({
   },
   protocol: {
     processes: {
-      participant: siteNamed('participant'),
-      coordinator: siteNamed('coordinator'),
+      participant: createSiteProcess('participant'),
+      coordinator: createSiteProcess('coordinator'),
       server: raft,
       provider,
       client,
@@ -137,7 +137,7 @@ export const sim = defineSim<TransactionsSystem>({
       diskSyncUs: [200, 1_000, 30_000],
     },
     chaosTopologies: [
-      ...[null, null, null, paidTopology(2, 2, shop(50)), paidTopology(2, 2, shop(50))],
+      ...[null, null, null, providerTopology(2, 2, shop(50)), providerTopology(2, 2, shop(50))],
       topology(SMALL, 2),
       topology(LARGE, 4, 2),
     ],
@@ -164,7 +164,7 @@ export const sim = defineSim<TransactionsSystem>({
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
-    operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
+    operation: (operation) => ({ label: label(operation), answer: resultText(operation) }),
   },
   narration: {
     words,

@@ -3,7 +3,7 @@
 
 import type { Lab } from '../lab/remote/lab.ts'
 
-const AT_REST_MS = 3000
+const REGISTER_DELAY_MS = 3000
 
 export function keepOffline(lab: Lab): void {
   // Skip this in development and in the single-file build.
@@ -11,7 +11,7 @@ export function keepOffline(lab: Lab): void {
   const stop = lab.subscribe(() => {
     if (lab.getState().status !== 'ready') return
     stop()
-    setTimeout(() => void register().catch(() => {}), AT_REST_MS)
+    setTimeout(() => void register().catch(() => {}), REGISTER_DELAY_MS)
   })
 }
 

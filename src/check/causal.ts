@@ -9,21 +9,21 @@ import { type Link, link, shortestCycle } from './cycle.ts'
 import type { Event } from './facts.ts'
 import { isOpen } from './history.ts'
 import { Reach } from './reach.ts'
-import { listedLinks, seenLinks, sessionLinks, sessionsOf } from './sessions.ts'
+import { listOrderLinks, readsFromLinks, sessionLinks, sessionsOf } from './sessions.ts'
 
 export const CAUSALITIES = ['causal', 'causal-convergence', 'causal-memory'] as const
 export type Causality = (typeof CAUSALITIES)[number]
 
 /** Returns a cycle of links that violates the given model, or null if there is none. */
-export function brokenCausality(events: readonly Event[], causality: Causality): readonly Link[] | null {
-  const causes = [...sessionLinks(sessionsOf(events)), ...seenLinks(events)]
+export function findCausalViolation(events: readonly Event[], causality: Causality): readonly Link[] | null {
+  const causes = [...sessionLinks(sessionsOf(events)), ...readsFromLinks(events)]
   const circle = shortestCycle(events.length, causes)
   if (circle !== null) return circle
   const past = new Reach(events.length, causes)
   if (causality === 'causal') return firstBrokenRead(events, causes, past)
   if (causality === 'causal-memory') return firstBrokenSession(events, causes, past)
-  const demands = events.flatMap((read) => demandsOn(read, events, past))
-  return shortestCycle(events.length, [...causes, ...demands, ...listedLinks(events)])
+  const demands = events.flatMap((read) => constraintsFromRead(read, events, past))
+  return shortestCycle(events.length, [...causes, ...demands, ...listOrderLinks(events)])
 }
 
 /** Checks each read independently. Returns the cycle for the first violation, or null. */
@@ -33,20 +33,20 @@ function firstBrokenRead(
   past: Reach,
 ): readonly Link[] | null {
   for (const read of events) {
-    const links = [...demandsOn(read, events, past), ...listedLinks([read])]
-    const isBroken = links.some(({ from, to }) => past.has(to, from)) || isListedAmiss(read, past)
+    const links = [...constraintsFromRead(read, events, past), ...listOrderLinks([read])]
+    const isBroken = links.some(({ from, to }) => past.has(to, from)) || isListOutOfCausalOrder(read, past)
     if (isBroken) return shortestCycle(events.length, [...causes, ...links])
   }
   return null
 }
 
 /** True if a list read returned an item after another item that it causally precedes. */
-function isListedAmiss({ isList, saw }: Event, past: Reach): boolean {
+function isListOutOfCausalOrder({ isList, saw }: Event, past: Reach): boolean {
   return isList && saw.some((write, place) => saw.slice(0, place).some((before) => past.has(write, before)))
 }
 
 /** The ordering constraints implied by writes that causally precede the read but were not seen by it. */
-function demandsOn(read: Event, events: readonly Event[], past: Reach): Link[] {
+function constraintsFromRead(read: Event, events: readonly Event[], past: Reach): Link[] {
   if (read.isWrite) return []
   const missed = events.filter(
     (write) =>
@@ -89,14 +89,14 @@ function brokenUpTo(
   const isIn = (index: number) => index === last.index || past.has(index, last.index)
   const view = events.filter(({ index }) => isIn(index))
   const reads = session.filter(({ index, isWrite }) => !isWrite && isIn(index))
-  const fixed = [...listedLinks(reads), ...reads.flatMap((read) => notYetListed(read, view))]
+  const fixed = [...listOrderLinks(reads), ...reads.flatMap((read) => missingItemLinks(read, view))]
   let links = [...causes.filter(({ from, to }) => isIn(from) && isIn(to)), ...fixed]
   for (;;) {
     const circle = shortestCycle(events.length, links)
     if (circle !== null) return circle
     const reach = new Reach(events.length, links)
     const more = reads
-      .flatMap((read) => demandsOn(read, view, reach))
+      .flatMap((read) => constraintsFromRead(read, view, reach))
       .filter(({ from, to }) => !reach.has(from, to))
     if (more.length === 0) return null
     links = [...links, ...more]
@@ -104,7 +104,7 @@ function brokenUpTo(
 }
 
 /** Orders a list read before each write to its key that is missing from the returned list. */
-function notYetListed({ index, isList, key, saw }: Event, view: readonly Event[]): Link[] {
+function missingItemLinks({ index, isList, key, saw }: Event, view: readonly Event[]): Link[] {
   if (!isList) return []
   const missing = view.filter((write) => write.isWrite && write.key === key && !saw.includes(write.index))
   return missing.map((write) => link(index, write.index, 'missed'))

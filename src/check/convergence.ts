@@ -2,29 +2,29 @@
 // agree. A write with an unknown outcome may still take effect, so its value does not count as a disagreement.
 
 import { endOf, type History, isOpen } from './history.ts'
-import { judged, type Setting } from './setting.ts'
-import { type Sight, type Story, storiesOf } from './stories.ts'
+import { commonVerdictFields, type CheckContext } from './setting.ts'
+import { type ObservedRead, type KeyTimeline, keyTimelinesOf } from './stories.ts'
 import { isList, textOf } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { said } from './words.ts'
+import { checkMessage } from './words.ts'
 
-export function convergence(history: History, setting: Setting): Verdict {
-  const late = storiesOf(history, setting).map((story) => ({ story, sights: lateSights(story, setting) }))
+export function convergence(history: History, setting: CheckContext): Verdict {
+  const late = keyTimelinesOf(history, setting).map((story) => ({ story, sights: readsAfterSettling(story, setting) }))
   const read = late.filter(({ sights }) => sights.length > 0)
   const figures = {
     keysRead: read.length,
     lateReads: read.reduce((sum, { sights }) => sum + sights.length, 0),
   }
-  const common = { ...judged(history, setting, history.length), figures }
+  const common = { ...commonVerdictFields(history, setting, history.length), figures }
   for (const { story, sights } of read) {
     const [first, other] = firstDisagreeing(sights, story)
     if (first === undefined || other === undefined) continue
     const operations = [first, other].map(({ operation: { id }, value }) => ({
       id,
-      reason: said('wasTold', value),
+      reason: checkMessage('wasTold', value),
     }))
     const evidence = {
-      claim: said('disagree', first.operation.id, other.operation.id, story.key),
+      claim: checkMessage('disagree', first.operation.id, other.operation.id, story.key),
       operations,
       context: [],
       isTight: true,
@@ -36,11 +36,11 @@ export function convergence(history: History, setting: Setting): Verdict {
   const unsettled = read.find(({ sights }) => new Set(sights.map(({ value }) => value)).size > 1)
   if (unsettled !== undefined) {
     const { key } = unsettled.story
-    return { ...common, verdict: 'undecided', key, why: said('mayStillCome', key) }
+    return { ...common, verdict: 'undecided', key, why: checkMessage('mayStillCome', key) }
   }
   if (read.length > 0) return { ...common, verdict: 'holds', orders: [] }
-  const isReadTooSoon = late.some(({ story }) => lateSights(story, { ...setting, withinUs: 0 }).length > 0)
-  const why = isReadTooSoon ? said('readTooSoon', setting.withinUs) : said('nobodyLooked')
+  const isReadTooSoon = late.some(({ story }) => readsAfterSettling(story, { ...setting, withinUs: 0 }).length > 0)
+  const why = isReadTooSoon ? checkMessage('readTooSoon', setting.withinUs) : checkMessage('nobodyLooked')
   return { ...common, verdict: 'undecided', key: null, why }
 }
 
@@ -48,7 +48,7 @@ export function convergence(history: History, setting: Setting): Verdict {
  * The reads invoked after all acknowledged writes had completed and, if the history has timestamps, after the grace
  * period.
  */
-function lateSights({ changes, sights }: Story, { healedUs, withinUs }: Setting): readonly Sight[] {
+function readsAfterSettling({ changes, sights }: KeyTimeline, { healedUs, withinUs }: CheckContext): readonly ObservedRead[] {
   const closed = changes.map(({ operation }) => operation).filter((operation) => !isOpen(operation))
   const lastAt = closed.reduce((last, operation) => Math.max(last, endOf(operation)), -1)
   const lastUs = closed.reduce((last, { completedUs }) => Math.max(last, completedUs ?? 0), healedUs)
@@ -59,10 +59,10 @@ function lateSights({ changes, sights }: Story, { healedUs, withinUs }: Setting)
 }
 
 /** Two reads that disagree even when writes with unknown outcomes are ignored, or an empty list if there are none. */
-function firstDisagreeing(sights: readonly Sight[], { changes }: Story): readonly Sight[] {
+function firstDisagreeing(sights: readonly ObservedRead[], { changes }: KeyTimeline): readonly ObservedRead[] {
   const open = new Set(changes.flatMap(({ operation, value }) => (isOpen(operation) ? [value] : [])))
   const sure = sights.filter(({ value }) => !open.has(value))
-  const settled = (sight: Sight) => {
+  const settled = (sight: ObservedRead) => {
     const { output } = sight.operation
     return isList(output) ? textOf(output.filter((item) => !open.has(textOf(item)))) : sight.value
   }

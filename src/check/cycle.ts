@@ -1,7 +1,7 @@
 // Finds cycles in graphs of ordering constraints. Most violations are reported as such a cycle.
 
 import { cyclicEdges } from './components.ts'
-import type { Code } from './words.ts'
+import type { CheckMessageCode } from './words.ts'
 
 export interface Edge {
   readonly from: number
@@ -11,11 +11,11 @@ export interface Edge {
 /** An ordering constraint between two events, with its reason. */
 export interface Link extends Edge {
   /** Message code that describes `from`. Its parameters are `to`, followed by the supporting events in `because`. */
-  readonly why: Code
+  readonly why: CheckMessageCode
   readonly because: readonly number[]
 }
 
-export function link(from: number, to: number, why: Code, ...because: readonly number[]): Link {
+export function link(from: number, to: number, why: CheckMessageCode, ...because: readonly number[]): Link {
   return { from, to, why, because }
 }
 
@@ -27,7 +27,7 @@ const MAX_STARTS = 50
  * nodes.
  */
 export function shortestCycle<E extends Edge>(size: number, links: readonly E[]): readonly E[] | null {
-  const tangle = tangled(size, links)
+  const tangle = trimAcyclicEdges(size, links)
   if (tangle.length === 0) return null
   const out: E[][] = Array.from({ length: size }, () => [])
   for (const each of tangle) out[each.from]!.push(each)
@@ -45,13 +45,13 @@ export function shortestCycle<E extends Edge>(size: number, links: readonly E[])
 }
 
 /** Repeatedly removes the edges that leave a source or enter a sink, since those cannot lie on a cycle. */
-export function tangled<E extends Edge>(size: number, links: readonly E[]): readonly E[] {
-  const entered = peeled(size, links, ({ from, to }) => [from, to])
-  return peeled(size, entered, ({ from, to }) => [to, from])
+export function trimAcyclicEdges<E extends Edge>(size: number, links: readonly E[]): readonly E[] {
+  const entered = removeSources(size, links, ({ from, to }) => [from, to])
+  return removeSources(size, entered, ({ from, to }) => [to, from])
 }
 
 /** Repeatedly removes nodes without incoming edges, and returns the edges that remain. */
-function peeled<E extends Edge>(
+function removeSources<E extends Edge>(
   size: number,
   links: readonly E[],
   ends: (each: E) => readonly [from: number, to: number],
@@ -87,7 +87,7 @@ export function pathBetween<E extends Edge>(
       for (const each of out[node]!) {
         if (came.has(each.to)) continue
         came.set(each.to, each)
-        if (each.to === goal) return backFrom(start, goal, came)
+        if (each.to === goal) return reconstructPath(start, goal, came)
         next.push(each.to)
       }
     reached = next
@@ -95,7 +95,7 @@ export function pathBetween<E extends Edge>(
   return null
 }
 
-function backFrom<E extends Edge>(start: number, goal: number, came: ReadonlyMap<number, E>): E[] {
+function reconstructPath<E extends Edge>(start: number, goal: number, came: ReadonlyMap<number, E>): E[] {
   const links: E[] = []
   let node = goal
   do {

@@ -1,10 +1,10 @@
 // Derives the reads-from relation of a history in which every value is written only once. A successful compare-and-set
 // counts as a read followed by a write, and a failed one is ignored.
 
-import { effective, grouped, type History, type HistoryOperation, isBefore, isOpen } from './history.ts'
-import type { Setting } from './setting.ts'
+import { nonFailedOperations, groupOperations, type History, type HistoryOperation, isBefore, isOpen } from './history.ts'
+import type { CheckContext } from './setting.ts'
 import { isList, textOf, type Value } from './values.ts'
-import { type Said, said } from './words.ts'
+import { type CheckMessage, checkMessage } from './words.ts'
 
 /** A read or a write of one key. */
 export interface Event {
@@ -19,12 +19,12 @@ export interface Event {
   readonly isList: boolean
 }
 
-export type Facts =
+export type ReadsFrom =
   | { readonly is: 'known'; readonly events: readonly Event[] }
   /** A read returned a value that was never written. */
   | { readonly is: 'invented'; readonly operation: HistoryOperation; readonly value: string }
   /** The history does not determine which write each read saw. */
-  | { readonly is: 'unclear'; readonly key: string; readonly why: Said }
+  | { readonly is: 'unclear'; readonly key: string; readonly why: CheckMessage }
 
 /** The read or write half of an operation, with the values that it saw or wrote. */
 interface Side {
@@ -36,22 +36,22 @@ interface Side {
 
 const KNOWN: ReadonlySet<string> = new Set(['read', 'write', 'delete', 'cas', 'append'])
 
-export function factsOf(history: History, { initialOf }: Setting): Facts {
-  const operations = effective(history)
+export function deriveReadsFrom(history: History, { initialOf }: CheckContext): ReadsFrom {
+  const operations = nonFailedOperations(history)
   const strange = operations.find(({ f }) => !KNOWN.has(f))
   if (strange !== undefined)
-    return { is: 'unclear', key: strange.key, why: said('notKnown', strange.f, strange.key) }
+    return { is: 'unclear', key: strange.key, why: checkMessage('notKnown', strange.f, strange.key) }
   const isListed = ({ f, key }: HistoryOperation) => f === 'append' || isList(initialOf(key))
   const listed = new Set(operations.filter(isListed).map(({ key }) => key))
-  for (const [key, group] of grouped(operations, (operation) => operation.key))
+  for (const [key, group] of groupOperations(operations, (operation) => operation.key))
     if (listed.has(key) && group.some(({ f }) => f !== 'append' && f !== 'read'))
-      return { is: 'unclear', key, why: said('appendedAndWritten', key) }
+      return { is: 'unclear', key, why: checkMessage('appendedAndWritten', key) }
   const sides = operations.flatMap((operation) =>
     listed.has(operation.key)
       ? sidesOfList(operation, initialOf(operation.key))
       : sidesOfValue(operation, textOf(initialOf(operation.key))),
   )
-  return linked(sides, initialOf)
+  return linkReadsToWrites(sides, initialOf)
 }
 
 function sidesOfValue(operation: HistoryOperation, initial: string): Side[] {
@@ -78,7 +78,7 @@ function sidesOfList(operation: HistoryOperation, initial: Value): Side[] {
   return isOpen(operation) ? [] : [read]
 }
 
-function linked(sides: readonly Side[], initialOf: Setting['initialOf']): Facts {
+function linkReadsToWrites(sides: readonly Side[], initialOf: CheckContext['initialOf']): ReadsFrom {
   const writers = new Map<string, number>()
   for (const [index, { operation, isWrite, values, isList: hasItems }] of sides.entries()) {
     if (!isWrite) continue
@@ -86,7 +86,7 @@ function linked(sides: readonly Side[], initialOf: Setting['initialOf']): Facts 
     const value = values[0]!
     const isAgain = !hasItems && value === textOf(initialOf(key))
     if (isAgain || writers.has(nameOf(key, value)))
-      return { is: 'unclear', key, why: said(isAgain ? 'writtenAgain' : 'writtenTwice', value, key) }
+      return { is: 'unclear', key, why: checkMessage(isAgain ? 'writtenAgain' : 'writtenTwice', value, key) }
     writers.set(nameOf(key, value), index)
   }
   const events: Event[] = []

@@ -32,7 +32,7 @@ export interface HistoryOperation {
 export type History = readonly HistoryOperation[]
 
 /** The operations that did not fail, in invocation order. */
-export function effective(history: History): HistoryOperation[] {
+export function nonFailedOperations(history: History): HistoryOperation[] {
   return history.filter(({ outcome }) => outcome !== 'fail').sort((a, b) => a.calledAt - b.calledAt)
 }
 
@@ -49,7 +49,7 @@ export function isOpen({ outcome }: HistoryOperation): boolean {
 }
 
 /** A copy of the operation with an unknown outcome, as if its reply had never arrived. This weakens its constraints. */
-export function opened(operation: HistoryOperation): HistoryOperation {
+export function withUnknownOutcome(operation: HistoryOperation): HistoryOperation {
   return Object.assign(copyOf(operation), {
     output: null,
     outcome: 'unknown',
@@ -76,7 +76,7 @@ export function isBefore(a: HistoryOperation, b: HistoryOperation): boolean {
 }
 
 /** Groups operations by name. The groups are in order of first appearance. */
-export function grouped(
+export function groupOperations(
   operations: readonly HistoryOperation[],
   nameOf: (operation: HistoryOperation) => string,
 ): Map<string, HistoryOperation[]> {

@@ -1,22 +1,22 @@
 // Checkers that search for a legal order of operations. Linearizability requires an order per key that respects real
 // time. Sequential consistency requires one order across all keys that respects each process's program order.
 
-import { copyOf, effective, grouped, type History, type HistoryOperation } from './history.ts'
+import { copyOf, nonFailedOperations, groupOperations, type History, type HistoryOperation } from './history.ts'
 import { evidenceOf } from './orderEvidence.ts'
 import { programOrder, realTime } from './search/precedence.ts'
 import { Replay } from './search/replay.ts'
 import { Rules } from './search/rules.ts'
 import { Trial } from './search/trial.ts'
-import { Budget, judged, type Setting } from './setting.ts'
+import { Budget, commonVerdictFields, type CheckContext } from './setting.ts'
 import type { Verdict } from './verdict.ts'
-import { type Code, said } from './words.ts'
+import { type CheckMessageCode, checkMessage } from './words.ts'
 
 /**
  * Step budget for each key's search in the first round. It grows every round, so that a hard key cannot hide an easy
  * violation on another key.
  */
-const FIRST_SHARE = 1_000
-const SHARE_GROWS = 8
+const FIRST_ROUND_STEPS = 1_000
+const ROUND_GROWTH_FACTOR = 8
 
 /** Step budget for minimizing the evidence: about a second in hard cases, and far less otherwise. */
 const EVIDENCE_STEPS = 2_000_000
@@ -27,49 +27,49 @@ interface Part {
   readonly trial: Trial
 }
 
-export function linearizable(history: History, setting: Setting): Verdict {
+export function linearizable(history: History, setting: CheckContext): Verdict {
   const rules = new Rules(setting, realTime, setting.order)
-  const parts = [...grouped(effective(history).map(copyOf), setting.model.partOf)].map(
+  const parts = [...groupOperations(nonFailedOperations(history).map(copyOf), setting.model.partOf)].map(
     ([key, operations]) => ({
       key,
       operations,
       trial: new Trial(operations, rules),
     }),
   )
-  return decided(history, setting, rules, parts, 'notLinearizable')
+  return searchAllParts(history, setting, rules, parts, 'notLinearizable')
 }
 
 /** Checks sequential consistency. The search covers all keys at once, so it is practical only for small histories. */
-export function sequential(history: History, setting: Setting): Verdict {
+export function sequential(history: History, setting: CheckContext): Verdict {
   const rules = new Rules(setting, programOrder, [])
-  const operations = effective(history).map(copyOf)
+  const operations = nonFailedOperations(history).map(copyOf)
   const part = { key: null, operations, trial: new Trial(operations, rules) }
-  return decided(history, setting, rules, [part], 'notSequential')
+  return searchAllParts(history, setting, rules, [part], 'notSequential')
 }
 
-function decided(
+function searchAllParts(
   history: History,
-  setting: Setting,
+  setting: CheckContext,
   rules: Rules,
   parts: readonly Part[],
-  claim: Code,
+  claim: CheckMessageCode,
 ): Verdict {
   const budget = new Budget(setting.steps)
   let open = parts
-  for (let share = FIRST_SHARE; open.length > 0 && budget.left > 0; share *= SHARE_GROWS) {
+  for (let share = FIRST_ROUND_STEPS; open.length > 0 && budget.left > 0; share *= ROUND_GROWTH_FACTOR) {
     const harder: Part[] = []
     for (const part of open) {
       const found = run(part.trial, Math.min(share, budget.left), budget)
       setting.onStep?.(budget.used)
-      if (found === 'none') return broken(history, setting, rules, part, claim, budget)
+      if (found === 'none') return brokenVerdict(history, setting, rules, part, claim, budget)
       if (found === 'more') harder.push(part)
     }
     open = harder
   }
-  const common = judged(history, setting, budget.used)
+  const common = commonVerdictFields(history, setting, budget.used)
   if (open.length > 0) {
     const { key, trial } = open.reduce((a, b) => (b.trial.steps > a.trial.steps ? b : a))
-    const why = key === null ? said('spent', trial.steps) : said('spentOnKey', trial.steps, key)
+    const why = key === null ? checkMessage('spent', trial.steps) : checkMessage('spentOnKey', trial.steps, key)
     return { ...common, verdict: 'undecided', key, why }
   }
   const orders = parts.map(({ key, trial }) => ({ key, placed: new Replay(trial.best(), rules).placed }))
@@ -83,12 +83,12 @@ function run(trial: Trial, share: number, budget: Budget) {
   return found
 }
 
-function broken(
+function brokenVerdict(
   history: History,
-  setting: Setting,
+  setting: CheckContext,
   rules: Rules,
   part: Part,
-  claim: Code,
+  claim: CheckMessageCode,
   budget: Budget,
 ): Verdict {
   const evidence = evidenceOf(
@@ -98,5 +98,5 @@ function broken(
     claim,
     new Budget(Math.min(setting.steps, EVIDENCE_STEPS)),
   )
-  return { ...judged(history, setting, budget.used), verdict: 'broken', key: part.key, evidence }
+  return { ...commonVerdictFields(history, setting, budget.used), verdict: 'broken', key: part.key, evidence }
 }

@@ -1,7 +1,7 @@
 // Entry point of the checkers: checks a history against a named consistency model.
 
 import { fail } from '../engine/assert.ts'
-import { causality, guarantee } from './causalCheckers.ts'
+import { causalChecker, sessionGuaranteeChecker } from './causalCheckers.ts'
 import { convergence } from './convergence.ts'
 import type { History } from './history.ts'
 import { linearizable, sequential } from './inOrder.ts'
@@ -11,7 +11,7 @@ import { problemWithSteps } from './isolation/steps.ts'
 import { lostWrites } from './lost.ts'
 import { type Model, problemWith } from './models/model.ts'
 import { MODELS, type ModelName } from './models/models.ts'
-import type { Checker, Setting } from './setting.ts'
+import type { Checker, CheckContext } from './setting.ts'
 import { staleness } from './staleness.ts'
 import type { Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
@@ -19,13 +19,13 @@ import type { Verdict } from './verdict.ts'
 const CHECKERS = {
   linearizable,
   sequential,
-  causal: causality('causal', 'notCausal'),
-  'causal-convergence': causality('causal-convergence', 'notConvergent'),
-  'causal-memory': causality('causal-memory', 'notCausalMemory'),
-  'read-your-writes': guarantee('read-your-writes', 'missesOwnWrite'),
-  'monotonic-reads': guarantee('monotonic-reads', 'goesBack'),
-  'monotonic-writes': guarantee('monotonic-writes', 'writesOutOfOrder'),
-  'writes-follow-reads': guarantee('writes-follow-reads', 'lacksWhatWasRead'),
+  causal: causalChecker('causal', 'notCausal'),
+  'causal-convergence': causalChecker('causal-convergence', 'notConvergent'),
+  'causal-memory': causalChecker('causal-memory', 'notCausalMemory'),
+  'read-your-writes': sessionGuaranteeChecker('read-your-writes', 'missesOwnWrite'),
+  'monotonic-reads': sessionGuaranteeChecker('monotonic-reads', 'goesBack'),
+  'monotonic-writes': sessionGuaranteeChecker('monotonic-writes', 'writesOutOfOrder'),
+  'writes-follow-reads': sessionGuaranteeChecker('writes-follow-reads', 'lacksWhatWasRead'),
   convergence,
   'lost-writes': lostWrites,
   staleness,
@@ -56,7 +56,7 @@ export function usesProcessOrder(consistency: Consistency): boolean {
   return !usesRealTime(consistency) && !isIsolationLevel(consistency)
 }
 
-export interface JudgeOptions extends Partial<Omit<Setting, 'model' | 'consistency' | 'initialOf'>> {
+export interface JudgeOptions extends Partial<Omit<CheckContext, 'model' | 'consistency' | 'initialOf'>> {
   /** The name of a built-in model in `MODELS`, or a custom model. */
   readonly model: ModelName | Model
   readonly consistency: Consistency

@@ -2,55 +2,55 @@
 // value, and so does every later read. Also detects lost updates: a value written n times can be replaced by at most n
 // successful compare-and-sets.
 
-import { effective, endOf, type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { judged, type Setting } from './setting.ts'
-import { isNewer, type Story, storiesOf, unlessMixed } from './stories.ts'
+import { nonFailedOperations, endOf, type History, type HistoryOperation, isOpen, precedes } from './history.ts'
+import { commonVerdictFields, type CheckContext } from './setting.ts'
+import { isNewer, type KeyTimeline, keyTimelinesOf, unlessMixed } from './stories.ts'
 import { isList, textOf } from './values.ts'
-import type { Reasoned, Verdict } from './verdict.ts'
-import { said } from './words.ts'
+import type { CitedOperation, Verdict } from './verdict.ts'
+import { checkMessage } from './words.ts'
 
 /** A lost write. The first operation is the write, and the others are the evidence. */
 interface Loss {
   readonly key: string
-  readonly operations: readonly [Reasoned, ...Reasoned[]]
+  readonly operations: readonly [CitedOperation, ...CitedOperation[]]
   readonly context: readonly number[]
 }
 
-export function lostWrites(history: History, setting: Setting): Verdict {
-  const stories = storiesOf(history, setting)
+export function lostWrites(history: History, setting: CheckContext): Verdict {
+  const stories = keyTimelinesOf(history, setting)
   const losses = [
-    ...withoutEffect(history, setting),
-    ...stories.flatMap(missing),
+    ...unappliedWrites(history, setting),
+    ...stories.flatMap(writesMissingFromReads),
     ...stories.flatMap(replacedTooOften),
   ]
   const ofChanges = stories.flatMap(({ changes }) => changes.filter(({ operation }) => !isOpen(operation)))
   const lost = new Map(losses.map(({ operations: [first] }) => [first.id, first]))
   const figures = { acknowledged: ofChanges.length, lost: lost.size }
-  const common = { ...judged(history, setting, history.length), figures }
+  const common = { ...commonVerdictFields(history, setting, history.length), figures }
   const [first] = losses
   if (first === undefined) return unlessMixed(stories, { ...common, verdict: 'holds', orders: [] })
   const { key, operations, context } = first
-  const claim = said('wasLost', operations[0].id)
+  const claim = checkMessage('wasLost', operations[0].id)
   const evidence = { claim, operations, context, all: [...lost.values()], isTight: true, isShortest: true }
   return { ...common, verdict: 'broken', key, evidence: { ...evidence, longest: null } }
 }
 
 /** Acknowledged writes that are missing from `order`, the known order of applied operations. */
-function withoutEffect(history: History, { order }: Setting): Loss[] {
+function unappliedWrites(history: History, { order }: CheckContext): Loss[] {
   if (order.length === 0) return []
   const ids = new Set(order)
   const isLost = (each: HistoryOperation) =>
     each.f !== 'read' && each.output !== false && !isOpen(each) && !ids.has(each.id)
-  return effective(history)
+  return nonFailedOperations(history)
     .filter(isLost)
-    .map(({ id, key }) => ({ key, operations: [{ id, reason: said('tookNoEffect') }], context: [] }))
+    .map(({ id, key }) => ({ key, operations: [{ id, reason: checkMessage('tookNoEffect') }], context: [] }))
 }
 
 /**
  * Finds writes that reads show to be lost. The evidence is the latest read that misses the write, unless a concurrent
  * or later read returns that write or a newer one.
  */
-function missing(story: Story): Loss[] {
+function writesMissingFromReads(story: KeyTimeline): Loss[] {
   const { key, changes, sights } = story
   return changes.flatMap((change): Loss[] => {
     const { operation } = change
@@ -64,12 +64,12 @@ function missing(story: Story): Loss[] {
     if (isKept) return []
     const { id } = proof.operation
     const writers = changes.filter(({ value }) => !story.isList && value === proof.value)
-    const reason = said(story.isList ? 'lacks' : 'showsOlder', operation.id, proof.value)
+    const reason = checkMessage(story.isList ? 'lacks' : 'showsOlder', operation.id, proof.value)
     return [
       {
         key,
         operations: [
-          { id: operation.id, reason: said('endedBefore', id) },
+          { id: operation.id, reason: checkMessage('endedBefore', id) },
           { id, reason },
         ],
         context: writers.map((writer) => writer.operation.id),
@@ -79,7 +79,7 @@ function missing(story: Story): Loss[] {
 }
 
 /** Successful compare-and-sets in excess of the number of times that their expected value was written. */
-function replacedTooOften({ key, changes, initial }: Story): Loss[] {
+function replacedTooOften({ key, changes, initial }: KeyTimeline): Loss[] {
   const byExpected = new Map<string, HistoryOperation[]>()
   for (const { operation } of changes) {
     const { f, input } = operation
@@ -91,10 +91,10 @@ function replacedTooOften({ key, changes, initial }: Story): Loss[] {
     const written = changes.filter(({ value }) => value === expected).length + Number(expected === initial)
     const winners = operations.slice(0, written)
     return operations.slice(written).map(({ id }): Loss => {
-      const others = winners.map((winner) => ({ id: winner.id, reason: said('replaced', expected) }))
+      const others = winners.map((winner) => ({ id: winner.id, reason: checkMessage('replaced', expected) }))
       return {
         key,
-        operations: [{ id, reason: said('replacedToo', expected, written) }, ...others],
+        operations: [{ id, reason: checkMessage('replacedToo', expected, written) }, ...others],
         context: [],
       }
     })

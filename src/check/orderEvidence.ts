@@ -4,23 +4,23 @@
 // Operations outside the set are treated as open: each may have taken effect at any time after its invocation, or
 // never, with any result. The set therefore proves the violation by itself, and no other operation could explain it.
 
-import { type HistoryOperation, isOpen, opened } from './history.ts'
-import { shownValue } from './models/cell.ts'
+import { type HistoryOperation, isOpen, withUnknownOutcome } from './history.ts'
+import { displayValue } from './models/cell.ts'
 import { Attempts } from './search/attempts.ts'
-import { longestOf, missingFrom, orderOfEarly } from './search/longest.ts'
+import { buildLongestOrder, missingFrom, orderOfLongestPrefix } from './search/longest.ts'
 import type { Rules } from './search/rules.ts'
-import { irreducible, type Smallest, smallerThan } from './search/smallest.ts'
+import { quickXplain, type MinimalSubset, findSmallerFailingSubset } from './search/smallest.ts'
 import { suspectsAround } from './search/suspects.ts'
 import type { Trial } from './search/trial.ts'
 import { Budget } from './setting.ts'
 import type { Evidence } from './verdict.ts'
-import { type Code, type Said, said } from './words.ts'
+import { type CheckMessageCode, type CheckMessage, checkMessage } from './words.ts'
 
 /**
  * Step budget for the exhaustive search for the longest order. With more than MAX_TO_TRY operations, the search is
  * skipped because it could not finish.
  */
-const ALL_ORDERS = 100_000
+const EXHAUSTIVE_SEARCH_STEPS = 100_000
 const MAX_TO_TRY = 200
 
 /**
@@ -34,23 +34,23 @@ const MAX_TO_PROVE = 200
  * Number of candidates tried around the operation that the trial could not place, before looking for a better starting
  * point.
  */
-const FEW = 64
+const MAX_NEARBY_SUSPECTS = 64
 
 /** Builds the evidence for a violation. `trial` must have found that the operations have no legal order. */
 export function evidenceOf(
   operations: readonly HistoryOperation[],
   trial: Trial,
   rules: Rules,
-  claim: Code,
+  claim: CheckMessageCode,
   budget: Budget,
 ): Evidence {
-  const isLongest = operations.length <= MAX_TO_TRY && trial.lengthen(Math.min(budget.total, ALL_ORDERS))
+  const isLongest = operations.length <= MAX_TO_TRY && trial.lengthen(Math.min(budget.total, EXHAUSTIVE_SEARCH_STEPS))
   const attempts = new Attempts(operations, rules, budget)
-  const few = irreducible(brokenSet(operations, trial, rules, attempts), (some) => attempts.isBroken(some))
+  const few = quickXplain(brokenSet(operations, trial, rules, attempts), (some) => attempts.isBroken(some))
   const isTight = !attempts.hasGivenUp
-  const { chosen, isProven } = fewest(few, operations, rules, budget.total)
+  const { chosen, isProven } = minimizeEvidence(few, operations, rules, budget.total)
   const apart = new Attempts(operations, rules, new Budget(budget.total))
-  const longest = isLongest ? trial.best() : orderOfEarly(operations, chosen, apart, rules)
+  const longest = isLongest ? trial.best() : orderOfLongestPrefix(operations, chosen, apart, rules)
   const context = new Set<number>()
   const reasoned = chosen.map((operation) => {
     const order = attempts.orderOf(chosen.filter((other) => other !== operation)) ?? []
@@ -59,12 +59,12 @@ export function evidenceOf(
   })
   for (const { id } of chosen) context.delete(id)
   return {
-    claim: said(claim),
+    claim: checkMessage(claim),
     operations: reasoned,
     context: operations.flatMap(({ id }) => (context.has(id) ? [id] : [])),
     isTight,
     isShortest: isTight && isProven,
-    longest: longestOf(longest, operations, rules, isLongest),
+    longest: buildLongestOrder(longest, operations, rules, isLongest),
   }
 }
 
@@ -79,13 +79,13 @@ function brokenSet(
   attempts: Attempts,
 ): readonly HistoryOperation[] {
   const closed = operations.filter((operation) => !isOpen(operation))
-  const seen = withQuiet(trial.seenAtOnce(), closed, rules).find((some) => attempts.isBroken(some))
+  const seen = candidateSets(trial.seenAtOnce(), closed, rules).find((some) => attempts.isBroken(some))
   const after = (order: readonly HistoryOperation[], most: number) =>
     suspectsAround(missingFrom(order, closed)[0]!, closed, most, (some) => attempts.isBroken(some))
   return (
     seen ??
-    after(trial.best(), FEW) ??
-    after(orderOfEarly(operations, closed, attempts, rules), closed.length) ??
+    after(trial.best(), MAX_NEARBY_SUSPECTS) ??
+    after(orderOfLongestPrefix(operations, closed, attempts, rules), closed.length) ??
     closed
   )
 }
@@ -94,29 +94,29 @@ function brokenSet(
  * Two candidate sets: the conflicting operations alone, and together with those that changed nothing but could have if
  * treated as open (such as a failed cas).
  */
-function withQuiet(
+function candidateSets(
   seen: readonly HistoryOperation[] | null,
   closed: readonly HistoryOperation[],
   { machine }: Rules,
 ): readonly (readonly HistoryOperation[])[] {
   if (seen === null) return []
   const isQuiet = (each: HistoryOperation) =>
-    machine.stepOf(each).isPure && !machine.stepOf(opened(each)).isPure
+    machine.stepOf(each).isPure && !machine.stepOf(withUnknownOutcome(each)).isPure
   return [seen, closed.filter((each) => seen.includes(each) || isQuiet(each))]
 }
 
 /** The smallest violating set, or `few` if no smaller one is found within the budget. */
-function fewest(
+function minimizeEvidence(
   few: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
   rules: Rules,
   most: number,
-): Smallest<HistoryOperation> {
+): MinimalSubset<HistoryOperation> {
   const closed = operations.filter((operation) => !isOpen(operation))
   if (few.length === 1 || closed.length > MAX_TO_PROVE) return { chosen: few, isProven: few.length === 1 }
   const budget = new Budget(Math.min(most, PROOF_STEPS))
   const attempts = new Attempts(operations, rules, budget)
-  return smallerThan(
+  return findSmallerFailingSubset(
     few,
     closed,
     (some) => attempts.isBroken(some),
@@ -128,10 +128,10 @@ function fewest(
  * Explains an operation's role in the violation. `order` is a legal order that exists when the operation is treated as
  * open.
  */
-function reasonFor(operation: HistoryOperation, order: readonly HistoryOperation[], rules: Rules): Said {
-  if (rules.machine.stepOf(operation).isPure) return said('wasTold', shownValue(operation.output))
+function reasonFor(operation: HistoryOperation, order: readonly HistoryOperation[], rules: Rules): CheckMessage {
+  if (rules.machine.stepOf(operation).isPure) return checkMessage('wasTold', displayValue(operation.output))
   const place = order.findIndex(({ id }) => id === operation.id)
-  if (place < 0) return said('tookEffect')
+  if (place < 0) return checkMessage('tookEffect')
   const late = order.slice(0, place).findLast((other) => rules.precedence.isBefore(operation, other))
-  return late === undefined ? said('wasTold', shownValue(operation.output)) : said('endedBefore', late.id)
+  return late === undefined ? checkMessage('wasTold', displayValue(operation.output)) : checkMessage('endedBefore', late.id)
 }

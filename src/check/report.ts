@@ -10,7 +10,7 @@ import type { ReadHistory } from './read/readHistory.ts'
 import { GUARANTEES } from './sessions.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { type Said, said } from './words.ts'
+import { type CheckMessage, checkMessage } from './words.ts'
 
 export interface ReportOptions extends JudgeOptions {
   readonly model: ModelName
@@ -20,7 +20,7 @@ export interface Report {
   readonly verdict: Verdict
   /** Initial values, as declared by the history or inferred from its reads. */
   readonly initialByKey: ReadonlyMap<string, Value>
-  readonly notes: readonly Said[]
+  readonly notes: readonly CheckMessage[]
 }
 
 /** Initial values come from the options if given, then from the history's declarations, then from its first reads. */
@@ -36,8 +36,8 @@ export function buildReport(read: ReadHistory, options: ReportOptions): Report {
   const { verdict, notes } = diagnose(checked, history, initialOf)
   if (verdict.verdict === 'holds') notes.push(...describeLimits(history, options))
   notes.push(...describeInitialValues(initialReads, verdict))
-  if (read.wasSorted) notes.push(said('wasSorted'))
-  if (read.leftOut > 0) notes.push(said('wereSkipped', read.leftOut))
+  if (read.wasSorted) notes.push(checkMessage('wasSorted'))
+  if (read.leftOut > 0) notes.push(checkMessage('wereSkipped', read.leftOut))
   return { verdict, initialByKey, notes }
 }
 
@@ -58,7 +58,7 @@ function requireSuccess(verdict: Verdict, history: History): Verdict {
   if (history.some(({ outcome }) => outcome === 'ok')) return verdict
   const { consistency, model, operations, keys, steps, figures } = verdict
   const failed = history.filter(({ outcome }) => outcome === 'fail').length
-  const why = said('nothingSucceeded', failed, history.length - failed)
+  const why = checkMessage('nothingSucceeded', failed, history.length - failed)
   return { consistency, model, operations, keys, steps, figures, verdict: 'undecided', key: null, why }
 }
 
@@ -70,7 +70,7 @@ function diagnose(
   verdict: Verdict,
   history: History,
   initialOf: (key: string) => Value,
-): { verdict: Verdict; notes: Said[] } {
+): { verdict: Verdict; notes: CheckMessage[] } {
   if (verdict.verdict !== 'broken' || verdict.anomaly !== undefined) return { verdict, notes: [] }
   const suspects = verdict.evidence.operations.map(({ id }) => history[id]!)
   const found = findImpossibleRead(history, suspects, initialOf)
@@ -78,24 +78,24 @@ function diagnose(
     return { verdict, notes: [] }
   return {
     verdict: { ...verdict, anomaly: anomalyNamed(found.isAborted ? 'G1a' : 'G1c-realtime') },
-    notes: [said(found.isAborted ? 'sawFailedWrite' : 'sawLaterWrite', found.read.id, found.write.id)],
+    notes: [checkMessage(found.isAborted ? 'sawFailedWrite' : 'sawLaterWrite', found.read.id, found.write.id)],
   }
 }
 
-function describeLimits(history: History, { consistency }: ReportOptions): Said[] {
-  const notes: Said[] = []
+function describeLimits(history: History, { consistency }: ReportOptions): CheckMessage[] {
+  const notes: CheckMessage[] = []
   if (!usesRealTime(consistency))
     notes.push(
-      said('ignoresRealTime', isIsolationLevel(consistency) ? 'strict-serializable' : 'linearizable'),
+      checkMessage('ignoresRealTime', isIsolationLevel(consistency) ? 'strict-serializable' : 'linearizable'),
     )
   if (GUARANTEES.some((name) => name === consistency))
-    notes.push(said(consistency === 'writes-follow-reads' ? 'ignoresOwnWrites' : 'ignoresOtherGuarantees'))
-  if (!history.some(observesState)) notes.push(said('nothingRead'))
+    notes.push(checkMessage(consistency === 'writes-follow-reads' ? 'ignoresOwnWrites' : 'ignoresOtherGuarantees'))
+  if (!history.some(observesState)) notes.push(checkMessage('nothingRead'))
   if (
     consistency === 'read-uncommitted' &&
     history.some((each) => stepsOf(each).some(({ f }) => f === 'write'))
   )
-    notes.push(said('hidesDirtyWrites'))
+    notes.push(checkMessage('hidesDirtyWrites'))
   return notes
 }
 
@@ -106,14 +106,14 @@ function observesState(operation: HistoryOperation): boolean {
   return f === 'append' ? output !== null : f !== 'write' && f !== 'delete'
 }
 
-function describeInitialValues({ accepted, rejected }: InitialReads, verdict: Verdict): Said[] {
-  const notes: Said[] = []
+function describeInitialValues({ accepted, rejected }: InitialReads, verdict: Verdict): CheckMessage[] {
+  const notes: CheckMessage[] = []
   const [first] = accepted.values()
-  if (first !== undefined) notes.push(said('initialInferred', textOf(first.output), first.id))
-  if (accepted.size > 1) notes.push(said('initialsInferred', accepted.size))
+  if (first !== undefined) notes.push(checkMessage('initialInferred', textOf(first.output), first.id))
+  if (accepted.size > 1) notes.push(checkMessage('initialsInferred', accepted.size))
   if (verdict.verdict !== 'broken') return notes
   const cited = new Set(verdict.evidence.operations.map(({ id }) => id))
   const read = rejected.find(({ id, key }) => key === verdict.key || cited.has(id))
-  if (read !== undefined) notes.push(said('initialRejected', textOf(read.output)))
+  if (read !== undefined) notes.push(checkMessage('initialRejected', textOf(read.output)))
   return notes
 }

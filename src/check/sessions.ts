@@ -12,7 +12,7 @@
 import { type Link, link, shortestCycle } from './cycle.ts'
 import { comesBefore, type Event } from './facts.ts'
 import { Reach } from './reach.ts'
-import type { Code } from './words.ts'
+import type { CheckMessageCode } from './words.ts'
 
 export const GUARANTEES = [
   'read-your-writes',
@@ -23,7 +23,7 @@ export const GUARANTEES = [
 export type Guarantee = (typeof GUARANTEES)[number]
 
 /** The requirement that `read` sees `write`. */
-interface Demand {
+interface VisibilityRequirement {
   readonly write: Event
   readonly read: Event
 }
@@ -32,31 +32,31 @@ interface Demand {
 interface Dependence {
   readonly earlier: Event
   readonly later: Event
-  readonly why: Code
+  readonly why: CheckMessageCode
   /** The read through which the writer of `later` saw `earlier`, if any. */
   readonly by: readonly number[]
 }
 
 /** Returns a cycle of links that violates the guarantee, or null if there is none. */
-export function brokenGuarantee(
+export function findSessionViolation(
   events: readonly Event[],
   guarantee: Guarantee,
   given: readonly Link[],
 ): readonly Link[] | null {
   const sessions = sessionsOf(events)
   const dependences = dependencesOf(guarantee, events, sessions)
-  const demands = [...demandsOf(guarantee, events, sessions, dependences)]
+  const demands = [...visibilityRequirements(guarantee, events, sessions, dependences)]
   const order = given.length > 0 ? [...given] : ownOrder(sessions)
   for (const { earlier, later, why, by } of dependences)
     if (earlier.key === later.key) order.push(link(earlier.index, later.index, why, ...by))
-  const sights = [...sessionLinks(sessions), ...seenLinks(events)]
+  const sights = [...sessionLinks(sessions), ...readsFromLinks(events)]
   for (const { write, read } of demands) {
     sights.push(link(write.index, read.index, 'hadToBeSeen'))
     if (read.saw.includes(write.index)) continue
     if (read.isList || read.saw.length === 0) sights.push(link(read.index, write.index, 'missed'))
     else order.push(link(write.index, read.saw.at(-1)!, 'isOlder', read.index))
   }
-  order.push(...listedLinks(events))
+  order.push(...listOrderLinks(events))
   return shortestCycle(events.length, sights) ?? shortestCycle(events.length, order)
 }
 
@@ -82,12 +82,12 @@ export function sessionLinks(sessions: readonly (readonly Event[])[]): Link[] {
   )
 }
 
-export function seenLinks(events: readonly Event[]): Link[] {
+export function readsFromLinks(events: readonly Event[]): Link[] {
   return events.flatMap(({ index, saw }) => saw.map((write) => link(write, index, 'wasSeen')))
 }
 
 /** Links the consecutive items of each list that was read. */
-export function listedLinks(events: readonly Event[]): Link[] {
+export function listOrderLinks(events: readonly Event[]): Link[] {
   return events.flatMap(({ index, isList, saw }) =>
     isList ? saw.slice(1).map((write, place) => link(saw[place]!, write, 'isListedBefore', index)) : [],
   )
@@ -150,24 +150,24 @@ function seenInSession(session: readonly Event[], events: readonly Event[]): Dep
   })
 }
 
-function* demandsOf(
+function* visibilityRequirements(
   guarantee: Guarantee,
   events: readonly Event[],
   sessions: readonly (readonly Event[])[],
   dependences: readonly Dependence[],
-): Generator<Demand> {
+): Generator<VisibilityRequirement> {
   if (guarantee === 'read-your-writes') for (const session of sessions) yield* ownWrites(session)
   else if (guarantee === 'monotonic-reads')
-    for (const session of sessions) yield* earlierSights(session, events)
+    for (const session of sessions) yield* monotonicReadRequirements(session, events)
   else {
     const byLater = new Map<number, Dependence[]>()
     for (const each of dependences)
       byLater.set(each.later.index, [...(byLater.get(each.later.index) ?? []), each])
-    for (const session of sessions) yield* sightsBehind(session, byLater)
+    for (const session of sessions) yield* dependencyRequirements(session, byLater)
   }
 }
 
-function* ownWrites(session: readonly Event[]): Generator<Demand> {
+function* ownWrites(session: readonly Event[]): Generator<VisibilityRequirement> {
   for (const read of session)
     for (const write of session)
       if (write.isWrite && write.key === read.key && !read.isWrite && comesBefore(write, read))
@@ -177,7 +177,7 @@ function* ownWrites(session: readonly Event[]): Generator<Demand> {
 /**
  * Requires each read to see what the session's previous read of that key saw. Earlier reads are covered transitively.
  */
-function* earlierSights(session: readonly Event[], events: readonly Event[]): Generator<Demand> {
+function* monotonicReadRequirements(session: readonly Event[], events: readonly Event[]): Generator<VisibilityRequirement> {
   for (const [place, read] of session.entries()) {
     if (read.isWrite) continue
     const isEarlier = (other: Event) => !other.isWrite && other.key === read.key && comesBefore(other, read)
@@ -187,24 +187,24 @@ function* earlierSights(session: readonly Event[], events: readonly Event[]): Ge
 }
 
 /** Requires a session to see a write's dependencies, starting from the first read that saw the write. */
-function* sightsBehind(
+function* dependencyRequirements(
   session: readonly Event[],
   dependences: ReadonlyMap<number, readonly Dependence[]>,
-): Generator<Demand> {
+): Generator<VisibilityRequirement> {
   const seen = new Set<number>()
   for (const first of session)
     for (const write of first.saw) {
       if (seen.has(write)) continue
       seen.add(write)
-      for (const dependence of dependences.get(write) ?? []) yield* sightsFrom(first, session, dependence)
+      for (const dependence of dependences.get(write) ?? []) yield* requirementsFromRead(first, session, dependence)
     }
 }
 
-function* sightsFrom(
+function* requirementsFromRead(
   first: Event,
   session: readonly Event[],
   { earlier, later }: Dependence,
-): Generator<Demand> {
+): Generator<VisibilityRequirement> {
   for (const read of session) {
     if (read.isWrite || read.key !== earlier.key) continue
     const comesLater = comesBefore(first, read)

@@ -1,11 +1,11 @@
 // The resolved options of a check, and helpers shared by all checkers.
 
-import { effective, type History } from './history.ts'
+import { nonFailedOperations, type History } from './history.ts'
 import type { Model } from './models/model.ts'
 import type { Value } from './values.ts'
-import type { Judged, Verdict } from './verdict.ts'
+import type { VerdictBase, Verdict } from './verdict.ts'
 
-export interface Setting {
+export interface CheckContext {
   readonly consistency: string
   readonly model: Model
   /** The initial value of a key. */
@@ -30,7 +30,7 @@ export interface Setting {
   readonly onStep?: (steps: number) => void
 }
 
-export type Checker = (history: History, setting: Setting) => Verdict
+export type Checker = (history: History, setting: CheckContext) => Verdict
 
 /** A step budget. */
 export class Budget {
@@ -51,8 +51,8 @@ export class Budget {
   }
 }
 
-export function judged(history: History, { consistency, model }: Setting, steps: number): Judged {
-  const operations = effective(history)
+export function commonVerdictFields(history: History, { consistency, model }: CheckContext, steps: number): VerdictBase {
+  const operations = nonFailedOperations(history)
   const keys = new Set(operations.map(({ key }) => key)).size
   return { consistency, model: model.name, operations: operations.length, keys, steps, figures: {} }
 }

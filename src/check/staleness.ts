@@ -3,14 +3,14 @@
 // time alone, and the result is a lower bound.
 
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { judged, type Setting } from './setting.ts'
-import { type Change, isNewer, type Sight, type Story, storiesOf, unlessMixed } from './stories.ts'
-import type { Reasoned, Verdict } from './verdict.ts'
-import { type Said, said } from './words.ts'
+import { commonVerdictFields, type CheckContext } from './setting.ts'
+import { type Change, isNewer, type ObservedRead, type KeyTimeline, keyTimelinesOf, unlessMixed } from './stories.ts'
+import type { CitedOperation, Verdict } from './verdict.ts'
+import { type CheckMessage, checkMessage } from './words.ts'
 
 interface Lag {
-  readonly story: Story
-  readonly sight: Sight
+  readonly story: KeyTimeline
+  readonly sight: ObservedRead
   /** The newer writes that were acknowledged before the read was invoked, in acknowledgement order. */
   readonly newer: readonly Change[]
   /**
@@ -24,9 +24,9 @@ interface Lag {
  * Reports a violation if a read exceeds the version bound or the time bound. With neither bound set, any stale read is
  * a violation.
  */
-export function staleness(history: History, setting: Setting): Verdict {
+export function staleness(history: History, setting: CheckContext): Verdict {
   const places = new Map(setting.order.map((id, place) => [id, place]))
-  const stories = storiesOf(history, setting)
+  const stories = keyTimelinesOf(history, setting)
   const lags = stories.flatMap((story) => story.sights.map((sight) => lagOf(sight, story, places)))
   const stale = lags.filter(({ newer }) => newer.length > 0)
   const figures = {
@@ -35,24 +35,24 @@ export function staleness(history: History, setting: Setting): Verdict {
     mostVersions: stale.reduce((most, { newer }) => Math.max(most, newer.length), 0),
     longestUs: stale.reduce((most, { us }) => Math.max(most, us ?? 0), 0),
   }
-  const common = { ...judged(history, setting, history.length), figures }
+  const common = { ...commonVerdictFields(history, setting, history.length), figures }
   const tooStale = stale.filter((lag) => isTooStale(lag, setting))
   const [worst] = [...tooStale].sort((a, b) => b.newer.length - a.newer.length || (b.us ?? 0) - (a.us ?? 0))
   if (worst === undefined) return unlessMixed(stories, { ...common, verdict: 'holds', orders: [] })
   const { story, sight, newer } = worst
-  const operations: Reasoned[] = [
+  const operations: CitedOperation[] = [
     ...newer.map(({ operation }) => ({
       id: operation.id,
-      reason: said('endedBefore', sight.operation.id),
+      reason: checkMessage('endedBefore', sight.operation.id),
     })),
-    { id: sight.operation.id, reason: said('wasTold', sight.value) },
+    { id: sight.operation.id, reason: checkMessage('wasTold', sight.value) },
   ]
   const writers = story.changes.filter(({ value }) => !story.isList && value === sight.value)
   const evidence = {
-    claim: lagSaid(worst),
+    claim: lagMessage(worst),
     operations,
     context: writers.map(({ operation }) => operation.id),
-    all: tooStale.map((lag) => ({ id: lag.sight.operation.id, reason: lagSaid(lag) })),
+    all: tooStale.map((lag) => ({ id: lag.sight.operation.id, reason: lagMessage(lag) })),
     isTight: true,
     isShortest: true,
     longest: null,
@@ -60,18 +60,18 @@ export function staleness(history: History, setting: Setting): Verdict {
   return { ...common, verdict: 'broken', key: story.key, evidence }
 }
 
-function lagSaid({ sight, newer, us }: Lag): Said {
+function lagMessage({ sight, newer, us }: Lag): CheckMessage {
   const { id } = sight.operation
-  return us === null ? said('wasBehind', id, newer.length) : said('wasBehindFor', id, newer.length, us)
+  return us === null ? checkMessage('wasBehind', id, newer.length) : checkMessage('wasBehindFor', id, newer.length, us)
 }
 
-function isTooStale({ newer, us }: Lag, { staleVersions, staleUs }: Setting): boolean {
+function isTooStale({ newer, us }: Lag, { staleVersions, staleUs }: CheckContext): boolean {
   if (staleVersions === null && staleUs === null) return true
   const isTooOld = staleUs !== null && (us ?? 0) > staleUs
   return isTooOld || (staleVersions !== null && newer.length > staleVersions)
 }
 
-function lagOf(sight: Sight, story: Story, places: ReadonlyMap<number, number>): Lag {
+function lagOf(sight: ObservedRead, story: KeyTimeline, places: ReadonlyMap<number, number>): Lag {
   const shown = places.size > 0 ? latestPlace(sight, story, places) : null
   const newer = story.changes
     .filter(({ operation }) => !isOpen(operation) && precedes(operation, sight.operation))
@@ -86,8 +86,8 @@ function lagOf(sight: Sight, story: Story, places: ReadonlyMap<number, number>):
  */
 function isLater(
   change: Change,
-  sight: Sight,
-  story: Story,
+  sight: ObservedRead,
+  story: KeyTimeline,
   place: number | undefined,
   shown: number | null,
 ): boolean {
@@ -100,8 +100,8 @@ function isLater(
  * position is unknown.
  */
 function latestPlace(
-  { shows, value }: Sight,
-  { changes, initial }: Story,
+  { shows, value }: ObservedRead,
+  { changes, initial }: KeyTimeline,
   places: ReadonlyMap<number, number>,
 ): number | null {
   const writers = changes.filter((change) => shows.has(change.value))

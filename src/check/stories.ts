@@ -1,11 +1,11 @@
 // Per-key timelines of writes and reads, for the checkers that are based on real time: convergence, lost writes and
 // staleness.
 
-import { effective, endOf, grouped, type History, type HistoryOperation, isOpen } from './history.ts'
-import type { Setting } from './setting.ts'
+import { nonFailedOperations, endOf, groupOperations, type History, type HistoryOperation, isOpen } from './history.ts'
+import type { CheckContext } from './setting.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { said } from './words.ts'
+import { checkMessage } from './words.ts'
 
 /** An update of a key, with the value that it wrote or appended. */
 export interface Change {
@@ -13,7 +13,7 @@ export interface Change {
   readonly value: string
 }
 
-export interface Sight {
+export interface ObservedRead {
   readonly operation: HistoryOperation
   readonly value: string
   /** The items of the list returned, or the single value returned. */
@@ -23,22 +23,22 @@ export interface Sight {
 }
 
 /** The updates and reads of one key, in invocation order. */
-export interface Story {
+export interface KeyTimeline {
   readonly key: string
   readonly isList: boolean
   /** True if the list was also overwritten. Its expected contents are then unknown, so the key is not checked. */
   readonly isMixed: boolean
   readonly initial: string
   readonly changes: readonly Change[]
-  readonly sights: readonly Sight[]
+  readonly sights: readonly ObservedRead[]
 }
 
-export function storiesOf(history: History, { initialOf }: Setting): readonly Story[] {
-  const byKey = grouped(effective(history), ({ key }) => key)
-  return [...byKey].map(([key, operations]) => storyOf(key, operations, initialOf(key)))
+export function keyTimelinesOf(history: History, { initialOf }: CheckContext): readonly KeyTimeline[] {
+  const byKey = groupOperations(nonFailedOperations(history), ({ key }) => key)
+  return [...byKey].map(([key, operations]) => keyTimelineOf(key, operations, initialOf(key)))
 }
 
-function storyOf(key: string, operations: readonly HistoryOperation[], first: Value): Story {
+function keyTimelineOf(key: string, operations: readonly HistoryOperation[], first: Value): KeyTimeline {
   const initial = textOf(first)
   const hasLists = isList(first) || operations.some(({ f }) => f === 'append')
   const changes = operations.flatMap((operation) => {
@@ -49,7 +49,7 @@ function storyOf(key: string, operations: readonly HistoryOperation[], first: Va
   for (const { operation, value } of changes)
     writtenAt.set(value, Math.max(writtenAt.get(value) ?? -1, endOf(operation)))
   const reads = operations.filter((operation) => operation.f === 'read' && !isOpen(operation))
-  const sights = reads.map((operation): Sight => {
+  const sights = reads.map((operation): ObservedRead => {
     const { output } = operation
     const value = hasLists && output === null ? '[]' : textOf(output)
     const shows = new Set(hasLists ? (isList(output) ? output.map(textOf) : []) : [value])
@@ -72,17 +72,17 @@ function changedTo({ f, input, output }: HistoryOperation): string | null {
  */
 export function isNewer(
   { operation, value }: Change,
-  { shows, writtenAt }: Sight,
-  { isList: hasItems, isMixed }: Story,
+  { shows, writtenAt }: ObservedRead,
+  { isList: hasItems, isMixed }: KeyTimeline,
 ): boolean {
   return !isMixed && !shows.has(value) && (hasItems || writtenAt < operation.calledAt)
 }
 
 /** Returns `verdict`, or `undecided` if some key was both appended to and overwritten. */
-export function unlessMixed(stories: readonly Story[], verdict: Verdict): Verdict {
+export function unlessMixed(stories: readonly KeyTimeline[], verdict: Verdict): Verdict {
   const mixed = stories.find(({ isMixed }) => isMixed)
   if (mixed === undefined) return verdict
   const { consistency, model, operations, keys, steps, figures } = verdict
-  const why = said('appendedAndWritten', mixed.key)
+  const why = checkMessage('appendedAndWritten', mixed.key)
   return { consistency, model, operations, keys, steps, figures, verdict: 'undecided', key: mixed.key, why }
 }

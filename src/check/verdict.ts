@@ -1,6 +1,6 @@
 // The result of a check. It is plain data, so that it can be posted from a worker or written to a file.
 
-import type { Said } from './words.ts'
+import type { CheckMessage } from './words.ts'
 
 /**
  * `holds`: the history contains no violation. `broken`: there is a definite violation, with evidence. `undecided`: the
@@ -8,7 +8,7 @@ import type { Said } from './words.ts'
  */
 export type Verdict = Holds | Broken | Undecided
 
-export interface Judged {
+export interface VerdictBase {
   /** Names of the consistency model that was checked and of the data model. */
   readonly consistency: string
   readonly model: string
@@ -21,13 +21,13 @@ export interface Judged {
   readonly figures: Readonly<Record<string, number>>
 }
 
-export interface Holds extends Judged {
+export interface Holds extends VerdictBase {
   readonly verdict: 'holds'
   /** A legal order for each part. Empty for consistency models that are not defined by an order. */
   readonly orders: readonly LegalOrder[]
 }
 
-export interface Broken extends Judged {
+export interface Broken extends VerdictBase {
   readonly verdict: 'broken'
   /** The key with the violation, or null if the evidence spans several keys. */
   readonly key: string | null
@@ -43,37 +43,37 @@ export interface Anomaly {
   readonly commonName: string
 }
 
-export interface Undecided extends Judged {
+export interface Undecided extends VerdictBase {
   readonly verdict: 'undecided'
   /** The key that was hardest to search or was ambiguous, or null if the reason is not specific to a key. */
   readonly key: string | null
-  readonly why: Said
+  readonly why: CheckMessage
 }
 
 export interface LegalOrder {
   /** Null for a single order across all keys. */
   readonly key: string | null
-  readonly placed: readonly Placed[]
+  readonly placed: readonly PlacedOperation[]
 }
 
 /** An operation of a legal order, and the state after it. An operation whose outcome is unknown may be missing. */
-export interface Placed {
+export interface PlacedOperation {
   readonly id: number
   readonly state: string
 }
 
 export interface Evidence {
   /** A one-sentence description of the violation. */
-  readonly claim: Said
+  readonly claim: CheckMessage
   /**
    * The operations that prove the violation, each with its role, in invocation order. They contradict each other
    * regardless of what all other operations returned, and of when or whether those took effect.
    */
-  readonly operations: readonly Reasoned[]
+  readonly operations: readonly CitedOperation[]
   /** Ids of supporting operations, such as the writes whose values the operations above returned. */
   readonly context: readonly number[]
   /** All violations found, for checkers that report many. The other fields describe only one of them. */
-  readonly all?: readonly Reasoned[]
+  readonly all?: readonly CitedOperation[]
   /**
    * `isTight`: no operation can be removed from the evidence. `isShortest`: no smaller set proves a violation. Each is
    * false if the budget was too small to establish it.
@@ -84,20 +84,20 @@ export interface Evidence {
    * For consistency models defined by an order: the longest legal partial order, and the operations that cannot follow
    * it.
    */
-  readonly longest: Longest | null
+  readonly longest: LongestOrder | null
 }
 
-export interface Reasoned {
+export interface CitedOperation {
   readonly id: number
-  readonly reason: Said
+  readonly reason: CheckMessage
 }
 
-export interface Longest {
-  readonly placed: readonly Placed[]
+export interface LongestOrder {
+  readonly placed: readonly PlacedOperation[]
   /** True if the search was exhaustive. Otherwise this is the longest order found within the budget. */
   readonly isLongest: boolean
   /** The candidates for the next position, in completion order, each with the reason why it cannot be placed. */
-  readonly stuck: readonly Reasoned[]
+  readonly stuck: readonly CitedOperation[]
   /** Number of completed operations that are not placed. */
   readonly missing: number
 }

@@ -4,12 +4,12 @@
 import type { Scalar } from '../engine/json.ts'
 
 /** A message about a history, as a template code and its parameters. */
-export interface Said {
-  readonly code: Code
+export interface CheckMessage {
+  readonly code: CheckMessageCode
   readonly params: readonly Scalar[]
 }
 
-export type Code = keyof typeof SENTENCES
+export type CheckMessageCode = keyof typeof SENTENCES
 
 /** Each template has at most 25 words and no final period. */
 export const SENTENCES = {
@@ -115,14 +115,14 @@ export const SENTENCES = {
   wereSkipped: 'operations marked ":judged false" were skipped ({0})',
 } as const satisfies Readonly<Record<string, string>>
 
-export function said(code: Code, ...params: readonly Scalar[]): Said {
+export function checkMessage(code: CheckMessageCode, ...params: readonly Scalar[]): CheckMessage {
   return { code, params }
 }
 
 const MAX_VALUE_LENGTH = 60
 
 /** Renders a message, using `nameOf` to name operations. Long values are truncated. */
-export function sentence({ code, params }: Said, nameOf: (id: number) => string): string {
+export function renderCheckMessage({ code, params }: CheckMessage, nameOf: (id: number) => string): string {
   return SENTENCES[code].replace(/\{(\d)(?::(\w+))?\}/g, (whole, index: string, format?: string) => {
     const value = params[Number(index)]
     if (value === undefined) return whole

@@ -5,7 +5,7 @@ import { stockDocument } from '../document/document.ts'
 import { checkRule, checkSetting, type SettingValue } from '../kit/system/worldSpec.ts'
 import { createHandle, type Glance, type Netsplit } from '../lab/remote/console/handle.ts'
 import { createLocalLab } from '../lab/remote/local.ts'
-import { need } from './badInput.ts'
+import { unwrapInput } from './badInput.ts'
 import { placeNamed } from './choices.ts'
 import type { SweepAnswer, SweepHarm } from './sweepAnswer.ts'
 import { type SweepControl, sweepSeeds } from './sweepSeeds.ts'
@@ -49,13 +49,13 @@ const SWEEP_MS = 20_000
 export async function sweep(target: string, question: SweepQuestion = {}): Promise<SweepAnswer> {
   const { seeds: [from, to] = [1, 100], chaos = false, ms, settings = {}, rules = [], shard } = question
   const { sim, scenario } = placeNamed(target)
-  for (const [key, value] of Object.entries(settings)) need(checkSetting(sim, key, value))
+  for (const [key, value] of Object.entries(settings)) unwrapInput(checkSetting(sim, key, value))
   const isScenario = target.includes('/')
   const job = {
     document: stockDocument({ sim, scenario }),
     isScenario,
     settings,
-    broken: rules.map((rule) => need(checkRule(sim, rule)).id),
+    broken: rules.map((rule) => unwrapInput(checkRule(sim, rule)).id),
     isChaotic: chaos,
     endUs: ms === undefined && isScenario && !chaos ? scenario.durationUs : (ms ?? SWEEP_MS) * 1000,
   }

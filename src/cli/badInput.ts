@@ -5,7 +5,7 @@ import type { Result } from '../kit/util/result.ts'
 export class BadInput extends Error {}
 
 /** Returns the result's value, or throws its error as `BadInput`. */
-export function need<T>(result: Result<T>): T {
+export function unwrapInput<T>(result: Result<T>): T {
   if (!result.ok) throw new BadInput(result.error)
   return result.value
 }

@@ -1,6 +1,6 @@
 // The `break` command: searches for a failure and prints it as a few steps and a link.
 
-import { counted, milliseconds } from '../kit/system/words.ts'
+import { pluralize, milliseconds } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
@@ -24,7 +24,7 @@ export interface BreakOptions {
   readonly json?: boolean
 }
 
-export async function breakIt(source: string, options: BreakOptions): Promise<number> {
+export async function runBreakCommand(source: string, options: BreakOptions): Promise<number> {
   const question = toQuestion(options)
   const line = progressLine()
   const result = await interruptibly((signal) =>
@@ -98,7 +98,7 @@ function describeFailure(result: FailureFound): string[] {
     ...settings.map(({ text }) => `  ${text}`),
     ...describeSteps(result),
     '',
-    `${counted(interventions, 'intervention')}, ${counted(events, 'event')}. Found after ${counted(tried.runs, 'run')}.`,
+    `${pluralize(interventions, 'intervention')}, ${pluralize(events, 'event')}. Found after ${pluralize(tried.runs, 'run')}.`,
     `  ${link}`,
     ...(safer === null ? [] : describeSafer(safer)),
   ]

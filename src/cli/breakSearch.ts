@@ -4,12 +4,12 @@ import { SIMS } from '../app/registry.ts'
 import { findPlace, type RunDocument } from '../document/document.ts'
 import type { SettingValue } from '../kit/system/worldSpec.ts'
 import { quoted } from '../kit/util/result.ts'
-import { askSearch, type SearchControl } from '../lab/tools/pool/askSearch.ts'
+import { requestSearch, type SearchControl } from '../lab/tools/pool/askSearch.ts'
 import type { SearchRequest, SearchResult, SearchSubject } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
 import { changesFrom, placeNamed, seedFrom } from './choices.ts'
 import { withRunners } from './runners.ts'
-import { isSystem, runNamed } from './source.ts'
+import { isSystem, loadRunDocument } from './source.ts'
 
 export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchControl {
   /** A cluster or a design, as a line of text. */
@@ -27,7 +27,7 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
 export async function findFailure(source: string, question: BreakQuestion = {}): Promise<SearchResult> {
   const { cluster, grammar, anyCluster, settings, rules, signal, onProgress, ...rest } = question
   const request = { ...rest, subject: await resolveSubject(source, question), seed: seedFrom(rest.seed, '1') }
-  return withRunners((runners) => askSearch(runners, request, { signal, onProgress }))
+  return withRunners((runners) => requestSearch(runners, request, { signal, onProgress }))
 }
 
 async function resolveSubject(source: string, question: BreakQuestion): Promise<SearchSubject> {
@@ -50,6 +50,6 @@ async function resolveSubject(source: string, question: BreakQuestion): Promise<
     ...(cluster !== undefined && { cluster }),
     ...(grammar && { grammar }),
   }
-  const document: RunDocument = await runNamed(isOwn ? `${source}/own` : source, changes)
+  const document: RunDocument = await loadRunDocument(isOwn ? `${source}/own` : source, changes)
   return { document }
 }

@@ -2,7 +2,7 @@
 // values.
 
 import { type Place, type RunDocument, specOfRun } from '../document/document.ts'
-import { counted } from '../kit/system/words.ts'
+import { pluralize } from '../kit/system/words.ts'
 
 /**
  * Returns a warning for each capped setting that the user changed, or whose cap comes from a setting that the user
@@ -18,7 +18,7 @@ export function describeCappedSettings(place: Place, document: RunDocument): rea
     const limit = Math.min(nodes - (cap.minus ?? 0), bySetting)
     if (Number(settings[key]) <= limit) return []
     const cause =
-      limit === bySetting ? `${cap.setting}=${limit}` : `a cluster of ${counted(nodes, cap.process)}`
+      limit === bySetting ? `${cap.setting}=${limit}` : `a cluster of ${pluralize(nodes, cap.process)}`
     return [`${key}=${settings[key]} is more than ${cause} allows; using ${key}=${limit}`]
   })
 }

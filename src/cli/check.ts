@@ -6,10 +6,10 @@ import { BadHistory } from '../check/read/badHistory.ts'
 import { type ReadHistory, readHistory } from '../check/read/readHistory.ts'
 import { buildReport, type Report } from '../check/report.ts'
 import type { Verdict } from '../check/verdict.ts'
-import { sentence } from '../check/words.ts'
-import { grouped } from '../kit/util/result.ts'
+import { renderCheckMessage } from '../check/words.ts'
+import { formatThousands } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
-import { type CheckOptions, firstTimed, judgeOptions } from './checkOptions.ts'
+import { type CheckOptions, firstTimedOption, judgeOptions } from './checkOptions.ts'
 import { textFrom } from './files.ts'
 import { operationNames, printVerdict } from './printVerdict.ts'
 import { type ProgressLine, progressLine } from './progress.ts'
@@ -26,7 +26,7 @@ export function check(file: string, options: CheckOptions): number {
   if (problem !== null) throw new BadInput(`${file}: line ${read.lines[problem.id]}: ${problem.sentence}`)
   checkOrderIsKnown(file, consistency, read)
   checkTimes(file, options, read)
-  const onStep = (steps: number) => progress.say(`checking: ${grouped(steps)} steps`)
+  const onStep = (steps: number) => progress.say(`checking: ${formatThousands(steps)} steps`)
   const report = buildReport(read, { ...asked, consistency, onStep })
   progress.end()
   if (options.json) printJson(file, report, read, consistency)
@@ -65,7 +65,7 @@ function historyFrom(
   progress: ProgressLine,
 ): ReadHistory {
   const text = textFrom(file)
-  const onOps = (read: number) => progress.say(`reading: ${grouped(read)} lines`)
+  const onOps = (read: number) => progress.say(`reading: ${formatThousands(read)} lines`)
   try {
     return readHistory(text, isKeyed ?? (model === 'kv' ? true : null), onOps)
   } catch (error) {
@@ -78,7 +78,7 @@ function historyFrom(
 
 /** Throws if a time bound is given but some operation has no timestamp. */
 function checkTimes(file: string, options: CheckOptions, { history, lines }: ReadHistory): void {
-  const option = firstTimed(options)
+  const option = firstTimedOption(options)
   const timeless = history.find(({ invokedUs }) => invokedUs === null)
   if (option !== null && timeless !== undefined)
     throw new BadInput(
@@ -96,7 +96,7 @@ function printJson(file: string, report: Report, read: ReadHistory, consistency:
     initial: Object.fromEntries(initialByKey),
     results: Object.fromEntries(cited.map(({ id }) => [id, read.history[id]!.output])),
     realTime: usesRealTime(consistency),
-    notes: notes.map((note) => sentence(note, operationNames(read))),
+    notes: notes.map((note) => renderCheckMessage(note, operationNames(read))),
   }
   console.log(jsonOf(result))
 }

@@ -9,7 +9,7 @@ import type { Value } from '../check/values.ts'
 import { quoted } from '../kit/util/result.ts'
 import { nearest } from '../kit/util/suggestions.ts'
 import { BadInput } from './badInput.ts'
-import { timeTyped } from './times.ts'
+import { parseTimeOption } from './times.ts'
 
 export interface CheckOptions {
   readonly model: string
@@ -55,14 +55,14 @@ export function judgeOptions(options: CheckOptions): ReportOptions {
 }
 
 /** The name of the first given option that requires timestamps, or null if there is none. */
-export function firstTimed({ healedAt, within, staleFor }: CheckOptions): string | null {
+export function firstTimedOption({ healedAt, within, staleFor }: CheckOptions): string | null {
   if (healedAt !== undefined) return '--healed-at'
   if (within !== undefined) return '--within'
   return staleFor === undefined ? null : '--stale-for'
 }
 
 /** Model and workload names used by Knossos, Elle and Maelstrom. */
-const OTHER_NAMES: Readonly<Record<string, ModelName>> = {
+const MODEL_ALIASES: Readonly<Record<string, ModelName>> = {
   'cas-register': 'cas',
   'rw-register': 'register',
   'list-append': 'append',
@@ -70,12 +70,12 @@ const OTHER_NAMES: Readonly<Record<string, ModelName>> = {
   'txn-rw-register': 'register',
   'txn-list-append': 'append',
 }
-const MISSING: readonly string[] = ['set', 'set-full', 'counter', 'bank', 'long-fork', 'queue', 'fifo-queue']
+const UNSUPPORTED_MODELS: readonly string[] = ['set', 'set-full', 'counter', 'bank', 'long-fork', 'queue', 'fifo-queue']
 
 function modelNamed(name: string): ModelName {
-  if (MISSING.includes(name))
+  if (UNSUPPORTED_MODELS.includes(name))
     throw new BadInput(`--model ${name}: this model is not supported; use one of ${MODEL_NAMES.join(', ')}`)
-  return Object.hasOwn(OTHER_NAMES, name) ? OTHER_NAMES[name]! : oneOf('--model', name, MODEL_NAMES)
+  return Object.hasOwn(MODEL_ALIASES, name) ? MODEL_ALIASES[name]! : oneOf('--model', name, MODEL_NAMES)
 }
 
 function oneOf<T extends string>(option: string, value: string, known: readonly T[]): T {
@@ -93,7 +93,7 @@ function countFrom(option: string, text: string, least: 0 | 1): number {
 }
 
 function timeFrom(option: string, text: string): number {
-  const us = timeTyped(option, text)
+  const us = parseTimeOption(option, text)
   if (us === null) throw new BadInput(`${option} ${quoted(text)}: it must be a time, like 20s or 3400ms`)
   return us
 }

@@ -5,12 +5,12 @@ import { findPlace, type Place, unknownScenario } from '../document/document.ts'
 import { checkRule, readSetting, type SettingValue } from '../kit/system/worldSpec.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
 import { quoted } from '../kit/util/result.ts'
-import { BadInput, need } from './badInput.ts'
-import { timeTyped } from './times.ts'
+import { BadInput, unwrapInput } from './badInput.ts'
+import { parseTimeOption } from './times.ts'
 
 /** Longest run the command line accepts: an hour of simulated time. */
-const LONGEST_RUN_US = 3_600_000_000
-const LONGEST_SEED = 100
+const MAX_CLI_RUN_US = 3_600_000_000
+const MAX_SEED_OPTION_LENGTH = 100
 const MAX_SEEDS = 10_000_000
 
 export interface Changes {
@@ -29,15 +29,15 @@ export function changesFrom({ sim }: Place, set: readonly string[], rules: reado
   for (const assignment of set) {
     const [key = '', ...rest] = assignment.split('=')
     if (rest.length === 0) throw new BadInput(`--set ${quoted(assignment)}: it must be key=value`)
-    settings[key] = need(readSetting(sim, key, rest.join('=')))
+    settings[key] = unwrapInput(readSetting(sim, key, rest.join('=')))
   }
-  return { settings, broken: rules.map((rule) => need(checkRule(sim, rule)).id) }
+  return { settings, broken: rules.map((rule) => unwrapInput(checkRule(sim, rule)).id) }
 }
 
 export function seedFrom(text: string | undefined, otherwise: string): string {
   if (text === undefined) return otherwise
-  if (text.length === 0 || text.length > LONGEST_SEED)
-    throw new BadInput(`--seed ${quoted(text)}: it must have 1 to ${LONGEST_SEED} characters`)
+  if (text.length === 0 || text.length > MAX_SEED_OPTION_LENGTH)
+    throw new BadInput(`--seed ${quoted(text)}: it must have 1 to ${MAX_SEED_OPTION_LENGTH} characters`)
   return text
 }
 
@@ -49,9 +49,9 @@ export function grammarFrom(text: string | undefined): Grammar {
 
 export function untilUs(text: string | undefined, otherwise: number): number {
   if (text === undefined) return otherwise
-  const us = timeTyped('--until', text)
+  const us = parseTimeOption('--until', text)
   if (us === null) throw new BadInput(`--until ${quoted(text)}: it must be a time like 20s or 3400ms`)
-  if (us > LONGEST_RUN_US) throw new BadInput(`--until ${quoted(text)}: it must be at most 3600s`)
+  if (us > MAX_CLI_RUN_US) throw new BadInput(`--until ${quoted(text)}: it must be at most 3600s`)
   return us
 }
 

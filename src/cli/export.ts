@@ -3,15 +3,15 @@
 import { writeFileSync } from 'node:fs'
 import { SIMS } from '../app/registry.ts'
 import { interventionsOf, type RunDocument, scenarioOf } from '../document/document.ts'
-import { LONGEST_US } from '../document/schema.ts'
+import { MAX_RUN_TIME_US } from '../document/schema.ts'
 import { Trace } from '../engine/trace.ts'
 import { createWorld } from '../engine/world.ts'
 import { quoted } from '../kit/util/result.ts'
 import { exportRun } from '../lab/explain/export/exportRun.ts'
 import { formatNamed } from '../lab/explain/export/format.ts'
-import type { Recorded } from '../lab/run/recording/recorded.ts'
-import { doersOf } from '../lab/run/words/narrate.ts'
-import { BadInput, need } from './badInput.ts'
+import type { ExportSource } from '../lab/run/recording/recorded.ts'
+import { createInterventionLookup } from '../lab/run/words/narrate.ts'
+import { BadInput, unwrapInput } from './badInput.ts'
 import { untilUs } from './choices.ts'
 import { documentFrom, nameFor, runToPlayhead, specOf, withChanges } from './source.ts'
 
@@ -27,19 +27,19 @@ export interface ExportOptions {
 }
 
 export async function exportTo(source: string, options: ExportOptions): Promise<number> {
-  const format = need(formatNamed(options.as))
+  const format = unwrapInput(formatNamed(options.as))
   const given = await documentFrom(nameFor(source, options))
-  const document = standing(changed(given, options))
-  const { text } = exportRun(recorded(document, options), format)
+  const document = withRecomputedFingerprint(applyExportOptions(given, options))
+  const { text } = exportRun(recordForExport(document, options), format)
   if (options.out === undefined) process.stdout.write(text)
   else write(options.out, text)
-  if (!hasParted(given, document, options)) return 0
+  if (!divergesFromLink(given, document, options)) return 0
   process.stderr.write(`differs: the link was made where the fingerprint was ${given.fingerprint}\n`)
   return 1
 }
 
 /** Applies the command-line options. `--until` also moves the playhead to that time. */
-function changed(given: RunDocument, options: ExportOptions): RunDocument {
+function applyExportOptions(given: RunDocument, options: ExportOptions): RunDocument {
   const document = withChanges(given, options)
   const { until } = options
   const at = until === undefined ? document.at : { us: endUsOf(document, until), row: null }
@@ -50,26 +50,26 @@ function changed(given: RunDocument, options: ExportOptions): RunDocument {
 function endUsOf(document: RunDocument, until: string | undefined): number {
   const { durationUs } = scenarioOf(SIMS, document).scenario
   const endUs = untilUs(until, Math.max(durationUs, document.at?.us ?? 0))
-  if (endUs > LONGEST_US) throw new BadInput(`--until ${quoted(until)}: it must be at most 600s`)
+  if (endUs > MAX_RUN_TIME_US) throw new BadInput(`--until ${quoted(until)}: it must be at most 600s`)
   return endUs
 }
 
 /** Returns the document with its fingerprint and marks recomputed at the playhead. */
-function standing(document: RunDocument): RunDocument {
+function withRecomputedFingerprint(document: RunDocument): RunDocument {
   if (document.at === null) return { ...document, fingerprint: null, marks: [] }
   const world = createWorld(specOf(document))
   const marks = runToPlayhead(world, document)
   return { ...document, fingerprint: world.fingerprint(), marks }
 }
 
-function recorded(document: RunDocument, { until }: ExportOptions): Recorded {
+function recordForExport(document: RunDocument, { until }: ExportOptions): ExportSource {
   const { sim, scenario } = scenarioOf(SIMS, document)
   const interventions = interventionsOf(document, scenario)
   const endUs = endUsOf(document, until)
   const trace = new Trace(scenario.topology.map(({ id }) => id))
   const world = createWorld(specOf(document), { trace })
   world.advanceTo(endUs)
-  const interventionOf = doersOf(interventions, scenario.interventions)
+  const interventionOf = createInterventionLookup(interventions, scenario.interventions)
   const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
   return { document, narrated, history: world.history, interventions, endUs }
 }
@@ -78,7 +78,7 @@ function recorded(document: RunDocument, { until }: ExportOptions): Recorded {
  * True if no option changed the run but its fingerprint differs from the link's, which means that another version made
  * the link.
  */
-function hasParted(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
+function divergesFromLink(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
   const { cluster, grammar, seed, until, set, switch: rules } = options
   const isAsGiven =
     (cluster ?? grammar ?? seed ?? until) === undefined && set.length === 0 && rules.length === 0

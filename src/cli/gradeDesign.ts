@@ -3,9 +3,9 @@
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
 import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
-import { askGrade } from '../lab/tools/pool/askGrade.ts'
+import { requestGrade } from '../lab/tools/pool/askGrade.ts'
 import { withRunners } from './runners.ts'
-import { runNamed } from './source.ts'
+import { loadRunDocument } from './source.ts'
 
 export interface GradeQuestion extends GradeControl {
   /** The design as text. Defaults to the design in the link or file, or else to the challenge's starting design. */
@@ -15,9 +15,9 @@ export interface GradeQuestion extends GradeControl {
 /** Grades a design. `source` is a challenge id, or a link or file of a challenge. Returns null if cancelled. */
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
   const { cluster, ...control } = question
-  const document = await runNamed(source, cluster === undefined ? {} : { cluster })
+  const document = await loadRunDocument(source, cluster === undefined ? {} : { cluster })
   const { id, line = '', grammar } = scenarioOf(SIMS, document).scenario
-  const scorecard = await withRunners((runners) => askGrade(runners, { challenge: id, line }, control))
+  const scorecard = await withRunners((runners) => requestGrade(runners, { challenge: id, line }, control))
   const { settings, broken, added } = document
   const notes = [
     ...(grammar === 1 ? ['The design was written in grammar 1, and is graded as grammar 2 reads it.'] : []),

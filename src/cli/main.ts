@@ -9,7 +9,7 @@ import { isRunTooLarge } from '../engine/stateSize.ts'
 import { FORMATS } from '../lab/explain/export/format.ts'
 import { FAULT_TITLES, TARGET_TITLES } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
-import { breakIt } from './break.ts'
+import { runBreakCommand } from './break.ts'
 import { check } from './check.ts'
 import { CHECK_HELP } from './checkOptions.ts'
 import { COMMAND } from './command.ts'
@@ -27,13 +27,13 @@ import { verify } from './verify.ts'
 
 export async function main(args: readonly string[]): Promise<void> {
   allowLongRuns()
-  process.stdout.on('error', stopWhenNobodyReads)
+  process.stdout.on('error', exitOnBrokenPipe)
   process.exitCode = await runCommand(args)
 }
 
 /** Runs one command and returns its exit code. Unlike `main`, it does not configure the process. */
 export function runCommand(args: readonly string[]): Promise<number> {
-  return dispatch(args).catch(explain)
+  return dispatch(args).catch(printErrorAndGetExitCode)
 }
 
 const CLUSTER = [
@@ -143,7 +143,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--budget <events>', 'events to search, e.g. 500k (default: 2M, or 20M when the cluster varies)')
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
-      status = await breakIt(source, options)
+      status = await runBreakCommand(source, options)
     })
   program
     .command('grade <challenge-link-or-file>')
@@ -240,24 +240,24 @@ async function dispatch(args: readonly string[]): Promise<number> {
 }
 
 /** Exits quietly on EPIPE, which happens when the output is piped to a program such as `head`. */
-function stopWhenNobodyReads(error: NodeJS.ErrnoException): void {
+function exitOnBrokenPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error
   process.exit()
 }
 
 /** EX_SOFTWARE from sysexits.h. Exit code 1 is not used, because it means that a guarantee was violated. */
-const OWN_FAULT = 70
+const EXIT_INTERNAL_ERROR = 70
 
 /**
  * Prints an error and returns the exit code. Bad input gets a message and code 2. Anything else is a bug and gets a
  * stack trace.
  */
-function explain(error: unknown): number {
+function printErrorAndGetExitCode(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
   if (error instanceof BadInput || isRunTooLarge(error)) {
     process.stderr.write(`${error.message}\n`)
     return 2
   }
   process.stderr.write(`netsplit itself failed: ${error instanceof Error ? error.stack : String(error)}\n`)
-  return OWN_FAULT
+  return EXIT_INTERNAL_ERROR
 }

@@ -34,8 +34,8 @@ const TYPES: Readonly<Record<string, string>> = {
 export async function open(source: string | undefined, options: OpenOptions): Promise<number> {
   if (!isFile(join(PAGE, 'index.html'))) throw new BadInput('the page is not built yet: run “npm run build”')
   const fragment = source === undefined ? '' : await fragmentOf(source)
-  const server = createServer(answer)
-  const port = await listening(server, portFrom(options.port))
+  const server = createServer(serveRequest)
+  const port = await startListening(server, portFrom(options.port))
   const address = `http://${HOST}:${port}/${fragment}`
   console.log(`Netsplit is at ${address}\nPress Ctrl-C to stop.`)
   if (options.browser) showInBrowser(address)
@@ -59,7 +59,7 @@ function portFrom(text: string | undefined): number {
   return port
 }
 
-function listening(server: ReturnType<typeof createServer>, port: number): Promise<number> {
+function startListening(server: ReturnType<typeof createServer>, port: number): Promise<number> {
   return new Promise((settle, fail) => {
     server.once('error', ({ code, message }: NodeJS.ErrnoException) => {
       const why = code === 'EADDRINUSE' ? 'the port is already in use' : message
@@ -69,7 +69,7 @@ function listening(server: ReturnType<typeof createServer>, port: number): Promi
   })
 }
 
-function answer({ url = '/', method }: IncomingMessage, response: ServerResponse): void {
+function serveRequest({ url = '/', method }: IncomingMessage, response: ServerResponse): void {
   const file = method === 'GET' || method === 'HEAD' ? fileAt(url) : null
   if (file === null) {
     response.writeHead(404).end('Not found.')

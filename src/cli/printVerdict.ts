@@ -5,9 +5,9 @@ import { describeAnomaly, isIsolationLevel } from '../check/isolation/levels.ts'
 import type { ReadHistory } from '../check/read/readHistory.ts'
 import type { Report } from '../check/report.ts'
 import { textOf } from '../check/values.ts'
-import type { Broken, Longest } from '../check/verdict.ts'
-import { sentence } from '../check/words.ts'
-import { counted } from '../kit/system/words.ts'
+import type { Broken, LongestOrder } from '../check/verdict.ts'
+import { renderCheckMessage } from '../check/words.ts'
+import { pluralize } from '../kit/system/words.ts'
 
 const MAX_ORDER_LINES = 10
 const MAX_EVIDENCE_OPERATIONS = 40
@@ -21,19 +21,19 @@ export function printVerdict({ verdict, notes }: Report, read: ReadHistory): voi
   const [subject, unit] = isIsolationLevel(consistency)
     ? [consistency, 'transaction']
     : [`${consistency} (${model} model)`, 'operation']
-  const size = `${counted(operations, unit)} on ${counted(keys, 'key')}, ${counted(steps, 'step')}`
+  const size = `${pluralize(operations, unit)} on ${pluralize(keys, 'key')}, ${pluralize(steps, 'step')}`
   console.log(`${subject}: ${LABELS[verdict.verdict]} (${size})`)
-  if (verdict.verdict === 'undecided') console.log(`  Reason: ${sentence(verdict.why, nameOf)}.`)
+  if (verdict.verdict === 'undecided') console.log(`  Reason: ${renderCheckMessage(verdict.why, nameOf)}.`)
   if (verdict.verdict === 'broken') printEvidence(verdict, read, nameOf)
-  for (const note of notes) console.log(`  Note: ${sentence(note, nameOf)}.`)
+  for (const note of notes) console.log(`  Note: ${renderCheckMessage(note, nameOf)}.`)
 }
 
 function printEvidence({ anomaly, evidence }: Broken, { history }: ReadHistory, nameOf: NameOf): void {
   const { claim, operations, isShortest, longest } = evidence
   if (anomaly !== undefined) console.log(`  Anomaly: ${describeAnomaly(anomaly)}`)
-  console.log(`  ${sentence(claim, nameOf)}${isShortest ? ' (minimal counterexample)' : ''}:`)
+  console.log(`  ${renderCheckMessage(claim, nameOf)}${isShortest ? ' (minimal counterexample)' : ''}:`)
   for (const { id, reason } of operations.slice(0, MAX_EVIDENCE_OPERATIONS)) {
-    console.log(`    ${nameOf(id)}: ${sentence(reason, nameOf)}`)
+    console.log(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
     const values = valuesOf(history[id]!)
     if (values !== null && !reason.params.includes(textOf(history[id]!.output)))
       console.log(`      ${values}`)
@@ -50,14 +50,14 @@ function valuesOf({ f, outcome, input, output }: HistoryOperation): string | nul
   return `${outcome === 'fail' ? 'aborted' : 'outcome unknown'}, invoked as ${textOf(input)}`
 }
 
-function printLongest({ placed, stuck, isLongest }: Longest, nameOf: NameOf): void {
+function printLongest({ placed, stuck, isLongest }: LongestOrder, nameOf: NameOf): void {
   if (placed.length > 0) console.log(`  Longest valid order${isLongest ? '' : ' found'}:`)
   const omitted = placed.length - MAX_ORDER_LINES
-  if (omitted > 0) console.log(`    (${counted(omitted, 'earlier operation')} omitted)`)
+  if (omitted > 0) console.log(`    (${pluralize(omitted, 'earlier operation')} omitted)`)
   for (const { id, state } of placed.slice(-MAX_ORDER_LINES))
     console.log(`    ${nameOf(id)}, then the value is ${state}`)
   console.log(`  Cannot come ${placed.length > 0 ? 'next' : 'first'}:`)
-  for (const { id, reason } of stuck) console.log(`    ${nameOf(id)}: ${sentence(reason, nameOf)}`)
+  for (const { id, reason } of stuck) console.log(`    ${nameOf(id)}: ${renderCheckMessage(reason, nameOf)}`)
 }
 
 /**

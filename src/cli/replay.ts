@@ -3,7 +3,7 @@
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
-import { partingWords } from '../document/links/marks.ts'
+import { divergenceText } from '../document/links/marks.ts'
 import { createWorld } from '../engine/world.ts'
 import { measureOutcome } from '../kit/outcome/measure.ts'
 import { accountOf, printAccount, printReport, reportOf } from './report.ts'
@@ -29,7 +29,7 @@ export async function replay(
     printReport(report, measureOutcome(sim, world))
     if (!isSame) console.log(`  differs: the link was made where the fingerprint was ${expected}`)
     if (!isSame && document.marks.length > 0)
-      console.log(`  ${partingWords(document.marks, marks, report.events)}`)
+      console.log(`  ${divergenceText(document.marks, marks, report.events)}`)
   }
   return isSame && report.violations.length === 0 ? 0 : 1
 }

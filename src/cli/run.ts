@@ -10,10 +10,10 @@ import { sentencesOf } from '../kit/story/narration.ts'
 import { storyOf } from '../kit/story/story.ts'
 import { milliseconds } from '../kit/system/words.ts'
 import { eventsOf } from '../lab/explain/export/events.ts'
-import { doersOf } from '../lab/run/words/narrate.ts'
+import { createInterventionLookup } from '../lab/run/words/narrate.ts'
 import { untilUs } from './choices.ts'
 import { accountOf, printAccount, printEvents, printReport, reportOf } from './report.ts'
-import { noticesOf, runNamed, specOf } from './source.ts'
+import { noticesOf, loadRunDocument, specOf } from './source.ts'
 
 export interface RunOptions {
   readonly cluster?: string
@@ -27,7 +27,7 @@ export interface RunOptions {
 
 /** Runs to the end and returns the exit code. Unlike `replay`, it does not stop at a link's playhead. */
 export async function run(name: string, options: RunOptions): Promise<number> {
-  const document = await runNamed(name, options)
+  const document = await loadRunDocument(name, options)
   const { sim, scenario } = scenarioOf(SIMS, document)
   const endUs = untilUs(options.until, Math.max(scenario.durationUs, document.at?.us ?? 0))
   const trace = new Trace(scenario.topology.map(({ id }) => id))
@@ -36,7 +36,7 @@ export async function run(name: string, options: RunOptions): Promise<number> {
 
   const report = reportOf(sim, scenario, document.seed, world)
   if (options.json) {
-    const interventionOf = doersOf(interventionsOf(document, scenario), scenario.interventions)
+    const interventionOf = createInterventionLookup(interventionsOf(document, scenario), scenario.interventions)
     const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
     const components = designsOf(sim)?.listComponents(scenario, world.truth)
     const notices = document.grammar === undefined ? undefined : noticesOf(document)

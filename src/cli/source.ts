@@ -17,7 +17,7 @@ import { markedAt, markOf } from '../document/links/marks.ts'
 import type { World } from '../engine/world.ts'
 import type { Grammar, Notice } from '../kit/topology/grammar.ts'
 import { quoted } from '../kit/util/result.ts'
-import { applied, lineRecipe } from '../lab/run/document/recipes.ts'
+import { applyRecipe, lineRecipe } from '../lab/run/document/recipes.ts'
 import { BadInput } from './badInput.ts'
 import { describeCappedSettings } from './cappedSettings.ts'
 import { changesFrom, grammarFrom, placeNamed, seedFrom } from './choices.ts'
@@ -35,7 +35,7 @@ export interface ChangeOptions {
 const FILE_NAME = /^[^#?]*\.\w+$/
 
 /** Loads a scenario, a link or a file, and applies the command-line options. */
-export async function runNamed(name: string, options: ChangeOptions): Promise<RunDocument> {
+export async function loadRunDocument(name: string, options: ChangeOptions): Promise<RunDocument> {
   const isSaved =
     findPlace(SIMS, name) === null && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
   const given = isSaved ? await documentFrom(name) : stockDocument(placeNamed(nameFor(name, options)))
@@ -128,7 +128,7 @@ function withLine(document: RunDocument, line: string, grammar: Grammar): RunDoc
   if (problem !== null) throw new BadInput(`--cluster: ${problem}${hint}`)
   // The run has changed, so the recorded row, fingerprint and marks no longer apply.
   const at = document.at === null ? null : { us: document.at.us, row: null }
-  return { ...applied(document, lineRecipe(place, line, grammar, {})), at, fingerprint: null, marks: [] }
+  return { ...applyRecipe(document, lineRecipe(place, line, grammar, {})), at, fingerprint: null, marks: [] }
 }
 
 export function specOf(document: RunDocument) {

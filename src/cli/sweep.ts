@@ -3,8 +3,8 @@
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
-import { counted } from '../kit/system/words.ts'
-import { grouped, quoted } from '../kit/util/result.ts'
+import { pluralize } from '../kit/system/words.ts'
+import { formatThousands, quoted } from '../kit/util/result.ts'
 import { canDrawCluster } from '../lab/tools/batch/anyCluster.ts'
 import type { SweepJob } from '../lab/tools/batch/sweepJob.ts'
 import { MAX_EVENTS } from '../lab/tools/batch/trial.ts'
@@ -14,7 +14,7 @@ import { COMMAND } from './command.ts'
 import { textFrom } from './files.ts'
 import { INTERRUPTED, interruptibly, progressBar } from './progress.ts'
 import { describeNoViolation } from './report.ts'
-import { isSystem, nameFor, runNamed } from './source.ts'
+import { isSystem, nameFor, loadRunDocument } from './source.ts'
 import type { SweepAnswer } from './sweepAnswer.ts'
 import { countSeeds, sweepSeeds } from './sweepSeeds.ts'
 import { mergeSweeps, parseShard, parseShardResult } from './sweepShards.ts'
@@ -42,8 +42,8 @@ const HARMS_WITH_LINKS: readonly string[] = ['lostWrites', 'duplicateWrites', 's
 
 export async function sweep(target: string, options: SweepOptions): Promise<number> {
   const isAnyCluster = options.anyCluster === true
-  const name = isAnyCluster ? ownOf(target, options) : nameFor(target, options)
-  const document = await runNamed(name, options)
+  const name = isAnyCluster ? customScenarioId(target, options) : nameFor(target, options)
+  const document = await loadRunDocument(name, options)
   const place = scenarioOf(SIMS, document)
   const [from, to] = seedRange(options.seeds)
   const isScenario = !isSystem(name)
@@ -73,7 +73,7 @@ export function merge(files: readonly string[], options: Pick<SweepOptions, 'jso
   return report(mergeSweeps(files.map((file) => parseShardResult(file, textFrom(file)))), options)
 }
 
-function ownOf(system: string, { cluster }: SweepOptions): string {
+function customScenarioId(system: string, { cluster }: SweepOptions): string {
   if (cluster !== undefined) throw new BadInput('--any-cluster draws the clusters: leave out --cluster')
   const known = SIMS.filter(canDrawCluster).map(({ id }) => id)
   if (!known.includes(system))
@@ -81,14 +81,14 @@ function ownOf(system: string, { cluster }: SweepOptions): string {
   return `${system}/own`
 }
 
-function forShell(word: string): string {
+function shellQuote(word: string): string {
   return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 }
 
 /** The command that reproduces the violation for one seed. */
 function reproduce(target: string, options: SweepOptions, seed: string): string {
-  const words = [`${COMMAND} sweep`, forShell(target), '--seeds', seed]
-  if (options.cluster !== undefined) words.push('--cluster', forShell(options.cluster))
+  const words = [`${COMMAND} sweep`, shellQuote(target), '--seeds', seed]
+  if (options.cluster !== undefined) words.push('--cluster', shellQuote(options.cluster))
   if (options.grammar !== undefined) words.push('--grammar', options.grammar)
   if (options.anyCluster) words.push('--any-cluster')
   if (options.chaos) words.push('--chaos')
@@ -126,10 +126,10 @@ function describeSweep(answer: SweepAnswer): string[] {
       `shard ${shard.index}/${shard.count} is empty: there are fewer seeds than shards, so nothing was checked`,
     ]
   const lines = [
-    `${part}${counted(seeds, 'seed')}${whole ? '' : ' (stopped)'}, ${events} events, ${answered} operations answered`,
+    `${part}${pluralize(seeds, 'seed')}${whole ? '' : ' (stopped)'}, ${events} events, ${answered} operations answered`,
   ]
   for (const { kind, title, seeds: count, firstSeed } of harms) {
-    lines.push(`${title} in ${counted(count, 'seed')}, first in seed ${firstSeed}`)
+    lines.push(`${title} in ${pluralize(count, 'seed')}, first in seed ${firstSeed}`)
     if (HARMS_WITH_LINKS.includes(kind)) lines.push(describeLink(harmLinks[kind]))
   }
   if (violations.length === 0) {
@@ -139,15 +139,15 @@ function describeSweep(answer: SweepAnswer): string[] {
       lines.push(`held in every seed: ${answer.guarantees.join(', ')}`)
   }
   for (const { invariant, seeds: count, sentence, cluster, link, reproduce: command } of violations) {
-    lines.push(`broken in ${counted(count, 'seed')}: ${invariant}`, `  ${sentence}`)
+    lines.push(`broken in ${pluralize(count, 'seed')}: ${invariant}`, `  ${sentence}`)
     lines.push(...describeRun(command, cluster, link))
   }
   if (truncated > 0)
     lines.push(
-      `${counted(truncated, 'seed')} stopped early at the limit of ${grouped(MAX_EVENTS)} events; the rest was not checked`,
+      `${pluralize(truncated, 'seed')} stopped early at the limit of ${formatThousands(MAX_EVENTS)} events; the rest was not checked`,
     )
   if (stuck.length > 0) {
-    lines.push(`no answer after the heal in ${counted(stuck.length, 'seed')}`)
+    lines.push(`no answer after the heal in ${pluralize(stuck.length, 'seed')}`)
     lines.push(...describeRun(answer.stuckReproduce, answer.stuckCluster, answer.stuckLink))
   }
   return lines

@@ -1,7 +1,7 @@
 // Splits a sweep across machines, and merges the results into exactly that of the whole sweep.
 
 import * as v from 'valibot'
-import { complaint } from '../document/schema.ts'
+import { schemaErrorText } from '../document/schema.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
 import { combineAnswers, type Shard, type SweepAnswer } from './sweepAnswer.ts'
@@ -81,6 +81,6 @@ export function parseShardResult(file: string, text: string): SweepAnswer {
     throw new BadInput(`${file}: it is not JSON. ${advice}`)
   }
   const parsed = v.safeParse(shardSchema, value)
-  if (!parsed.success) throw new BadInput(`${complaint(parsed.issues, file)}. ${advice}`)
+  if (!parsed.success) throw new BadInput(`${schemaErrorText(parsed.issues, file)}. ${advice}`)
   return parsed.output
 }

@@ -1,7 +1,7 @@
 // The `table` command: prints measured figures next to published ones, and fails if any is outside its tolerance.
 
 import { TABLES } from '../app/systems.ts'
-import { isWithin, type TableRow } from '../kit/metrics/table.ts'
+import { isWithinTolerance, type TableRow } from '../kit/metrics/table.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
 
@@ -15,14 +15,14 @@ export async function table(id: string, options: TableOptions): Promise<number> 
   if (load === undefined)
     throw new BadInput(`unknown table: ${quoted(id)}; try ${Object.keys(TABLES).join(', ')}`)
   const { title, source, rows } = await load()
-  const found = measured(rows(options.short ? 'short' : 'full'))
+  const found = collectTableRows(rows(options.short ? 'short' : 'full'))
   if (options.json) console.log(JSON.stringify({ id, title, source, rows: found }))
   else print(title, source, found)
-  return found.every(isWithin) ? 0 : 1
+  return found.every(isWithinTolerance) ? 0 : 1
 }
 
 /** Collects the rows, showing a running count on a terminal because some tables take minutes. */
-function measured(rows: Iterable<TableRow>): readonly TableRow[] {
+function collectTableRows(rows: Iterable<TableRow>): readonly TableRow[] {
   const found: TableRow[] = []
   const { stderr } = process
   for (const row of rows) {
@@ -41,7 +41,7 @@ function print(title: string, source: string, rows: readonly TableRow[]): void {
     `${figure(row.published)}`,
     `\u00b1${figure(row.allowed)}`,
     row.unit,
-    isWithin(row) ? '' : 'OFF',
+    isWithinTolerance(row) ? '' : 'OFF',
   ])
   const table = [['', 'measured', 'published', 'allowed', '', ''], ...cells]
   const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => row[i]!.length)))

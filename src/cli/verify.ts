@@ -2,9 +2,9 @@
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
-import { REPLAY_CHECKS, straight } from '../lab/tools/batch/replayChecks.ts'
+import { REPLAY_CHECKS, runUninterrupted } from '../lab/tools/batch/replayChecks.ts'
 import { reportOf } from './report.ts'
-import { runNamed, specOf } from './source.ts'
+import { loadRunDocument, specOf } from './source.ts'
 
 export interface VerifyOptions {
   readonly cluster?: string
@@ -13,12 +13,12 @@ export interface VerifyOptions {
 }
 
 export async function verify(name: string, options: VerifyOptions): Promise<number> {
-  const document = await runNamed(name, options)
+  const document = await loadRunDocument(name, options)
   const { sim, scenario } = scenarioOf(SIMS, document)
   const { seed, at } = document
   const spec = specOf(document)
   const endUs = Math.max(scenario.durationUs, at?.us ?? 0)
-  const first = straight(spec, endUs)
+  const first = runUninterrupted(spec, endUs)
   const fingerprint = first.fingerprint()
   const ways = Object.entries(REPLAY_CHECKS).map(([way, go]) => ({
     way,

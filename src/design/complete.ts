@@ -15,12 +15,12 @@ import { isQueueKind, type Kind } from './kinds.ts'
 
 const COUNTER_US = 200
 
-export interface Completed {
+export interface CompletedDesign {
   readonly design: Design
   readonly notices: readonly Notice[]
 }
 
-export function completeDesign(design: Design): Completed {
+export function completeDesign(design: Design): CompletedDesign {
   const notices: Notice[] = []
   const steps = [findCounters, addConsumers, findLeaseStores, addDatabases, addUsers]
   return { design: normalize(steps.reduce((completed, step) => step(completed, notices), design)), notices }

@@ -1,9 +1,9 @@
 // Edits of a design, as pure functions. An invalid edit returns an error message. The result need not be runnable,
 // because a design passes through incomplete states while it is drawn.
 
-import { distanceBetween, LONGEST_DISTANCE_US } from '../kit/cluster/distances.ts'
+import { distanceBetween, MAX_DISTANCE_US } from '../kit/cluster/distances.ts'
 import { MAX_NODES, nameProblem } from '../kit/topology/topology.ts'
-import { grouped, quoted, type Result } from '../kit/util/result.ts'
+import { formatThousands, quoted, type Result } from '../kit/util/result.ts'
 import { groupSizeOf, modeOf, PRIMARY_MODES, replicationOf } from './database.ts'
 import {
   type Component,
@@ -25,10 +25,10 @@ import { componentOptions, connectionOptions, keepOptions } from './options/cata
 import { formatValue } from './options/match.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
 
-export type Edited = Result<Design>
+export type DesignEditResult = Result<Design>
 
-const accept = (design: Design): Edited => ({ ok: true, value: normalize(design) })
-const refuse = (error: string): Edited => ({ ok: false, error })
+const accept = (design: Design): DesignEditResult => ({ ok: true, value: normalize(design) })
+const refuse = (error: string): DesignEditResult => ({ ok: false, error })
 
 function isTaken({ components }: Design, name: string): boolean {
   return components.some((component) => component.name.toLowerCase() === name.toLowerCase())
@@ -46,7 +46,7 @@ function checkName(name: string): string | null {
 }
 
 /** Appends a component, so that it is the last one in the result. */
-export function addComponent(design: Design, kind: Kind, name: string = kindSpecOf(kind).name): Edited {
+export function addComponent(design: Design, kind: Kind, name: string = kindSpecOf(kind).name): DesignEditResult {
   const free = findFreeName(design, toName(name))
   const problem =
     design.components.length >= MAX_NODES ? `A design can have ${MAX_NODES} components` : checkName(free)
@@ -58,7 +58,7 @@ export function addComponent(design: Design, kind: Kind, name: string = kindSpec
 }
 
 /** Removes a component. With `isBridged`, its callers are connected to its callees. */
-export function removeComponent(design: Design, name: string, isBridged = false): Edited {
+export function removeComponent(design: Design, name: string, isBridged = false): DesignEditResult {
   const { components, connections } = design
   const rest: Design = {
     ...design,
@@ -78,7 +78,7 @@ export function removeComponent(design: Design, name: string, isBridged = false)
 }
 
 /** Renames a component. Spaces in the new name become hyphens. */
-export function renameComponent(design: Design, name: string, typed: string): Edited {
+export function renameComponent(design: Design, name: string, typed: string): DesignEditResult {
   const next = toName(typed)
   const isFree = next.toLowerCase() === name.toLowerCase() || !isTaken(design, next)
   const problem = isFree ? checkName(next || typed) : `The name ${next} is taken`
@@ -93,7 +93,7 @@ export function renameComponent(design: Design, name: string, typed: string): Ed
 }
 
 /** Adds a call, ordered after the caller's other calls. */
-export function connect(design: Design, from: string, to: string): Edited {
+export function connect(design: Design, from: string, to: string): DesignEditResult {
   const missing = [from, to].find((name) => findComponent(design, name) === undefined)
   if (missing !== undefined) return refuse(`There is no component named ${missing}`)
   if (from === to) return refuse(`${from} cannot call itself`)
@@ -105,17 +105,17 @@ export function connect(design: Design, from: string, to: string): Edited {
   })
 }
 
-export function disconnect(design: Design, from: string, to: string): Edited {
+export function disconnect(design: Design, from: string, to: string): DesignEditResult {
   return accept({ ...design, connections: design.connections.filter((call) => !isCall(from, to)(call)) })
 }
 
 /** Calls with the same step run in parallel. A fraction puts the call between two steps. */
-export function setStep(design: Design, from: string, to: string, step: number): Edited {
+export function setStep(design: Design, from: string, to: string, step: number): DesignEditResult {
   return updateCall(design, from, to, (call) => ({ ...call, step }))
 }
 
 /** Changes a component's kind, dropping the options and connections that the new kind does not support. */
-export function setKind(design: Design, name: string, kind: Kind): Edited {
+export function setKind(design: Design, name: string, kind: Kind): DesignEditResult {
   const connections = design.connections
     .filter(({ to }) => to !== name || kind !== 'users')
     .map((call) =>
@@ -130,11 +130,11 @@ export function setKind(design: Design, name: string, kind: Kind): Edited {
 }
 
 /** Sets the server count. For a database this is the number of shards or, with replication, the nodes per shard. */
-export function setCount(design: Design, name: string, count: number): Edited {
+export function setCount(design: Design, name: string, count: number): DesignEditResult {
   const { kind, options = {} } = findComponent(design, name) ?? {}
   const max = kind === 'users' ? MAX_NODES - 1 : MAX_SERVERS
   if (!Number.isInteger(count) || count < 1 || count > max)
-    return refuse(`The server count must be a whole number from 1 to ${grouped(max)}`)
+    return refuse(`The server count must be a whole number from 1 to ${formatThousands(max)}`)
   if (kind !== 'store') return update(design, name, (component) => ({ ...component, count }))
   if (groupSizeOf(options) === null) return setOption(design, name, 'shards', count === 1 ? null : count)
   return PRIMARY_MODES.includes(modeOf(options))
@@ -143,7 +143,7 @@ export function setCount(design: Design, name: string, count: number): Edited {
 }
 
 /** Spreads the servers evenly over these regions. An empty list removes the component from all regions. */
-export function setRegions(design: Design, name: string, typed: readonly string[]): Edited {
+export function setRegions(design: Design, name: string, typed: readonly string[]): DesignEditResult {
   const regions = [...new Set(typed.map((region) => toName(region) || region))]
   const problem = regions.map(checkName).find((found) => found !== null)
   if (problem) return refuse(problem)
@@ -154,33 +154,33 @@ export function setRegions(design: Design, name: string, typed: readonly string[
 }
 
 /** Sets the one-way latency between two regions. Null restores the default. */
-export function setDistance(design: Design, a: string, b: string, us: number | null): Edited {
+export function setDistance(design: Design, a: string, b: string, us: number | null): DesignEditResult {
   const regions = regionsOf(design)
   if (a === b || !regions.includes(a) || !regions.includes(b))
     return refuse(`${a} and ${b} are not two regions of this design`)
-  if (us !== null && !(Number.isInteger(us) && us >= 0 && us <= LONGEST_DISTANCE_US))
+  if (us !== null && !(Number.isInteger(us) && us >= 0 && us <= MAX_DISTANCE_US))
     return refuse('The latency must be between 0 ms and 10 s')
   const others = design.distances.filter((each) => each !== distanceBetween(design.distances, a, b))
   return accept({ ...design, distances: us === null ? others : [...others, { between: [a, b], us }] })
 }
 
-export function setSlice(design: Design, slice: number): Edited {
+export function setSlice(design: Design, slice: number): DesignEditResult {
   const isValid = Number.isInteger(slice) && slice >= 1 && slice <= MAX_SLICE
-  return isValid ? accept({ ...design, slice }) : refuse(`A slice is between 1:1 and 1:${grouped(MAX_SLICE)}`)
+  return isValid ? accept({ ...design, slice }) : refuse(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`)
 }
 
 /** Mutually exclusive options: setting one clears the other. */
-const RIVALS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
+const EXCLUSIVE_OPTIONS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
 
 /** Sets an option of a component. Null restores the default. */
-export function setOption(design: Design, name: string, key: string, value: OptionValue | null): Edited {
+export function setOption(design: Design, name: string, key: string, value: OptionValue | null): DesignEditResult {
   const component = findComponent(design, name)
   if (component === undefined) return refuse(`There is no component named ${name}`)
   const problem = checkOption(componentOptions(component), name, key, value)
   if (problem !== null) return refuse(problem)
   const changed = withValue(
     withValue(component.options, key, value),
-    value === null ? '' : (RIVALS[key] ?? ''),
+    value === null ? '' : (EXCLUSIVE_OPTIONS[key] ?? ''),
     null,
   )
   // Turning replication on must not lose shards that were written as a count.
@@ -203,7 +203,7 @@ export function setConnectionOption(
   to: string,
   key: string,
   value: OptionValue | null,
-): Edited {
+): DesignEditResult {
   const kind = findComponent(design, from)?.kind ?? 'service'
   const problem = checkOption(connectionOptions(kind), `The call from ${from} to ${to}`, key, value)
   return problem === null
@@ -234,7 +234,7 @@ function isCall(from: string, to: string): (call: Connection) => boolean {
   return (call) => call.from === from && call.to === to
 }
 
-function update(design: Design, name: string, change: (component: Component) => Component): Edited {
+function update(design: Design, name: string, change: (component: Component) => Component): DesignEditResult {
   if (findComponent(design, name) === undefined) return refuse(`There is no component named ${name}`)
   return accept({
     ...design,
@@ -247,7 +247,7 @@ function updateCall(
   from: string,
   to: string,
   change: (call: Connection) => Connection,
-): Edited {
+): DesignEditResult {
   if (!design.connections.some(isCall(from, to))) return refuse(`${from} does not call ${to}`)
   return accept({
     ...design,

@@ -3,13 +3,13 @@
 
 export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
 export { createDrillId } from '../kit/challenge/drillId.ts'
-export type { Grader, Measurement, Scored, Submission, Trial, TrialResult } from '../kit/challenge/grader.ts'
+export type { Grader, Measurement, ScoredRequirement, Submission, Trial, TrialResult } from '../kit/challenge/grader.ts'
 export type { Cost, Figure } from '../kit/challenge/score.ts'
 export { distanceBetween, locatedIn } from '../kit/cluster/distances.ts'
 export { type Notice, note, warning } from '../kit/topology/grammar.ts'
 export { BETWEEN_ZONES_US, defaultDistanceUs, isUnnamedZone, pairsOf } from '../kit/topology/regionText.ts'
 export type { NodesReading, Refusal, TextReading } from '../kit/topology/topology.ts'
-export { grouped, type Result } from '../kit/util/result.ts'
+export { formatThousands, type Result } from '../kit/util/result.ts'
 export { completeDesign } from './complete.ts'
 export { type Database, databaseOf, type Replication } from './database.ts'
 export {
@@ -27,7 +27,7 @@ export {
 export {
   connect,
   disconnect,
-  type Edited,
+  type DesignEditResult,
   findFreeName,
   renameComponent,
   setCount,

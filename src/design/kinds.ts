@@ -1,6 +1,6 @@
 // The kinds of components, and the kind that a name implies.
 
-import { editsBetween } from '../kit/util/suggestions.ts'
+import { editDistance } from '../kit/util/suggestions.ts'
 
 export type Kind = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'log' | 'cdn' | 'limiter'
 
@@ -150,7 +150,7 @@ const OFTEN_MISSPELLED = [
 ]
 
 function lookUpMisspelled(word: string): Kind | undefined {
-  const meant = OFTEN_MISSPELLED.find((each) => editsBetween(word, each) === 1)
+  const meant = OFTEN_MISSPELLED.find((each) => editDistance(word, each) === 1)
   return meant === undefined ? undefined : lookUp(meant)
 }
 

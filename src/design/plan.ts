@@ -104,7 +104,7 @@ export interface CallPlan {
 }
 
 /** Admission options: the rate limit and the queue. */
-export interface DoorPlan {
+export interface AdmissionPlan {
   /** Requests per second, or 0 for no limit. */
   readonly limit: number
   readonly burst: number
@@ -155,7 +155,7 @@ export interface ShardPlan {
   readonly settings: Settings
 }
 
-export interface BoxPlan extends DoorPlan, WorkPlan {
+export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly box: string
   readonly shard?: ShardPlan
   /** Which repeated writes a database ignores. If omitted, a plain store ignores redelivered jobs, as in grammar 1. */

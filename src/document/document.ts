@@ -3,7 +3,7 @@
 
 import * as v from 'valibot'
 import { type DiceVersion, LATEST_DICE } from '../engine/dice.ts'
-import { type Command, type Intervention, inOrder } from '../engine/intervention.ts'
+import { type Command, type Intervention, sortInterventions } from '../engine/intervention.ts'
 import type { NodeId, Settings } from '../engine/process.ts'
 import type { WorldSpec } from '../engine/world.ts'
 import { findChaosScenario } from '../kit/chaos/scenarios.ts'
@@ -12,11 +12,11 @@ import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { checkRule, checkSetting, startSettings, worldSpec } from '../kit/system/worldSpec.ts'
 import { LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
-import { grouped, oneSentence, quoted, type Result } from '../kit/util/result.ts'
+import { formatThousands, summarizeProblems, quoted, type Result } from '../kit/util/result.ts'
 import { nearest } from '../kit/util/suggestions.ts'
 import { linePart, lineProblem, type Place, placeOf } from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
-import { complaint, documentSchema, parseIntervention } from './schema.ts'
+import { schemaErrorText, documentSchema, parseIntervention } from './schema.ts'
 
 /** An edit to one of the scenario's interventions: null removes it, and an object moves it. */
 export type PlannedEdit = null | { readonly atUs: number; readonly after?: number }
@@ -67,7 +67,7 @@ export interface RunDocument {
  * The result of reading a document. `document` is always runnable. `problem` is an error message if part of the input
  * was rejected.
  */
-export interface Reading {
+export interface DocumentReadResult {
   readonly document: RunDocument
   readonly problem: string | null
   /** Set if the input was entirely unusable, in which case `document` is the default scenario. */
@@ -145,11 +145,11 @@ export function findPlace(sims: readonly Sim[], name: string): Place | null {
 }
 
 /** Maximum number of suggestions for an unknown scenario name. */
-const MAX_TO_TRY = 5
+const MAX_SCENARIO_SUGGESTIONS = 5
 
 export function unknownScenario(sims: readonly Sim[], id: string): string {
   const known = sims.flatMap((sim) => [sim.id, ...sim.scenarios.map((scenario) => scenario.id)])
-  return `unknown scenario: ${quoted(id)}; try ${nearest(id, known, MAX_TO_TRY).join(', ')}`
+  return `unknown scenario: ${quoted(id)}; try ${nearest(id, known, MAX_SCENARIO_SUGGESTIONS).join(', ')}`
 }
 
 /** The system and scenario of a validated document, with its custom topology applied. */
@@ -165,17 +165,17 @@ export function stockPlaceOf(sims: readonly Sim[], document: RunDocument): Place
 }
 
 /** The result for input that is not a run: the default scenario, plus the error message. */
-export function unread(sims: readonly Sim[], problem: string): Reading {
+export function unreadableResult(sims: readonly Sim[], problem: string): DocumentReadResult {
   return { document: stockDocument(defaultPlace(sims)), problem, isUnread: true }
 }
 
 /** Validates a parsed JSON value as a run document. */
-export function readDocument(value: unknown, sims: readonly Sim[]): Reading {
+export function readDocument(value: unknown, sims: readonly Sim[]): DocumentReadResult {
   const parsed = v.safeParse(documentSchema, value)
-  if (!parsed.success) return unread(sims, complaint(parsed.issues, 'the run'))
+  if (!parsed.success) return unreadableResult(sims, schemaErrorText(parsed.issues, 'the run'))
   const { output } = parsed
   const stock = findPlace(sims, output.scenario)
-  if (stock === null) return unread(sims, unknownScenario(sims, output.scenario))
+  if (stock === null) return unreadableResult(sims, unknownScenario(sims, output.scenario))
   const problems: string[] = []
   const { line, grammar, story, handout, ...rest } = output
   const problem = line === undefined ? null : lineProblem(stock, line, grammar)
@@ -200,7 +200,7 @@ export function readDocument(value: unknown, sims: readonly Sim[]): Reading {
     goodPart(story, readStory, problems),
     goodPart(handout, readHandout, problems),
   )
-  return { document, problem: problems.length === 0 ? null : oneSentence(problems) }
+  return { document, problem: problems.length === 0 ? null : summarizeProblems(problems) }
 }
 
 function goodPart<T>(value: unknown, read: (value: unknown) => Result<T>, problems: string[]): T | null {
@@ -253,7 +253,7 @@ function goodInterventions(place: Place, list: readonly unknown[], problems: str
     const problem = parsed.success
       ? (commandProblem(place, parsed.output.do) ??
         (taken.has(parsed.output.id) ? `${parsed.output.id} is used twice` : null))
-      : complaint(parsed.issues, noun)
+      : schemaErrorText(parsed.issues, noun)
     if (problem !== null) problems.push(parsed.success ? `${noun}: ${problem}` : problem)
     else if (parsed.success) {
       taken.add(parsed.output.id)
@@ -306,7 +306,7 @@ function latencyProblem(latency: Extract<Command, { kind: 'latency' }>['latency'
     (latency.kind === 'exponential' && latency.minUs > latency.meanUs)
   if (!isBackwards) return null
   const [key, limit] = latency.kind === 'uniform' ? ['maxUs', latency.maxUs] : ['meanUs', latency.meanUs]
-  return `minUs is ${grouped(latency.minUs)}: it must be at most ${key}, ${grouped(limit)}`
+  return `minUs is ${formatThousands(latency.minUs)}: it must be at most ${key}, ${formatThousands(limit)}`
 }
 
 /** Returns an error message if the scenario has no such node, and null otherwise. */
@@ -335,7 +335,7 @@ export function nodesOf(command: Command): readonly NodeId[] {
 
 /** The enabled interventions of the run, in execution order. */
 export function interventionsOf(document: RunDocument, scenario: Scenario): Intervention[] {
-  const isOff = offIn(document)
+  const isOff = disabledPredicate(document)
   return listedInterventions(document, scenario).filter(({ id }) => !isOff(id))
 }
 
@@ -356,11 +356,11 @@ export function listedInterventions(document: RunDocument, scenario: Scenario): 
     const edit = document.planned[intervention.id] ?? null
     return edit === null ? intervention : { id: intervention.id, do: intervention.do, ...edit }
   })
-  return [...inOrder([...planned, ...document.added])]
+  return [...sortInterventions([...planned, ...document.added])]
 }
 
 /** Returns a predicate that is true for the ids of disabled or removed interventions. */
-export function offIn({ disabled, planned }: RunDocument): (id: string) => boolean {
+export function disabledPredicate({ disabled, planned }: RunDocument): (id: string) => boolean {
   const off = new Set(disabled)
   return (id) => off.has(id) || (Object.hasOwn(planned, id) && planned[id] === null)
 }

@@ -3,7 +3,7 @@
 
 import * as v from 'valibot'
 import type { Result } from '../kit/util/result.ts'
-import { complaint, LONGEST_US } from './schema.ts'
+import { schemaErrorText, MAX_RUN_TIME_US } from './schema.ts'
 import { STORY_LIMITS } from './storyLimits.ts'
 
 /** A position in a run. It is a time rather than a trace row, so that it stays in place when the run changes. */
@@ -61,7 +61,7 @@ const whole = (most: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v
 const name = text(STORY_LIMITS.title)
 const sentence = text(STORY_LIMITS.sentence)
 const notes = v.optional(text(STORY_LIMITS.notes), '')
-const moment = v.object({ us: whole(LONGEST_US), after: v.optional(whole(10_000_000), 0) })
+const moment = v.object({ us: whole(MAX_RUN_TIME_US), after: v.optional(whole(10_000_000), 0) })
 
 const probe = v.variant('kind', [
   v.object({ kind: v.picklist(['leader', 'writers']) }),
@@ -104,7 +104,7 @@ function read<T>(schema: v.GenericSchema<unknown, T>, value: unknown, noun: stri
   const parsed = v.safeParse(schema, value)
   return parsed.success
     ? { ok: true, value: parsed.output }
-    : { ok: false, error: complaint(parsed.issues, noun) }
+    : { ok: false, error: schemaErrorText(parsed.issues, noun) }
 }
 
 export function withoutNotes(whole: OwnStory): OwnStory {

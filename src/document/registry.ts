@@ -1,7 +1,7 @@
 // A registry of systems that loads each one lazily, when a run first needs it.
 
 import type { Sim } from '../kit/system/sim.ts'
-import { asWritten } from './links/pasted.ts'
+import { normalizePastedText } from './links/pasted.ts'
 
 export interface Registry {
   /**
@@ -51,7 +51,7 @@ export function registryWith(sims: readonly Sim[]): Registry {
 
 /** Extracts the scenario id from a link ("#/raft/two-leaders?seed=7") or a saved run. Returns null if there is none. */
 function placeNamed(text: string): string | null {
-  const written = asWritten(text)
+  const written = normalizePastedText(text)
   const fragment = written.slice(written.indexOf('#') + 1)
   const name = written.startsWith('{') ? /"scenario"\s*:\s*"([^"]+)/ : /^\/*([^/?][^?]*)/
   return name.exec(fragment)?.[1]?.toLowerCase() ?? null

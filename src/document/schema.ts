@@ -10,11 +10,11 @@ import { MAX_LINE_LENGTH } from '../kit/topology/topology.ts'
 import { MAX_MARKS } from './links/marks.ts'
 
 /** Runs are limited to ten simulated minutes, so that a corrupted time cannot start an hour of computation. */
-export const LONGEST_US = 600_000_000
+export const MAX_RUN_TIME_US = 600_000_000
 export const MAX_INTERVENTIONS = 10_000
 
-const timeUs = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(LONGEST_US))
-const signedUs = v.pipe(v.number(), v.integer(), v.minValue(-LONGEST_US), v.maxValue(LONGEST_US))
+const timeUs = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_RUN_TIME_US))
+const signedUs = v.pipe(v.number(), v.integer(), v.minValue(-MAX_RUN_TIME_US), v.maxValue(MAX_RUN_TIME_US))
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
 const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000_000))
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(100))
@@ -157,7 +157,7 @@ export const documentSchema = v.object({
 })
 
 /** Formats the first issue of a failed parse, such as "do.probability is 7: expected …". */
-export function complaint(issues: readonly v.BaseIssue<unknown>[], noun: string): string {
+export function schemaErrorText(issues: readonly v.BaseIssue<unknown>[], noun: string): string {
   const issue = issues[0]
   if (issue === undefined) return `${noun} is not understood`
   const path = v.getDotPath(issue)

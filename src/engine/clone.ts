@@ -3,14 +3,14 @@
 
 export function clone<T>(value: T): T {
   if (!isMutable(value)) return value
-  return (Array.isArray(value) ? mappedItems(value, clone) : mapped(value, clone)) as T
+  return (Array.isArray(value) ? copyItems(value, clone) : copyFields(value, clone)) as T
 }
 
 export function isMutable(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Object.isFrozen(value)
 }
 
-export function mapped(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
+export function copyFields(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
   const result: Record<string, unknown> = {}
   for (const key in record) {
     const value = record[key]
@@ -20,7 +20,7 @@ export function mapped(record: Record<string, unknown>, copy: (value: unknown) =
 }
 
 /** Copies a list, applying `copy` to its objects. Starts from `slice`, which copies numbers in bulk. */
-export function mappedItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
+export function copyItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
   const result = list.slice()
   for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])
   return result

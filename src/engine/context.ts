@@ -10,7 +10,7 @@ import { monotonicUs, type Node } from './node.ts'
 import { complete, invoke } from './operations.ts'
 import type { Ctx, LogKey, Message, NodeId, Outcome, Plan, Request, Settings } from './process.ts'
 import { EVENTS_PER_APPEND } from './stateSize.ts'
-import { askSync } from './syncs.ts'
+import { requestSync } from './syncs.ts'
 import { clearTimer, setTimer } from './timers.ts'
 import { send } from './transport.ts'
 import type { World } from './world.ts'
@@ -124,7 +124,7 @@ export class NodeContext implements Ctx {
   }
 
   sync(): void {
-    askSync(this.world, this.node)
+    requestSync(this.world, this.node)
   }
 
   get isSynced(): boolean {

@@ -46,7 +46,7 @@ export function settle(world: World, slot: number, atUs: number): void {
   const kind = queue.kind[slot]!
   const isLostInCrash = (kind === SYNCED || kind === ORDER) && node.epoch !== queue.ref[slot]
   if (kind === VOID || isLostInCrash) queue.release(slot)
-  else if (kind === WALL) passTheWall(world, slot)
+  else if (kind === WALL) resumeAfterHeal(world, slot)
   else if (kind === DELIVER && isHeld(world, slot)) hold(world, slot)
   else if (kind === TIMER && settleEarly(world, node.timers[queue.ref[slot]!]!, slot, atUs)) return
   else if (node.paused) park(world, slot, node)
@@ -72,7 +72,7 @@ function isHeld(world: World, slot: number): boolean {
 }
 
 /** Requeues a message for delivery because the partition healed before the message reached it. */
-function passTheWall(world: World, slot: number): void {
+function resumeAfterHeal(world: World, slot: number): void {
   world.queue.kind[slot] = DELIVER
   requeue(world, slot, world.queue.dueUs[slot]!)
 }

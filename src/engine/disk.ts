@@ -116,7 +116,7 @@ export function saveDisk(disk: DiskState): DiskState {
 }
 
 /** Copies a scenario's or a freshly formatted disk into a record that the node may mutate. Log items are frozen. */
-export function ownRecord(record: Json): Record_ {
+export function copyDiskRecord(record: Json): Record_ {
   const own = clone(record) as Record_
   for (const key in own) {
     const field = own[key]

@@ -9,19 +9,19 @@ export interface Located {
 /**
  * One-way delay within a region. Every distance includes it, and the network's base latency already accounts for it.
  */
-export const INSIDE_US = 1_000
+export const INTRA_REGION_US = 1_000
 
 /** Extra one-way delay between two nodes, compared with two nodes in the same region. */
 export function farUs({ distancesUs }: Located, { region }: Located): number {
   if (region === undefined || distancesUs === undefined || !Object.hasOwn(distancesUs, region)) return 0
-  return Math.max(0, distancesUs[region]! - INSIDE_US)
+  return Math.max(0, distancesUs[region]! - INTRA_REGION_US)
 }
 
 /** The largest extra one-way delay between any two of the nodes. */
 export function farthestUs(nodes: readonly Located[]): number {
   const longestUs = nodes.reduce(
     (us, node) => Math.max(us, ...Object.values(node.distancesUs ?? {})),
-    INSIDE_US,
+    INTRA_REGION_US,
   )
-  return longestUs - INSIDE_US
+  return longestUs - INTRA_REGION_US
 }

@@ -24,15 +24,15 @@ export type Distribution =
     }
 
 /** Samples are capped at one hour, because the far tail of a wide lognormal exceeds the integer range. */
-export const LONGEST_SAMPLE_US = 3_600_000_000
+export const MAX_SAMPLE_US = 3_600_000_000
 
 /** Cap on the argument of `exp`. The result exceeds MAX_SAMPLE_US but is still finite. */
-const FAR = 600
+const MAX_EXPONENT = 600
 
 /** Maps a uniform draw `u` in [0, 1) to whole microseconds, clamped to [0, MAX_SAMPLE_US]. */
 export function sample(d: Distribution, u: number): number {
   const us = invert(d, u)
-  return us < 0 ? 0 : us > LONGEST_SAMPLE_US ? LONGEST_SAMPLE_US : us
+  return us < 0 ? 0 : us > MAX_SAMPLE_US ? MAX_SAMPLE_US : us
 }
 
 function invert(d: Distribution, u: number): number {
@@ -51,7 +51,7 @@ function invert(d: Distribution, u: number): number {
       return Math.floor((isSlow ? d.slowUs : d.fastUs) * (0.9 + 0.2 * rest))
     }
     case 'pareto':
-      return (d.plusUs ?? 0) + Math.floor(d.minUs * exp(Math.min(FAR, -ln(1 - u) / d.shape)))
+      return (d.plusUs ?? 0) + Math.floor(d.minUs * exp(Math.min(MAX_EXPONENT, -ln(1 - u) / d.shape)))
     case 'mixture':
       return u < d.share ? invert(d.first, u / d.share) : invert(d.second, (u - d.share) / (1 - d.share))
   }

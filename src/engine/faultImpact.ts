@@ -2,7 +2,7 @@
 // effect. The world stores only the counts; an optional listener receives each affected item.
 
 import type { CommandKind, FaultImpact } from './intervention.ts'
-import type { Node, Waiting } from './node.ts'
+import type { Node, OutboxEntry } from './node.ts'
 import type { World } from './world.ts'
 
 /** Receives each message, timer and write that a fault affects. */
@@ -10,7 +10,7 @@ export interface FaultListener {
   /** A message was lost, delayed, held or duplicated. `id` is its number within the run. */
   readonly message: (fault: string, id: number) => void
   /** A message was lost on its sender before it was transmitted. */
-  readonly unsent: (fault: string, from: Node, waiting: Waiting) => void
+  readonly unsent: (fault: string, from: Node, waiting: OutboxEntry) => void
   /** A timer was cancelled or will fire at a different time. */
   readonly timer: (fault: string, node: Node, name: string) => void
   /** `amount` writes were lost, delayed, or falsely reported as durable. */
@@ -31,7 +31,7 @@ export function countMessage(world: World, fault: string | null, id: number): vo
 }
 
 /** Records that the fault destroyed this message before it was transmitted. */
-export function countUnsent(world: World, fault: string, from: Node, waiting: Waiting): void {
+export function countUnsent(world: World, fault: string, from: Node, waiting: OutboxEntry): void {
   if (count(world, fault, 'messages', 1)) world.faultListener?.unsent(fault, from, waiting)
 }
 

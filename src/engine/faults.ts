@@ -1,19 +1,19 @@
 // Applies interventions to the world. Each intervention is an event with its own trace row and impact counters.
 
 import { FREED, flushInbox, HELD, SERVED } from './deferred.ts'
-import { freshDisk, losePower, ownRecord } from './disk.ts'
+import { freshDisk, losePower, copyDiskRecord } from './disk.ts'
 import { DELIVER, LOSE, ORDER, TIMER, VOID, WALL } from './eventQueue.ts'
 import { countMessage, countTimer, countUnsent, countWrites } from './faultImpact.ts'
 import { faultsAfter, isOn } from './faultsInForce.ts'
 import type { Command, Intervention, MessageRef } from './intervention.ts'
 import { monotonicUs, type Node } from './node.ts'
 import { abandonOperations } from './operations.ts'
-import { planUnder, planWith } from './plan.ts'
+import { effectivePlan, mergePlan } from './plan.ts'
 import type { Message, NodeId } from './process.ts'
 import { createStreams } from './random.ts'
 import { armTimer } from './timers.ts'
 import { ROW_INTERVENTION } from './trace.ts'
-import { launch, linkBetween, lose, middleUs, refreshLinks, sentOnLinks } from './transport.ts'
+import { launch, linkBetween, lose, middleUs, refreshLinks, linkMessageCounts } from './transport.ts'
 import type { DeferredOrder, World } from './world.ts'
 
 type Of<K extends Command['kind']> = Extract<Command, { kind: K }>
@@ -34,15 +34,15 @@ function apply(world: World, intervention: Intervention, node: Node | null): voi
   switch (command.kind) {
     case 'crash':
       crash(world, id, command, node!)
-      return followFaults(world, intervention)
+      return updateActiveFaults(world, intervention)
     case 'pause':
       if (node!.up) pause(node!)
-      return followFaults(world, intervention)
+      return updateActiveFaults(world, intervention)
     case 'restart':
     case 'resume':
       return endFaults(world, intervention)
     case 'message':
-      return touchMessage(world, id, command)
+      return applyMessageCommand(world, id, command)
     case 'tell':
       return tell(world, id, command, node!)
     case 'align':
@@ -50,7 +50,7 @@ function apply(world: World, intervention: Intervention, node: Node | null): voi
     case 'set':
       return set(world, command)
     case 'dice':
-      return takeOtherDice(world, command)
+      return reseedStreams(world, command)
     case 'plan':
       return changePlans(world, command)
     case 'rule':
@@ -60,18 +60,18 @@ function apply(world: World, intervention: Intervention, node: Node | null): voi
       return command.fault === undefined ? healAll(world, intervention) : endFaults(world, intervention)
     default:
       // Register the fault before enforcing it, because link state is derived from the active faults.
-      followFaults(world, intervention)
+      updateActiveFaults(world, intervention)
       return enforce(world, command)
   }
 }
 
-function followFaults(world: World, intervention: Intervention): void {
+function updateActiveFaults(world: World, intervention: Intervention): void {
   world.faults = faultsAfter(world.faults, intervention)
 }
 
 function endFaults(world: World, intervention: Intervention): void {
   const before = world.faults
-  followFaults(world, intervention)
+  updateActiveFaults(world, intervention)
   const over = before.filter((fault) => !world.faults.includes(fault))
   if (over.length === 0) return
   for (const { command } of over) lift(world, command)
@@ -108,7 +108,7 @@ function enforce(world: World, command: Command): void {
       return refreshPlan(world, nodeOf(world, command.node))
     case 'cut':
       refreshLinks(world)
-      return stopAtTheWall(world)
+      return interceptOnCutLinks(world)
     default:
       return refreshLinks(world)
   }
@@ -151,7 +151,7 @@ function crash(world: World, id: string, command: Of<'crash'>, node: Node): void
 }
 
 function wipe(node: Node): void {
-  node.state = { disk: ownRecord(node.code.format(true)), memory: node.state.memory }
+  node.state = { disk: copyDiskRecord(node.code.format(true)), memory: node.state.memory }
   Object.assign(node.diskState, freshDisk())
 }
 
@@ -192,13 +192,13 @@ function resume(world: World, node: Node): void {
 function changePlans(world: World, { nodes, plan }: Of<'plan'>): void {
   for (const id of nodes) {
     const node = nodeOf(world, id)
-    node.ownPlan = planWith(node.ownPlan, plan)
+    node.ownPlan = mergePlan(node.ownPlan, plan)
     refreshPlan(world, node)
   }
 }
 
 function refreshPlan(world: World, node: Node): void {
-  node.plan = planUnder(node, world.faults)
+  node.plan = effectivePlan(node, world.faults)
   notifyOfPlan(world, node)
 }
 
@@ -259,8 +259,8 @@ function set(world: World, { key, value }: Of<'set'>): void {
 }
 
 /** Reseeds every random stream using `salt`. Per-link message counters are preserved. */
-function takeOtherDice(world: World, { salt }: Of<'dice'>): void {
-  world.sentOn = sentOnLinks(world)
+function reseedStreams(world: World, { salt }: Of<'dice'>): void {
+  world.sentOn = linkMessageCounts(world)
   world.links = []
   world.streams = createStreams(`${world.spec.seed}~${salt}`, world.spec.dice)
   for (const node of world.nodes) node.draws = []
@@ -269,7 +269,7 @@ function takeOtherDice(world: World, { salt }: Of<'dice'>): void {
 // Messages in flight.
 
 /** Schedules a WALL event for each message that has not yet passed the midpoint of a link that is now cut. */
-function stopAtTheWall(world: World): void {
+function interceptOnCutLinks(world: World): void {
   const { queue } = world
   const doomed: number[] = []
   queue.forEach((slot) => {
@@ -299,7 +299,7 @@ function replace(world: World, slot: number, kind: number): number {
   return fresh
 }
 
-function touchMessage(world: World, id: string, { act, message }: Of<'message'>): void {
+function applyMessageCommand(world: World, id: string, { act, message }: Of<'message'>): void {
   const slot = findMessage(world, message)
   if (slot < 0) return
   if (act === 'drop') return lose(world, takeOut(world, slot), 'dropped', id)
@@ -376,12 +376,12 @@ function releaseHeld(world: World): void {
     const isLinkHeld = linkBetween(world, queue.peer[slot]!, queue.node[slot]!).heldBy !== null
     const isHeldByHand = (queue.flags[slot]! & HELD) !== 0
     if (isLinkHeld || isHeldByHand) world.held.push(slot)
-    else letGo(world, slot)
+    else releaseMessage(world, slot)
   }
   refreshLinks(world)
 }
 
-function letGo(world: World, slot: number): void {
+function releaseMessage(world: World, slot: number): void {
   const { queue } = world
   const dueUs = Math.max(world.nowUs, queue.dueUs[slot]!)
   queue.dueUs[slot] = dueUs

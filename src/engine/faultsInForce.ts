@@ -2,7 +2,7 @@
 // code uses it to derive from a list of interventions when each fault started and what ended it.
 
 import { type ActiveFault, type Command, type Intervention, PERSISTENT } from './intervention.ts'
-import { isSamePlace } from './network.ts'
+import { isSameFaultTarget } from './network.ts'
 import type { NodeId } from './process.ts'
 
 type Faults = readonly ActiveFault[]
@@ -19,13 +19,13 @@ export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervent
     case 'crash':
       // The node is already down, so a second crash starts no new fault. It can only wipe the disk.
       if (faults.some(isOn('crash', command.node))) return faults
-      return [...without(faults, isOn('pause', command.node)), begun(id, atUs, command)]
+      return [...without(faults, isOn('pause', command.node)), newActiveFault(id, atUs, command)]
     case 'pause':
       if (faults.some(isOn('crash', command.node)) || faults.some(isOn('pause', command.node))) return faults
-      return [...faults, begun(id, atUs, command)]
+      return [...faults, newActiveFault(id, atUs, command)]
     default:
       if (!PERSISTENT.has(command.kind)) return faults
-      return [...without(faults, (fault) => isSamePlace(fault.command, command)), begun(id, atUs, command)]
+      return [...without(faults, (fault) => isSameFaultTarget(fault.command, command)), newActiveFault(id, atUs, command)]
   }
 }
 
@@ -37,6 +37,6 @@ function without(faults: Faults, isOver: (fault: ActiveFault) => boolean): Fault
   return faults.some(isOver) ? faults.filter((fault) => !isOver(fault)) : faults
 }
 
-function begun(id: string, sinceUs: number, command: Command): ActiveFault {
+function newActiveFault(id: string, sinceUs: number, command: Command): ActiveFault {
   return { id, sinceUs, command }
 }

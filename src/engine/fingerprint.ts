@@ -8,9 +8,9 @@ const TWO_32 = 4294967296
 const scratch = new Float64Array(1)
 const scratchBits = new Uint32Array(scratch.buffer)
 /** Size of the direct-mapped cache of string hashes. The same few strings recur: message types, keys and client ids. */
-const PLACES = 256
-const recentTexts: string[] = new Array(PLACES).fill('')
-const recentHashes = new Int32Array(PLACES).fill(hashText(''))
+const TEXT_CACHE_SIZE = 256
+const recentTexts: string[] = new Array(TEXT_CACHE_SIZE).fill('')
+const recentHashes = new Int32Array(TEXT_CACHE_SIZE).fill(hashText(''))
 
 /**
  * A message field that is excluded from the hash, so that an existing message type can carry more data without changing
@@ -47,7 +47,7 @@ export class Fingerprint {
   }
 
   text(s: string): void {
-    const place = (31 * s.length + s.charCodeAt(s.length >> 1)) & (PLACES - 1)
+    const place = (31 * s.length + s.charCodeAt(s.length >> 1)) & (TEXT_CACHE_SIZE - 1)
     if (recentTexts[place] !== s) {
       recentTexts[place] = s
       recentHashes[place] = hashText(s)

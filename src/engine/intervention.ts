@@ -82,7 +82,7 @@ export interface Intervention {
 }
 
 /** Returns a copy sorted by `atUs`, then by `after`. The sort is stable. */
-export function inOrder(list: readonly Intervention[]): readonly Intervention[] {
+export function sortInterventions(list: readonly Intervention[]): readonly Intervention[] {
   return [...list].sort((x, y) => x.atUs - y.atUs || (x.after ?? 0) - (y.after ?? 0))
 }
 

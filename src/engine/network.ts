@@ -25,9 +25,9 @@ export interface Conditions {
 }
 
 /** Message counts, indexed by sender and then by receiver. */
-export type SentOn = readonly Readonly<Record<number, number>>[]
+export type LinkMessageCounts = readonly Readonly<Record<number, number>>[]
 
-type Mishap = 'loss' | 'duplicate' | 'reorder'
+type LinkAnomaly = 'loss' | 'duplicate' | 'reorder'
 
 export interface LinkState {
   readonly from: NodeId
@@ -38,7 +38,7 @@ export interface LinkState {
   nth: number
   /** Handles of this link's random streams. */
   readonly latencyStream: number
-  mishapStreams: Partial<Record<Mishap, number>> | null
+  mishapStreams: Partial<Record<LinkAnomaly, number>> | null
   /** The conditions from which the fields below were computed. */
   conditions: Conditions | null
   latency: Distribution
@@ -116,7 +116,7 @@ function covers(links: Links, link: LinkState): boolean {
 }
 
 /** The random draw that decides loss, duplication or reordering for the message whose latency was drawn last. */
-export function drawFor(mishap: Mishap, link: LinkState, streams: Streams): number {
+export function drawFor(mishap: LinkAnomaly, link: LinkState, streams: Streams): number {
   link.mishapStreams ??= {}
   link.mishapStreams[mishap] ??= streams.place(`${mishap} ${link.from}→${link.to}`)
   return streams.inStepWith(link.latencyStream, link.mishapStreams[mishap])
@@ -132,7 +132,7 @@ export function drawExtraUs(link: LinkState, streams: Streams): number {
  * True if both faults have the same kind and target, in which case the newer one replaces the older. Cuts never replace
  * each other.
  */
-export function isSamePlace(a: Command, b: Command): boolean {
+export function isSameFaultTarget(a: Command, b: Command): boolean {
   if (a.kind !== b.kind) return false
   if ('node' in a && 'node' in b) return a.node === b.node
   if (a.kind === 'cut') return false

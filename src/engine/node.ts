@@ -25,7 +25,7 @@ export interface Timer {
 }
 
 /** An outgoing message that is held until a disk sync completes. */
-export interface Waiting {
+export interface OutboxEntry {
   readonly to: number
   readonly message: Message
   /** The message is sent once this many writes are synced. */
@@ -64,7 +64,7 @@ export class Node {
   draws: { readonly purpose: string; readonly place: number }[] = []
   private timerIndices = new Map<string, number>()
   lastTimer = 0
-  outbox: Waiting[] = []
+  outbox: OutboxEntry[] = []
   /** Slots of the events that are waiting while the node is paused. */
   inbox: number[] = []
   clock: ClockState = { baseUs: 0, sinceUs: 0, driftPpm: 0, offsetUs: 0 }

@@ -122,7 +122,7 @@ export abstract class Column<Values extends Int32Array | Uint8Array> {
 }
 
 /** A column of 32-bit integers. */
-export class Numbers extends Column<Int32Array> {
+export class Int32Column extends Column<Int32Array> {
   constructor() {
     super(Int32Array)
   }
@@ -135,7 +135,7 @@ export class Numbers extends Column<Int32Array> {
     return this.pages.of(at).values[at & IN_PAGE]!
   }
 
-  fork(): Numbers {
-    return new Numbers().beginAs(this)
+  fork(): Int32Column {
+    return new Int32Column().beginAs(this)
   }
 }

@@ -5,22 +5,22 @@ import type { ActiveFault } from './intervention.ts'
 import type { Json } from './json.ts'
 import type { NodeId, Plan } from './process.ts'
 
-export function planWith(plan: Plan, change: Plan): Plan {
+export function mergePlan(plan: Plan, change: Plan): Plan {
   const merged: Record<string, Json> = { ...plan }
   for (const [key, value] of Object.entries(change)) {
     const before = merged[key]
-    merged[key] = isRecord(before) && isRecord(value) ? (planWith(before, value) as Json) : value
+    merged[key] = isRecord(before) && isRecord(value) ? (mergePlan(before, value) as Json) : value
   }
   return merged
 }
 
-export function planUnder(
+export function effectivePlan(
   { id, ownPlan }: { readonly id: NodeId; readonly ownPlan: Plan },
   faults: readonly ActiveFault[],
 ): Plan {
   return faults.reduce(
     (plan, { command }) =>
-      command.kind === 'degrade' && command.node === id ? planWith(plan, command.plan) : plan,
+      command.kind === 'degrade' && command.node === id ? mergePlan(plan, command.plan) : plan,
     ownPlan,
   )
 }

@@ -1,7 +1,7 @@
 // The checkpoint representation of state: a deep copy in which long lists are split into chunks. A chunk of frozen
 // items is shared between all copies that contain it. Logs and histories grow by appending, so most chunks are shared.
 
-import { isMutable, mapped, mappedItems } from './clone.ts'
+import { isMutable, copyFields, copyItems } from './clone.ts'
 
 const CHUNK = 128
 
@@ -22,8 +22,8 @@ const chunkFrom = new WeakMap<object, Chunk>()
 
 export function save(value: unknown): unknown {
   if (!isMutable(value)) return value
-  if (!Array.isArray(value)) return mapped(value, save)
-  if (value.length < CHUNK || typeof value[0] !== 'object') return mappedItems(value, save)
+  if (!Array.isArray(value)) return copyFields(value, save)
+  if (value.length < CHUNK || typeof value[0] !== 'object') return copyItems(value, save)
   const chunks: Chunk[] = []
   for (let from = 0; from < value.length; from += CHUNK) chunks.push(chunkOf(value, from))
   return { ' chunks': chunks } satisfies Chunked
@@ -32,9 +32,9 @@ export function save(value: unknown): unknown {
 /** Returns a mutable copy of a saved value. */
 export function load(saved: unknown): unknown {
   if (!isMutable(saved)) return saved
-  if (Array.isArray(saved)) return mappedItems(saved, load)
+  if (Array.isArray(saved)) return copyItems(saved, load)
   const chunks = (saved as Partial<Chunked>)[' chunks']
-  if (chunks === undefined) return mapped(saved, load)
+  if (chunks === undefined) return copyFields(saved, load)
   return ([] as unknown[]).concat(
     ...chunks.map(({ items, isFrozen }) => (isFrozen ? items : items.map(load))),
   )

@@ -22,7 +22,7 @@ const float = new Float64Array(1)
 const floatBytes = new Uint8Array(float.buffer)
 
 /** String interning table. It is append-only, so runs with a common prefix can share it. */
-export class Texts {
+export class StringTable {
   private readonly ids = new Map<string, number>()
   private readonly list: string[] = []
 
@@ -44,9 +44,9 @@ export class Texts {
 export class Scalars extends Column<Uint8Array> {
   /** Byte offset of the next `read`. */
   cursor = 0
-  private readonly texts: Texts
+  private readonly texts: StringTable
 
-  constructor(texts: Texts) {
+  constructor(texts: StringTable) {
     super(Uint8Array)
     this.texts = texts
   }

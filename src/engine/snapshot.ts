@@ -5,15 +5,15 @@ import { clone } from './clone.ts'
 import { type DiskState, saveDisk } from './disk.ts'
 import { TIMER, VOID } from './eventQueue.ts'
 import type { ActiveFault, FaultImpact } from './intervention.ts'
-import type { SentOn } from './network.ts'
-import type { ClockState, Node, Timer, Waiting } from './node.ts'
+import type { LinkMessageCounts } from './network.ts'
+import type { ClockState, Node, Timer, OutboxEntry } from './node.ts'
 import type { Operation, Violation } from './observer.ts'
-import { planUnder } from './plan.ts'
+import { effectivePlan } from './plan.ts'
 import type { Plan, Settings } from './process.ts'
 import { createStreams, type SavedStream } from './random.ts'
 import { load, save } from './saved.ts'
 import type { StateSize } from './stateSize.ts'
-import { refreshLinks, sentOnLinks } from './transport.ts'
+import { refreshLinks, linkMessageCounts } from './transport.ts'
 import type { World } from './world.ts'
 
 /** One pending event. `place` says whether it is in the queue, in the held list or in a paused node's inbox. */
@@ -40,7 +40,7 @@ interface SavedNode {
   readonly memory: unknown
   readonly diskState: DiskState
   readonly timers: readonly Timer[]
-  readonly outbox: readonly Waiting[]
+  readonly outbox: readonly OutboxEntry[]
   readonly clock: ClockState
   readonly up: boolean
   readonly paused: boolean
@@ -66,7 +66,7 @@ export interface Snapshot {
   /** The seed of the random streams: the run's seed, or the one derived by the latest `dice` intervention. */
   readonly seed: string
   readonly streams: readonly SavedStream[]
-  readonly sentOn: SentOn
+  readonly sentOn: LinkMessageCounts
   readonly settings: Settings
   readonly broken: Readonly<Record<string, boolean>>
   readonly faults: readonly ActiveFault[]
@@ -97,7 +97,7 @@ export function snapshotWorld(world: World): Snapshot {
     print: [world.print.a, world.print.b],
     seed: world.streams.seed,
     streams: world.streams.save(),
-    sentOn: sentOnLinks(world),
+    sentOn: linkMessageCounts(world),
     faults: world.faults.slice(),
     disturbedUs: world.disturbedUs,
     faultImpacts: clone(world.faultImpacts),
@@ -132,14 +132,14 @@ export function restoreWorld(world: World, saved: Snapshot): void {
   for (const [i, savedNode] of saved.nodes.entries()) {
     const node = world.nodes[i]!
     restoreNode(node, savedNode)
-    node.plan = planUnder(node, world.faults)
+    node.plan = effectivePlan(node, world.faults)
   }
   restoreEvents(world, saved.events)
   refreshLinks(world)
 }
 
 /** Returns a node of the snapshot with its disk and memory unpacked for reading. */
-export function nodeIn({ nodes }: Snapshot, index: number): SavedNode | undefined {
+export function snapshotNode({ nodes }: Snapshot, index: number): SavedNode | undefined {
   const node = nodes[index]
   return node && { ...node, disk: load(node.disk), memory: load(node.memory) }
 }

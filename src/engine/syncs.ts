@@ -10,7 +10,7 @@ import type { Node } from './node.ts'
 import { transmit } from './transport.ts'
 import type { World } from './world.ts'
 
-export function askSync(world: World, node: Node): void {
+export function requestSync(world: World, node: Node): void {
   const disk = node.diskState
   disk.asked = disk.writes
   if (disk.asked > disk.synced && disk.syncing === 0) beginSync(world, node)
@@ -25,7 +25,7 @@ function beginSync(world: World, node: Node): void {
   disk.syncing = disk.asked
   const u = node.draw(world.streams, 'sync')
   const durationUs = node.isLying ? 0 : node.syncUs >= 0 ? node.syncUs : sample(world.sync, u)
-  if (node.isLying || node.syncUs >= 0) countAsked(world, node)
+  if (node.isLying || node.syncUs >= 0) countFaultySync(world, node)
   const { queue } = world
   const slot = queue.allocate()
   queue.kind[slot] = SYNCED
@@ -36,7 +36,7 @@ function beginSync(world: World, node: Node): void {
 }
 
 /** Attributes the writes of the current sync to the lying-disk or slow-disk fault. */
-function countAsked(world: World, node: Node): void {
+function countFaultySync(world: World, node: Node): void {
   const { syncing, synced } = node.diskState
   countWrites(world, faultOn(world, node, node.isLying ? 'lyingDisk' : 'slowDisk'), node, syncing - synced)
 }

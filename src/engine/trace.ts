@@ -8,7 +8,7 @@ import type { Scalar } from './json.ts'
 import { Shapes } from './packed.ts'
 import { IN_PAGE, PAGE_ROWS, Pages } from './pages.ts'
 import type { Message, NodeId } from './process.ts'
-import { Scalars, Texts } from './scalars.ts'
+import { Scalars, StringTable } from './scalars.ts'
 
 export const ROW_KINDS = ['boot', 'deliver', 'lost', 'timer', 'synced', 'intervention'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
@@ -94,7 +94,7 @@ export class Trace {
   rows = 0
   messages = 0
   private noteCount = 0
-  private texts = new Texts()
+  private texts = new StringTable()
   private rowPages = new Pages(rowPage)
   private messagePages = new Pages(messagePage)
   private notePages = new Pages(notePage)
@@ -119,7 +119,7 @@ export class Trace {
     page.kind[i] = kind
     page.node[i] = node
     page.cause[i] = cause
-    page.what[i] = isOfMessage(kind) ? which : this.texts.idOf(label)
+    page.what[i] = isMessageRow(kind) ? which : this.texts.idOf(label)
     page.note[i] = this.noteCount
   }
 
@@ -207,7 +207,7 @@ export class Trace {
   /** Id of the message delivered or lost in this row, or -1 for other kinds of row. */
   message(row: number): number {
     const { kind, what } = this.rowPages.of(row)
-    return isOfMessage(kind[row & IN_PAGE]!) ? what[row & IN_PAGE]! : -1
+    return isMessageRow(kind[row & IN_PAGE]!) ? what[row & IN_PAGE]! : -1
   }
 
   /** Type of the message delivered, timer name, intervention id or loss reason. */
@@ -387,16 +387,16 @@ export class Trace {
     this.messages = count
     this.messagePages.truncate(count)
     for (let id = 0; id < count; id++) {
-      if (this.endRow(id) >= rows) fly(this.messagePages.own(id), id & IN_PAGE)
+      if (this.endRow(id) >= rows) markInFlight(this.messagePages.own(id), id & IN_PAGE)
     }
   }
 }
 
-function isOfMessage(kind: number): boolean {
+function isMessageRow(kind: number): boolean {
   return kind === ROW_DELIVER || kind === ROW_LOST
 }
 
-function fly(page: ReturnType<typeof messagePage>, i: number): void {
+function markInFlight(page: ReturnType<typeof messagePage>, i: number): void {
   page.endRow[i] = -1
   page.fate[i] = FLYING
   page.fault[i] = -1

@@ -6,7 +6,7 @@ import { farUs } from './distance.ts'
 import { sample } from './distribution.ts'
 import { DELIVER, LOSE, WALL } from './eventQueue.ts'
 import { countMessage } from './faultImpact.ts'
-import { configureLink, drawExtraUs, drawFor, type LinkState, openLink, type SentOn } from './network.ts'
+import { configureLink, drawExtraUs, drawFor, type LinkState, openLink, type LinkMessageCounts } from './network.ts'
 import type { Flight, Node } from './node.ts'
 import type { Message, NodeId } from './process.ts'
 import { batchedItems } from './stateSize.ts'
@@ -42,10 +42,10 @@ export function transmit(world: World, from: number, to: number, message: Messag
   world.print.record(message as unknown as Record<string, unknown>)
   if (link.latencyBy !== null) countMessage(world, link.latencyBy, world.queue.message[slot]!)
   if (extraUs > 0) countMessage(world, link.reorderBy, world.queue.message[slot]!)
-  if (isLost || link.cutBy !== null) doom(world, slot, isLost ? LOSE : WALL, latencyUs)
+  if (isLost || link.cutBy !== null) scheduleAtMidpoint(world, slot, isLost ? LOSE : WALL, latencyUs)
   else {
     world.queue.push(dueUs, world.seq++, slot)
-    if (isDoubled) double(world, slot, link, latencyUs)
+    if (isDoubled) queueDuplicate(world, slot, link, latencyUs)
   }
 }
 
@@ -76,13 +76,13 @@ export function launch(
 }
 
 /** Schedules a LOSE or WALL event at the midpoint of the message's flight. */
-function doom(world: World, slot: number, kind: number, latencyUs: number): void {
+function scheduleAtMidpoint(world: World, slot: number, kind: number, latencyUs: number): void {
   world.queue.kind[slot] = kind
   world.queue.push(world.nowUs + Math.floor(latencyUs / 2), world.seq++, slot)
 }
 
 /** Queues a duplicate of the message with 1.5 times the latency. */
-function double(world: World, slot: number, link: LinkState, latencyUs: number): void {
+function queueDuplicate(world: World, slot: number, link: LinkState, latencyUs: number): void {
   const { queue } = world
   const dueUs = world.nowUs + latencyUs + Math.floor(latencyUs / 2) + 1
   const message = queue.payload[slot] as Message
@@ -128,7 +128,7 @@ function openBetween(world: World, from: number, to: number): LinkState {
 }
 
 /** How many messages each link has carried. */
-export function sentOnLinks(world: World): SentOn {
+export function linkMessageCounts(world: World): LinkMessageCounts {
   const sent = world.sentOn.slice()
   // Both arrays are sparse, and `forEach` skips the holes.
   world.links.forEach((links, from) => {
@@ -158,7 +158,7 @@ export function middleUs(world: World, slot: number): number {
 }
 
 /** All in-flight messages (queued, held or in a paused node's inbox), in the order in which they were sent. */
-export function flights(world: World): readonly Flight[] {
+export function inFlightMessages(world: World): readonly Flight[] {
   const found: Flight[] = []
   const see = (slot: number) => {
     const flight = flightIn(world, slot)

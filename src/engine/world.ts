@@ -5,16 +5,16 @@ import { assert, fail } from './assert.ts'
 import { NodeContext } from './context.ts'
 import { isDeferred, settle } from './deferred.ts'
 import type { DiceVersion } from './dice.ts'
-import { durableLengths, ownRecord } from './disk.ts'
+import { durableLengths, copyDiskRecord } from './disk.ts'
 import { farthestUs, type Located } from './distance.ts'
 import type { Distribution } from './distribution.ts'
 import { BOOT, DELIVER, EventQueue, LOSE, SYNCED, TIMER, WALL } from './eventQueue.ts'
 import { type FaultListener, faultOn } from './faultImpact.ts'
 import { applyIntervention } from './faults.ts'
 import { Fingerprint } from './fingerprint.ts'
-import { type ActiveFault, type FaultImpact, type Intervention, inOrder } from './intervention.ts'
+import { type ActiveFault, type FaultImpact, type Intervention, sortInterventions } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
-import type { Conditions, LinkState, NetworkOptions, SentOn } from './network.ts'
+import type { Conditions, LinkState, NetworkOptions, LinkMessageCounts } from './network.ts'
 import { type Flight, Node } from './node.ts'
 import type { Observer, Operation, Report, Violation } from './observer.ts'
 import type { AnyProcess, Message, NodeId, Order, Plan, Settings } from './process.ts'
@@ -31,7 +31,7 @@ import {
   ROW_TIMER,
   type Trace,
 } from './trace.ts'
-import { flights, linkBetween, lose } from './transport.ts'
+import { inFlightMessages, linkBetween, lose } from './transport.ts'
 
 export interface WorldSpec {
   readonly seed: string
@@ -103,7 +103,7 @@ export class World {
   /** Sparse table of the links used so far, indexed by sender and then by receiver. */
   links: LinkState[][] = []
   /** How many messages each link had carried when the world was restored. */
-  sentOn: SentOn = []
+  sentOn: LinkMessageCounts = []
   settings: Settings
   broken: Readonly<Record<string, boolean>>
   network: NetworkOptions
@@ -133,7 +133,7 @@ export class World {
     this.conditions = { network: this.network, faults: [] }
     this.sync = spec.disk(spec.settings).sync
     this.streams = createStreams(spec.seed, spec.dice)
-    this.interventions = inOrder(spec.interventions)
+    this.interventions = sortInterventions(spec.interventions)
     this.interventionUs = this.interventions[0]?.atUs ?? Number.POSITIVE_INFINITY
     this.nodes = spec.nodes.map(({ id, process }, i) => new Node(id, i, process))
     this.indexOf = Object.fromEntries(this.nodes.map((node) => [node.id, node.index]))
@@ -180,7 +180,7 @@ export class World {
 
   /** Replaces the future interventions. The new list must begin with those that have already been applied. */
   reschedule(interventions: readonly Intervention[]): void {
-    this.interventions = inOrder(interventions)
+    this.interventions = sortInterventions(interventions)
     this.interventionUs = this.interventions[this.nextIntervention]?.atUs ?? Number.POSITIVE_INFINITY
   }
 
@@ -199,7 +199,7 @@ export class World {
   }
 
   inFlight(): readonly Flight[] {
-    return flights(this)
+    return inFlightMessages(this)
   }
 
   timersOf(id: NodeId): readonly { readonly name: string; readonly setUs: number; readonly dueUs: number }[] {
@@ -378,7 +378,7 @@ export class World {
     node.ownPlan = plan
     node.plan = plan
     node.ctx = new NodeContext(this, node)
-    node.state = { disk: ownRecord(disk ?? node.code.format()), memory: null }
+    node.state = { disk: copyDiskRecord(disk ?? node.code.format()), memory: null }
     const slot = queue.allocate()
     queue.kind[slot] = BOOT
     queue.node[slot] = node.index

@@ -27,10 +27,10 @@ export type { NoteCode, ProcessName } from '../engine/systemTypes.ts'
 export { Trace } from '../engine/trace.ts'
 export { createWorld, World } from '../engine/world.ts'
 export {
-  absence,
+  unavailabilityReason,
   canTalk,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   listNodes,
   strandedClients,
   waitFor,
@@ -45,11 +45,11 @@ export {
   stuck,
 } from './account/words.ts'
 export type { FaultPlan, Step, Target } from './chaos/faultPlan.ts'
-export { alone, between, deaf, isolate, mute, oneWay, type Shape, split } from './chaos/partitions.ts'
-export { type Dice, diceFrom } from './chaos/random.ts'
+export { isolateFromServers, between, cutInboundLinks, isolate, cutOutboundLinks, oneWay, type Shape, split } from './chaos/partitions.ts'
+export { type RandomSource, createRandomSource } from './chaos/random.ts'
 export type { RandomDesigns } from './chaos/randomDesigns.ts'
 export { forClients, nextRead, nextValue, nextWrite, READ, WRITE } from './client/actions.ts'
-export { type ClientDisk, freshRequesting, Requester, type Requesting } from './client/requester.ts'
+export { type ClientDisk, freshRequesterMemory, Requester, type RequesterMemory } from './client/requester.ts'
 export {
   CLIENT_NOTES,
   type ClientTimer,
@@ -57,12 +57,12 @@ export {
   type RetryingMemory,
   retryingClient,
 } from './client/retryingClient.ts'
-export { drawOperation, ownValue, think } from './client/workload.ts'
+export { drawOperation, uniqueWriteValue, scheduleNextOperation } from './client/workload.ts'
 export type { ClusterNode } from './cluster/cluster.ts'
 export { distanceBetween, distancesProblem, locatedIn } from './cluster/distances.ts'
-export { type Objection, ofKind, optionOf } from './cluster/nodes.ts'
+export { type ClusterProblem, ofKind, optionOf } from './cluster/nodes.ts'
 export { CLIENT_KIND, nodeKind, type OwnCluster, withOwn } from './cluster/own.ts'
-export { haltOf, isApart, isCut, isOnTheWay, listed, timerIn } from './explain/obstacles.ts'
+export { haltText, isDisconnected, isCut, isMessageInFlight, joinWithAnd, timeUntilTimerText } from './explain/obstacles.ts'
 export { type Fact, noAnswerQuestions, type WhyNotQuestion } from './explain/question.ts'
 export { whyNoReply } from './explain/whyNoReply.ts'
 export {
@@ -70,19 +70,19 @@ export {
   type LoadPoint,
   type LoadRun,
   MAX_ERROR_RATE,
-  type UnderLoad,
+  type CapacityModel,
 } from './metrics/knee.ts'
 export { count, duration, harm, type Metric, percentile, rowTime, share } from './metrics/metric.ts'
 export {
-  type Answers,
-  answered,
-  answersTo,
+  type ResponseTimes,
+  answeredMetric,
+  responseTimesOf,
   longestWait,
-  within,
+  latencyPercentile,
 } from './metrics/responses.ts'
 export type { Table, TableRow } from './metrics/table.ts'
 export {
-  type Comeback,
+  type RecoveryGoal,
   type Levels,
   type Samples,
   samplesPerPoint,
@@ -118,7 +118,7 @@ export { majoritySize, proposalToAdopt } from './paxos/ballots.ts'
 export { agreementOn, type Copy, nodeValue } from './pictures/agreement.ts'
 export type { ClockLabel } from './pictures/clockPicture.ts'
 export type { DatabasePicture, StatementPicture, VersionedRowPicture } from './pictures/databasePicture.ts'
-export { CLIENT, drawServers, PLAIN, told, waiting } from './pictures/drawNodes.ts'
+export { CLIENT, drawServers, PLAIN_NODE, lastResultCaption, waitingCaption } from './pictures/drawNodes.ts'
 export type {
   BoxPicture,
   BoxShape,
@@ -127,7 +127,7 @@ export type {
   ReplicaPicture,
   WirePicture,
 } from './pictures/flowPicture.ts'
-export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
+export type { ReceivedMessage, LocalViewRenderer, KnownNode, LocalHistory, SenderClaim } from './pictures/localView.ts'
 export {
   assignHues,
   type CrashRecord,
@@ -164,15 +164,15 @@ export {
   type RingSchemePicture,
   type WrongAnswer,
 } from './pictures/picture.ts'
-export { MAX, type Placing, type PlacingAsk, type PlacingPicture } from './pictures/placement.ts'
+export { MAX_PLACEMENT_QUERY, type PlacementSimulator, type PlacementQuery, type PlacingPicture } from './pictures/placement.ts'
 export type {
-  RequestLook,
+  RequestQueryContext,
   RequestPicture,
   RequestStop,
   Requests,
-  Stretch,
+  TimeInterval,
   TimeShare,
-  WhichRequest,
+  RequestSelector,
 } from './pictures/requestPicture.ts'
 export type { CellPicture, TablePicture, TableRowPicture } from './pictures/tablePicture.ts'
 export type {
@@ -200,7 +200,7 @@ export {
   isWaiting,
   nodeNamed,
   operation,
-  promisesHold,
+  guaranteesHold,
   withFields,
 } from './story/claims.ts'
 export { clientRows, requestLatencyRow } from './story/clientRows.ts'
@@ -211,12 +211,12 @@ export {
   numberedNodes,
   read,
   restart,
-  STEADY,
+  STEADY_LATENCY,
   tell,
   write,
 } from './story/interventions.ts'
 export { findNote, forChangedRuns } from './story/moments.ts'
-export { broken, type GoalPart, type Practice, until } from './story/practice.ts'
+export { violationGoal, type GoalPart, type Practice, holdsUntilGoal } from './story/practice.ts'
 export type {
   Beat,
   Change,
@@ -227,10 +227,10 @@ export type {
   ScenarioNode,
   Story,
   StoryNote,
-  ToldMoment,
+  NarratedMoment,
 } from './story/scenario.ts'
 export type { TradeoffRow, TradeoffSide } from './story/tradeoff.ts'
-export { atFarthest, common, evenNetwork, steadyDisk } from './system/commonSettings.ts'
+export { withMaxLatency, commonSetting, uniformNetwork, constantLatencyDisk } from './system/commonSettings.ts'
 export { defineSim, soleLeader } from './system/defineSim.ts'
 export type { DecisionBasis } from './system/groups.ts'
 export { defineGuarantees, defineRules, type GuaranteesOf } from './system/guarantees.ts'
@@ -248,16 +248,16 @@ export {
 } from './system/settings.ts'
 export type {
   ActionSpec,
-  Before,
+  InitialState,
   Electorate,
-  KeptNote,
+  RetainedNote,
   NodeAction,
   NodeActionsView,
   PictureView,
   SettingSpec,
   Sim,
 } from './system/sim.ts'
-export { counted, grouped, milliseconds, percent, type Words } from './system/words.ts'
+export { pluralize, formatThousands, milliseconds, percent, type Words } from './system/words.ts'
 export { defaultSettings, worldSpec } from './system/worldSpec.ts'
 export {
   type Box,

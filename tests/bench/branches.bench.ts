@@ -3,7 +3,7 @@
 
 import { findPlace } from '../../src/document/document.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { sim } from '../sims/raft/whole.ts'
 import { below, type Figure, fractions, quantile, told, usedMb } from './measure.ts'
 
@@ -59,7 +59,7 @@ function takenMs(act: () => void, session: Session): number {
 }
 
 function longSession(): Session {
-  const session = sessionWith([sim], findPlace([sim], 'raft/first-election')!)
+  const session = createDefaultSession([sim], findPlace([sim], 'raft/first-election')!)
   session.open(
     {
       document: { ...session.document, settings: { workloadEveryUs: 20_000, workloadReads: 0 } },

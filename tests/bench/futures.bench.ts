@@ -10,7 +10,7 @@ import { SIMS } from '../../src/app/registry.ts'
 import { stockDocument } from '../../src/document/document.ts'
 import type { Scenario } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { askOdds } from '../../src/lab/tools/batch/askOdds.ts'
+import { runFuturesInWorkers } from '../../src/lab/tools/batch/askOdds.ts'
 import { FUTURES, HORIZON_US } from '../../src/lab/tools/batch/futures.ts'
 import { Odds, type OddsJob } from '../../src/lab/tools/batch/odds.ts'
 import type { WorkerWire } from '../../src/lab/tools/wire.ts'
@@ -84,7 +84,7 @@ function secondsFor(job: OddsJob, folder: string): Promise<number> {
   const beginMs = performance.now()
   return new Promise((resolve, reject) => {
     const take = (_: unknown, isDone: boolean) => isDone && resolve((performance.now() - beginMs) / 1000)
-    askOdds([startWorker(folder), startWorker(folder)], job, FUTURES, take, reject)
+    runFuturesInWorkers([startWorker(folder), startWorker(folder)], job, FUTURES, take, reject)
   })
 }
 

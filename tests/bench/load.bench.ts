@@ -1,7 +1,7 @@
 // A balancer and 20 servers with 10,000 requests a second: recorded, looked at and jumped about in.
 
 import { sim } from '../../sims/load/sim.ts'
-import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../src/design/legacy/grammar1/nodes.ts'
 import { stockDocument } from '../../src/document/document.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
 import { Recording } from '../../src/lab/run/recording/recording.ts'
@@ -15,7 +15,7 @@ const JUMPS = 100
 const scenarioWith = (line: string) => ({
   ...sim.scenarios.find(({ id }) => id === 'load/own')!,
   line,
-  topology: boxes(line),
+  topology: nodesFromLine(line),
   durationUs: LAST_US,
 })
 

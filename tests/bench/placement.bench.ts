@@ -11,7 +11,7 @@ import {
   type PlacementOptions,
 } from '../../sims/hashing/protocol/placement/placement.ts'
 import { placeOnRing } from '../../sims/hashing/protocol/placement/ring.ts'
-import { placed, SCHEMES } from '../../sims/hashing/protocol/placement/schemes.ts'
+import { computePlacement, SCHEMES } from '../../sims/hashing/protocol/placement/schemes.ts'
 import { sim } from '../../sims/hashing/sim.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { ketama, ketamaHash } from '../sims/hashing/placement/ketama.ts'
@@ -31,7 +31,7 @@ export async function measure(): Promise<readonly Figure[]> {
   const keys = keysFor(KEYS)
   const rates = ratesOf(
     `Lookup of a hashed key, ${NODES} nodes`,
-    SCHEMES.map((scheme) => lookups(scheme.id, keys, placed(scheme, nodes(NODES), OPTIONS).placement.owner)),
+    SCHEMES.map((scheme) => lookups(scheme.id, keys, computePlacement(scheme, nodes(NODES), OPTIONS).placement.owner)),
     'lookups',
   )
   besidePackages(keys)

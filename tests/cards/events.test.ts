@@ -5,7 +5,7 @@ import type { Truth } from '../../sims/events/observer/truth.ts'
 import type { Balances, Event } from '../../sims/events/protocol/log.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/protocol/state.ts'
 import { sim } from '../../sims/events/sim.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle, Value } from './oracle.ts'
 
@@ -87,7 +87,7 @@ test.each([
   ['events/offset-first', /^skipped #\d+ \(x\+\d+\)$/],
   ['events/offset-after', /^applied #\d+ \(x\+\d+\) twice$/],
 ])('%s ends with the wrong deposit named on the read model’s card', (id, status) => {
-  const session = sessionWith([sim], { sim, scenario: sim.scenarios.find((each) => each.id === id)! })
+  const session = createDefaultSession([sim], { sim, scenario: sim.scenarios.find((each) => each.id === id)! })
   session.seek({ to: 'end' })
   const broken = session.state.frame.cluster.nodes.filter(
     ({ glyph, isBroken }) => isBroken && glyph !== 'client',

@@ -1,7 +1,7 @@
 // The reasons on the stage of the gossip cluster.
 
 import { expect, test } from 'vitest'
-import { between, deaf } from '../../src/kit/index.ts'
+import { between, cutInboundLinks } from '../../src/kit/index.ts'
 import { crash, expectNoReasons, reasonsAfter } from './experiment.ts'
 
 const LINK = '#/gossip/sandbox?dice=2&v=3'
@@ -12,7 +12,7 @@ test.each(['', '&set=suspicionUs:0', '&set=indirectProbes:0', '&set=cacheTtlUs:0
 )
 
 test('a member that receives nothing is named as the source of suspicion, and its peers refute it', async () => {
-  const cut = { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'n4', 'n5']) } as const
+  const cut = { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'n4', 'n5']) } as const
   expect(await reasonsAfter(LINK, [[2_400, cut]], 4_000)).toEqual(
     expect.arrayContaining([
       'n3 can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute',
@@ -37,7 +37,7 @@ test.each([
 })
 
 test('a false death is traced to the member that first declared it, until it is refuted', async () => {
-  const steps = [[2_900, { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }]] as const
+  const steps = [[2_900, { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }]] as const
   const link = `${LINK}&set=suspicionUs:0`
   const early = await reasonsAfter(link, steps, 5_900)
   expect(early).toContain(

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/chaos/partitions.ts'
-import { deaf } from '../../src/kit/index.ts'
+import { cutInboundLinks } from '../../src/kit/index.ts'
 import { crash, expectNoReasons, frameAfter, reasonsAfter, restart, type Step } from './experiment.ts'
 
 const LINK = '#/replication/sandbox-2?dice=2&v=3'
@@ -54,7 +54,7 @@ test.each<[string, string, Step[], number]>([
 })
 
 test('a fence lists the members that it counts, although a smaller group was announced', async () => {
-  const deafReplica: Step = [2_400, { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'm']) }]
+  const deafReplica: Step = [2_400, { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'm']) }]
   const link = `${LINK}&set=acks:one`
   const managerAt = async (steps: Step[], atMs: number) =>
     (await frameAfter(link, steps, atMs)).cluster.nodes.find(({ id }) => id === 'm')!

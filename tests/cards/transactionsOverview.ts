@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { recover } from '../../sims/transactions/protocol/recovery.ts'
-import type { Known, Memory, Saga, Transaction } from '../../sims/transactions/protocol/state.ts'
+import type { RequestRecord, Memory, Saga, Transaction } from '../../sims/transactions/protocol/state.ts'
 import type { Oracle } from './oracle.ts'
 
 type Args = Parameters<Oracle>
@@ -43,7 +43,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   tooFew: /: not enough left$/,
 }
 
-function checkFinished({ outcome, why }: Known, text: string): void {
+function checkFinished({ outcome, why }: RequestRecord, text: string): void {
   assert.match(text, outcome === 'commit' ? /^(committed|completed)$/ : /^(abort|failed): /)
   if (outcome === 'abort' && why in CAUSES) assert.match(text, CAUSES[why]!)
 }

@@ -2,7 +2,7 @@
 // found. The budget is part of the promise: none of these may be too hard.
 
 import { expect, test } from 'vitest'
-import { type History, opened } from '../../src/check/history.ts'
+import { type History, withUnknownOutcome } from '../../src/check/history.ts'
 import { judge } from '../../src/check/judge.ts'
 import type { ModelName } from '../../src/check/models/models.ts'
 import type { Value } from '../../src/check/values.ts'
@@ -60,7 +60,7 @@ test.each(WORKLOADS)('as a %s, made of %j, an answer of long ago is found', (mod
   const ids = new Set(operations.map(({ id }) => id))
   const withOnly = (isKept: (id: number) => boolean) =>
     judge(
-      history.map((each) => (isKept(each.id) ? each : opened(each))),
+      history.map((each) => (isKept(each.id) ? each : withUnknownOutcome(each))),
       { model, consistency: 'linearizable' },
     ).verdict
   expect(withOnly((id) => ids.has(id))).toBe('broken')

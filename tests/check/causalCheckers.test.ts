@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type History, opened } from '../../src/check/history.ts'
+import { type History, withUnknownOutcome } from '../../src/check/history.ts'
 import { type Consistency, judge } from '../../src/check/judge.ts'
 import { MODELS, type ModelName } from '../../src/check/models/models.ts'
 import type { Value } from '../../src/check/values.ts'
@@ -68,7 +68,7 @@ function expectTight(
 ): void {
   const ids = operations.map(({ id }) => id)
   const withOnly = (chosen: readonly number[]) =>
-    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : opened(each)))
+    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each)))
   expect(naive(withOnly(ids))).toBe(false)
   for (const left of ids) expect(naive(withOnly(ids.filter((id) => id !== left)))).toBe(true)
 }

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type History, type HistoryOperation, isOpen, opened } from '../../src/check/history.ts'
+import { type History, type HistoryOperation, isOpen, withUnknownOutcome } from '../../src/check/history.ts'
 import { judge } from '../../src/check/judge.ts'
 import { MODELS, type ModelName } from '../../src/check/models/models.ts'
 import type { Value } from '../../src/check/values.ts'
@@ -107,7 +107,7 @@ function expectEvidence(
   const { operations, longest, isShortest, isTight } = verdict.evidence
   const ids = operations.map(({ id }) => id)
   const withOnly = (chosen: readonly number[]) =>
-    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : opened(each)))
+    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each)))
   expect(naive(withOnly(ids), initial)).toBe(false)
   for (const left of ids)
     expect(naive(withOnly(ids.filter((id) => id !== left)), initial), `without ${left}`).toBe(true)

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { runNamed } from '../../src/cli/source.ts'
+import { loadRunDocument } from '../../src/cli/source.ts'
 import { writeFile } from '../../src/document/links/link.ts'
 import { netsplit } from './netsplit.ts'
 
@@ -14,7 +14,7 @@ test('run, verify, replay and sweep agree', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'run.json')
-  writeFileSync(file, writeFile(await runNamed('raft', { cluster: LINE })))
+  writeFileSync(file, writeFile(await loadRunDocument('raft', { cluster: LINE })))
   const commands = [
     ['run', 'raft/own'],
     ['run', file],
@@ -30,8 +30,8 @@ test('run, verify, replay and sweep agree', async () => {
 })
 
 test('a cluster that cannot run is bad input', async () => {
-  await expect(runNamed('raft', { cluster: 'eu[n1]; asia[n9]' })).rejects.toThrow('--cluster: n9 is in asia')
-  await expect(runNamed('raft/figure-8', { cluster: LINE })).rejects.toThrow('try raft/own')
+  await expect(loadRunDocument('raft', { cluster: 'eu[n1]; asia[n9]' })).rejects.toThrow('--cluster: n9 is in asia')
+  await expect(loadRunDocument('raft/figure-8', { cluster: LINE })).rejects.toThrow('try raft/own')
 })
 
 test('--cluster uses grammar 2 unless told otherwise, and --json lists components and notices', async () => {
@@ -55,8 +55,8 @@ test('--cluster uses grammar 2 unless told otherwise, and --json lists component
 })
 
 test('an error comes with the corrected text', async () => {
-  await expect(runNamed('load', { cluster: 'users(500) -> api' })).rejects.toThrow(
+  await expect(loadRunDocument('load', { cluster: 'users(500) -> api' })).rejects.toThrow(
     '\nTry: users(500 req/s) -> api',
   )
-  await expect(runNamed('load/own', { grammar: '3' })).rejects.toThrow('--grammar 3: it must be 1 or 2')
+  await expect(loadRunDocument('load/own', { grammar: '3' })).rejects.toThrow('--grammar 3: it must be 1 or 2')
 })

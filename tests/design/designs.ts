@@ -34,7 +34,7 @@ export function valuesOf(spec: OptionSpec): readonly OptionValue[] {
     : [0, spec.min, spec.max, ...AMOUNTS[spec.type as NumberType]]
 }
 
-function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[]): edit.Edited {
+function apply(design: Design, [what = 0, a = 0, b = 0, c = 0]: readonly number[]): edit.DesignEditResult {
   if (design.components.length < 2 || what < 3)
     return edit.addComponent(design, pick(KINDS, a).kind, b % 2 === 0 ? undefined : pick(NAMES, c))
   const component = pick(design.components, a)

@@ -1,8 +1,8 @@
 // Random run documents over the lab's small sim: everything a person could have done to a run.
 import fc from 'fast-check'
 import { type RunDocument, stockDocument, withoutPlayhead } from '../../src/document/document.ts'
-import type { Family, Relative } from '../../src/document/links/family.ts'
-import { handId } from '../../src/document/links/pack.ts'
+import type { LinkBranchTree, LinkBranch } from '../../src/document/links/family.ts'
+import { userInterventionId } from '../../src/document/links/pack.ts'
 import type { DiceVersion } from '../../src/engine/dice.ts'
 import type { Command, Distribution, Intervention, Link, Links } from '../../src/kit/engineTypes.ts'
 import { ping, pingSim } from '../lab/pingSim.ts'
@@ -79,12 +79,12 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
   fc.integer({ min: 100, max: 1_000_000 }).map((value): Command => ({ kind: 'set', key: 'beatUs', value })),
   fc.boolean().map((broken): Command => ({ kind: 'rule', rule: 'noSync', broken })),
   fc.constant<Command>({ kind: 'heal' }),
-  fc.nat(20).map((n): Command => ({ kind: 'heal', fault: handId(n + 1) })),
+  fc.nat(20).map((n): Command => ({ kind: 'heal', fault: userInterventionId(n + 1) })),
 )
 
 export function interventionsOf(deeds: readonly (readonly [number, number, Command])[]): Intervention[] {
   return deeds.map(([atUs, after, what], i) => ({
-    id: handId(i + 1),
+    id: userInterventionId(i + 1),
     atUs,
     ...(after === 0 ? {} : { after }),
     do: what,
@@ -128,7 +128,7 @@ export const document: fc.Arbitrary<RunDocument> = fc
 const alone = document.map(withoutPlayhead)
 
 /** A tree of runs: each leaves one before it, shares some of its interventions, and may differ in anything else. */
-export const family: fc.Arbitrary<Family> = fc
+export const family: fc.Arbitrary<LinkBranchTree> = fc
   .record({
     runs: fc.array(fc.record({ other: alone, parent: fc.nat(), shared: fc.nat(), madeUs: us }), {
       minLength: 1,
@@ -142,7 +142,7 @@ export const family: fc.Arbitrary<Family> = fc
     beside: fc.option(fc.oneof(fc.nat(), fc.record({ name: text, beatUs: fc.constantFrom(5_000, 80_000) }))),
   })
   .map(({ runs, names, shown, beside }) => {
-    const branches: Relative[] = []
+    const branches: LinkBranch[] = []
     runs.forEach(({ other, parent, shared, madeUs }, i) => {
       const from = i === 0 ? null : parent % i
       const taken = from === null ? [] : branches[from]!.document.added.slice(0, shared % 9)

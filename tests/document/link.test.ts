@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { type RunDocument, stockDocument } from '../../src/document/document.ts'
 import { toBase64Url } from '../../src/document/links/codec.ts'
 import { readRun, writeFile, writeLink } from '../../src/document/links/link.ts'
-import { seenIn } from '../../src/document/links/see.ts'
+import { readViewParameters } from '../../src/document/links/see.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { tries } from '../effort.ts'
 import { command, document, family, interventionsOf, place } from './documents.ts'
@@ -102,8 +102,8 @@ test('random trees of branches come back from their links, whichever is on show'
       const { document: shown } = each.branches[each.shown]!
       const link = await writeLink(shown, sims, { family: each, see })
       expect(await read(link)).toEqual({ document: shown, problem: null, family: each })
-      expect(seenIn(link)).toEqual(see)
-      expect(seenIn(`https://example.org/?see=no${link}`)).toEqual(see)
+      expect(readViewParameters(link)).toEqual(see)
+      expect(readViewParameters(`https://example.org/?see=no${link}`)).toEqual(see)
     }),
     { numRuns: tries(1_000), seed: 5 },
   )

@@ -6,8 +6,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun, writeFile, writeLink } from '../../src/document/links/link.ts'
-import { asWritten } from '../../src/document/links/pasted.ts'
-import { seenIn } from '../../src/document/links/see.ts'
+import { normalizePastedText } from '../../src/document/links/pasted.ts'
+import { readViewParameters } from '../../src/document/links/see.ts'
 import { registryOf } from '../../src/document/registry.ts'
 import { document, place } from './documents.ts'
 
@@ -48,8 +48,8 @@ describe('a link as it comes', () => {
 test.each(['#/load/own?line=users-db(raft)', '#/raft/own?line=eu[n1%2Bn2(spare)]'])(
   'a typed link keeps its own closing brackets: %s',
   (typed) => {
-    expect(asWritten(typed)).toBe(typed)
-    expect(asWritten(`(${typed}).`)).toBe(`(${typed}`)
+    expect(normalizePastedText(typed)).toBe(typed)
+    expect(normalizePastedText(`(${typed}).`)).toBe(`(${typed}`)
   },
 )
 
@@ -80,18 +80,18 @@ describe.each([
 })
 
 test('an arrow that was escaped for HTML is restored', () => {
-  expect(asWritten('#/load/own?line=users-&gt;api&lt;-&gt;db&amp;v=4')).toBe(
+  expect(normalizePastedText('#/load/own?line=users-&gt;api&lt;-&gt;db&amp;v=4')).toBe(
     '#/load/own?line=users->api<->db&v=4',
   )
 })
 
 test('a closing angle bracket after another parameter is not an arrow', () => {
-  expect(asWritten('<#/load/own?line=users->api&seed=a->')).toBe('<#/load/own?line=users->api&seed=a-')
+  expect(normalizePastedText('<#/load/own?line=users->api&seed=a->')).toBe('<#/load/own?line=users->api&seed=a-')
 })
 
 test('the system and what is on show are found in it too', async () => {
   const pasted = '<https://example.org/#/Raft/Two-Leaders?see=tab:feed&amp;see=layout:debugging&amp;v=2>.'
-  expect(seenIn(pasted)).toEqual(['tab:feed', 'layout:debugging'])
+  expect(readViewParameters(pasted)).toEqual(['tab:feed', 'layout:debugging'])
   const asked: string[] = []
   const loader = (id: string) => async () => {
     asked.push(id)
@@ -105,8 +105,8 @@ test('links and files of 500 random runs are left as they are', async () => {
   await fc.assert(
     fc.asyncProperty(document, async (each) => {
       const written = await writeLink(each, [place.sim])
-      expect(asWritten(written)).toBe(written)
-      expect(asWritten(writeFile(each))).toBe(writeFile(each).trim())
+      expect(normalizePastedText(written)).toBe(written)
+      expect(normalizePastedText(writeFile(each))).toBe(writeFile(each).trim())
     }),
     { numRuns: 500, seed: 6 },
   )

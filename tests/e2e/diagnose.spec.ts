@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test'
 import { SYSTEMS } from '../../src/app/systems.ts'
-import { askIncident } from '../../src/lab/tools/pool/askSearch.ts'
+import { requestIncident } from '../../src/lab/tools/pool/askSearch.ts'
 import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
 import { findings } from './axe.ts'
 import { expect, sentence, test } from './page.ts'
@@ -17,7 +17,7 @@ async function answer(page: Page, node: string, title: string): Promise<void> {
 test('a seed gives the same puzzle as in Node, and the explanation comes only after an answer', {
   tag: '@main',
 }, async ({ page }) => {
-  const { symptoms, components, solution } = await askIncident(createLocalRunner(SYSTEMS), 'leases', '2')
+  const { symptoms, components, solution } = await requestIncident(createLocalRunner(SYSTEMS), 'leases', '2')
   const { choices } = components.find(({ node }) => node === solution.node)!
   const [right, wrong] = [true, false].map((is) => choices.find(({ id }) => (id === solution.choice) === is)!)
   await page.goto('./#/diagnose/leases?seed=2')

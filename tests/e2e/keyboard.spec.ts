@@ -2,7 +2,7 @@
 // is never lost.
 
 import type { Page } from '@playwright/test'
-import { actionsNow } from '../../src/ui/actions/registry.ts'
+import { listCurrentActions } from '../../src/ui/actions/registry.ts'
 import type { Offers } from '../../src/ui/state/offers.ts'
 import { createView, type Selection } from '../../src/ui/state/view.ts'
 import type { Workspace } from '../../src/ui/state/workspace.ts'
@@ -175,7 +175,7 @@ async function registry(page: Page, selection: Selection | null) {
     prefs: { get: () => ({ theme: 'system', isLarge: false, keysOn: true }) },
     catalogue: { get: () => ({ list: [] }) },
   } as unknown as Workspace
-  return actionsNow(workspace, offers)
+  return listCurrentActions(workspace, offers)
 }
 
 const SELECTIONS: readonly (readonly [string, Selection | null, readonly string[]])[] = [

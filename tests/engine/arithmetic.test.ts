@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Distribution, LONGEST_SAMPLE_US, sample, typicalMaxUs } from '../../src/engine/distribution.ts'
+import { type Distribution, MAX_SAMPLE_US, sample, typicalMaxUs } from '../../src/engine/distribution.ts'
 import { Fingerprint } from '../../src/engine/fingerprint.ts'
 import { exp, ln } from '../../src/engine/ln.ts'
 import { createStreams } from '../../src/engine/random.ts'
@@ -86,7 +86,7 @@ test('a sample is a whole number of microseconds within bounds, also where a per
       const sampleUs = sample(distribution, u)
       expect(Number.isSafeInteger(sampleUs)).toBe(true)
       expect(sampleUs).toBeGreaterThanOrEqual(0)
-      expect(sampleUs).toBeLessThanOrEqual(LONGEST_SAMPLE_US)
+      expect(sampleUs).toBeLessThanOrEqual(MAX_SAMPLE_US)
     }),
     RUNS,
   )

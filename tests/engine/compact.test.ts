@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { load, save } from '../../src/engine/saved.ts'
-import { Scalars, Texts } from '../../src/engine/scalars.ts'
+import { Scalars, StringTable } from '../../src/engine/scalars.ts'
 
 test('scalars of every kind and size come back, also across pages, and can be skipped', () => {
   const edges = [
@@ -24,7 +24,7 @@ test('scalars of every kind and size come back, also across pages, and can be sk
   ]
   const any = fc.oneof(fc.constantFrom<unknown>(...edges), fc.integer(), fc.maxSafeInteger(), fc.string())
   const values = fc.sample(any, 20_000)
-  const scalars = new Scalars(new Texts())
+  const scalars = new Scalars(new StringTable())
   for (const value of values) scalars.push(value)
   expect(values.map(() => scalars.read())).toEqual(values)
   expect(scalars.seek(0, values.length).cursor).toBe(scalars.length)

@@ -7,7 +7,7 @@ import { scenarioOf, specOfRun, stockDocument } from '../../src/document/documen
 import { checkStateSize, MAX_TRACE_ROWS, stateLimitBytes } from '../../src/engine/stateSize.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
-import { limitOf } from '../../src/lab/run/timeline/limits.ts'
+import { runLimitText } from '../../src/lab/run/timeline/limits.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { spawnBuilt } from '../cli/spawn.ts'
 
@@ -91,7 +91,7 @@ test.each([FAN_OUT, 'users(500/s, 1000 jobs each) -> log(1000 partitions) -> (a 
   (line) => {
     const timeline = new Timeline(specOf(line))
     timeline.extendTo(20 * S)
-    expect(limitOf(timeline)).toContain('exceeds the limit of 50 MB')
+    expect(runLimitText(timeline)).toContain('exceeds the limit of 50 MB')
     expect(timeline.end.stateSize.bytes).toBeLessThan(100_000_000)
     expect(timeline.marks.length).toBeLessThan(20)
     expect(timeline.at(timeline.rows - 1).fingerprint()).toBe(timeline.end.fingerprint())

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../src/engine/intervention.ts'
-import { Numbers } from '../../src/engine/pages.ts'
+import { Int32Column } from '../../src/engine/pages.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import type { World } from '../../src/engine/world.ts'
 import { interventions } from './arbitrary.ts'
@@ -210,7 +210,7 @@ test('the row at a time is the last one at or before it', () => {
 })
 
 test('a column grows over many pages, and truncated and pushed again holds the new values', () => {
-  const column = new Numbers()
+  const column = new Int32Column()
   for (let i = 0; i < 50_000; i++) column.push(i)
   column.truncate(20_000)
   for (let i = 20_000; i < 40_000; i++) column.push(-i)

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Command, Intervention } from '../../src/engine/intervention.ts'
-import { Numbers, PAGE_ROWS, Pages } from '../../src/engine/pages.ts'
+import { Int32Column, PAGE_ROWS, Pages } from '../../src/engine/pages.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import type { World } from '../../src/engine/world.ts'
 import { interventions } from './arbitrary.ts'
@@ -123,7 +123,7 @@ test('who writes into a page of both gets a copy', () => {
 test.each([0, 1, PAGE_ROWS - 1, PAGE_ROWS, PAGE_ROWS + 1, 3 * PAGE_ROWS])(
   'columns that part behind %i numbers go on apart',
   (length) => {
-    const column = new Numbers()
+    const column = new Int32Column()
     for (let i = 0; i < length; i++) column.push(i)
     const fork = column.fork()
     for (let i = 0; i < PAGE_ROWS + 7; i++) {

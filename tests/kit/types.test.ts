@@ -14,7 +14,7 @@ import type {
   WorldView,
 } from '../../sims/leases/system.ts'
 import { breaks } from '../../src/kit/story/claims.ts'
-import { common } from '../../src/kit/system/commonSettings.ts'
+import { commonSetting } from '../../src/kit/system/commonSettings.ts'
 import { describeMessages } from '../../src/kit/system/messages.ts'
 import type { NotesOf } from '../../src/kit/system/notes.ts'
 import { defaultsOf, defineSettings, type SettingsFrom, type Swarm } from '../../src/kit/system/settings.ts'
@@ -121,7 +121,7 @@ test('the specs give each setting its type and its default', () => {
   const specs = defineSettings([
     { ...MODE, default: 'sync' },
     { key: 'hints', title: '', help: '', type: 'switch', default: true },
-    common('clientRetries', { default: 3 }),
+    commonSetting('clientRetries', { default: 3 }),
   ])
   expectTypeOf<SettingsFrom<typeof specs>>().toEqualTypeOf<{
     readonly mode: 'sync' | 'async'

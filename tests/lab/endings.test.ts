@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
 import { metricText } from '../../src/kit/metrics/metric.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 
 test.each([
   ['leases/storage-restarts', 'stale requests rejected', '1'],
@@ -12,7 +12,7 @@ test.each([
   ['events/stale-decision', 'r1 lag (events)', '0'],
   ['transactions/seat-reserved', 'sagas that failed', '1'],
 ])('%s: %s is %s', (scenario, title, shown) => {
-  const session = sessionWith(SIMS, findPlace(SIMS, scenario)!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
   session.predict('skip')
   session.seek({ row: session.state.run.beats.at(-1)!.row })
   const metric = session.state.frame.metrics.find((each) => each.title === title)

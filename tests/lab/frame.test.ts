@@ -1,13 +1,13 @@
 // What a frame shows of one moment: flights, crosses, walls, lanes, numbers, and that it is made quickly.
 import { describe, expect, test } from 'vitest'
-import { between, bridge, deaf, majoritiesRing } from '../../src/kit/chaos/partitions.ts'
+import { between, bridge, cutInboundLinks, majoritiesRing } from '../../src/kit/chaos/partitions.ts'
 import { metricText } from '../../src/kit/metrics/metric.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { wallOf } from '../../src/lab/run/frame/walls.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { ping, pingSim } from './pingSim.ts'
 
-const open = (scenario = ping) => sessionWith([pingSim], { sim: pingSim, scenario })
+const open = (scenario = ping) => createDefaultSession([pingSim], { sim: pingSim, scenario })
 type Opened = ReturnType<typeof open>
 
 /** The row of the first line of the feed with these words. */
@@ -75,7 +75,7 @@ describe('walls', () => {
       ],
       false,
     ],
-    ['one way', deaf('n1', five).links, [['n2', 'n3', 'n4', 'n5'], ['n1']], true],
+    ['one way', cutInboundLinks('n1', five).links, [['n2', 'n3', 'n4', 'n5'], ['n1']], true],
     [
       'clients on both sides, who do not talk to each other',
       between(['n1', 'c1'], ['n2', 'c2']).filter(

@@ -13,7 +13,7 @@ import type { Sim } from '../../src/kit/system/sim.ts'
 import { startSettings, worldSpec } from '../../src/kit/system/worldSpec.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
 import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
@@ -131,7 +131,7 @@ test('leaving out k of n interventions, planned ones too, equals a fresh run tha
   fc.assert(
     fc.property(aPlace, fc.nat(999), fc.infiniteStream(fc.boolean()), (id, seed, coin) => {
       const place = placeNamed(id)
-      const session = sessionWith(ALL, place)
+      const session = createDefaultSession(ALL, place)
       const mine = troubles(place, String(seed))
       const planned = place.scenario.interventions
       const isLeft = () => coin.next().value === true
@@ -157,7 +157,7 @@ test('n interventions and n undos give each branch’s run back, and n redos giv
     fc.property(aPlace, fc.nat(99), fc.array(deed, { minLength: 1, maxLength: 7 }), (id, seed, deeds) => {
       const place = placeNamed(id)
       const commands: readonly Command[] = troubles(place, String(seed)).map((one) => one.do)
-      const session = sessionWith(ALL, place)
+      const session = createDefaultSession(ALL, place)
       const shown = () => ({
         print: endPrint(session),
         branches: session.state.branches.map(({ id, name, parent, forkUs }) => [id, name, parent, forkUs]),

@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import type { RunDocument } from '../../src/document/document.ts'
 import { markedAt } from '../../src/document/links/marks.ts'
-import { handId } from '../../src/document/links/pack.ts'
-import { seenIn } from '../../src/document/links/see.ts'
+import { userInterventionId } from '../../src/document/links/pack.ts'
+import { readViewParameters } from '../../src/document/links/see.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { LATEST_DICE } from '../../src/engine/dice.ts'
 import { chaos } from '../../src/kit/chaos/chaos.ts'
@@ -55,7 +55,7 @@ describe('links written by version 2', () => {
     expect(branches.map(({ name, parent }) => [name, parent])).toEqual(each.branches)
     expect(branches.find(({ isCurrent }) => isCurrent)?.name).toBe(each.shown)
     expect(compare?.name ?? null).toBe(each.beside)
-    expect(seenIn(each.link)).toEqual(each.see)
+    expect(readViewParameters(each.link)).toEqual(each.see)
   })
 })
 
@@ -162,7 +162,7 @@ test('100 faults, on a branch beside another, with marks and a view, fit into 2,
     const lab = await open('raft/leader-dies')
     await lab.inject({ kind: 'pause', node: 'n4' })
     await lab.branch('main')
-    await lab.setInterventions(list.map((one, i) => ({ ...one, id: handId(i + 1), do: numbered(one, list) })))
+    await lab.setInterventions(list.map((one, i) => ({ ...one, id: userInterventionId(i + 1), do: numbered(one, list) })))
     await lab.seek({ us: list.at(-1)!.atUs })
     await lab.compare({ branch: 'b1' })
     const link = await lab.link({ see })
@@ -176,7 +176,7 @@ test('100 faults, on a branch beside another, with marks and a view, fit into 2,
 function numbered(one: Intervention, list: readonly Intervention[]): Command {
   if (one.do.kind !== 'heal' || one.do.fault === undefined) return one.do
   const { fault } = one.do
-  return { kind: 'heal', fault: handId(list.findIndex(({ id }) => id === fault) + 1) }
+  return { kind: 'heal', fault: userInterventionId(list.findIndex(({ id }) => id === fault) + 1) }
 }
 
 test('marks are taken ever further apart', () => {

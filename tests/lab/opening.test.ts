@@ -5,9 +5,9 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 
-const opened = (scenario: string): Session => sessionWith(SIMS, findPlace(SIMS, scenario)!)
+const opened = (scenario: string): Session => createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
 
 const deedsSoFar = ({ state: { run, frame } }: Session) =>
   run.interventions.filter(({ atUs }) => atUs <= frame.atUs).map(({ title }) => title)

@@ -3,7 +3,7 @@
 
 import type { Json } from '../../src/engine/json.ts'
 import type { Message, Process } from '../../src/engine/process.ts'
-import { haltOf } from '../../src/kit/explain/obstacles.ts'
+import { haltText } from '../../src/kit/explain/obstacles.ts'
 import type { Scenario } from '../../src/kit/story/scenario.ts'
 import { defineSim } from '../../src/kit/system/defineSim.ts'
 import type { Sim, WhyNot } from '../../src/kit/system/sim.ts'
@@ -134,7 +134,7 @@ const whyNot: WhyNot = (view) =>
   view.history
     .filter(({ outcome }) => outcome === 'pending')
     .map(({ id, client }) => {
-      const halt = haltOf(view, 'n1')
+      const halt = haltText(view, 'n1')
       const say = halt === null ? 'n1 has not answered yet' : `n1 ${halt}`
       const answer = { say, facts: [{ text: say, holds: false }], rule: null }
       return {

@@ -1,7 +1,7 @@
 // The playback machine as a table: events in, state and cursor out. No clock, no lab.
 import { describe, expect, test } from 'vitest'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { createPlayback, drive, type PlaybackEvent } from '../../src/lab/remote/playback.ts'
+import { createPlayback, connectPlayback, type PlaybackEvent } from '../../src/lab/remote/playback.ts'
 import { pingSim } from './pingSim.ts'
 
 function after(events: readonly PlaybackEvent[]) {
@@ -81,7 +81,7 @@ describe('driving a lab', () => {
     const lab = createLocalLab([pingSim])
     await lab.open('ping/pings')
     const playback = createPlayback()
-    const end = drive(playback, lab)
+    const end = connectPlayback(playback, lab)
     playback.send({ type: 'PLAY' })
     for (let n = 0; n < 10; n++) playback.send(FRAME)
     await lab.fingerprint()
@@ -97,7 +97,7 @@ describe('driving a lab', () => {
     const { frame } = await lab.open('#/ping/pings?t=3000ms')
     expect([frame.atUs, frame.nextUs]).toEqual([frame.endUs, null])
     const playback = createPlayback()
-    drive(playback, lab)
+    connectPlayback(playback, lab)
     playback.send({ type: 'PLAY' })
     // The first picture of a page that was still shows no time at all.
     playback.send({ type: 'TICK', elapsedMs: 0 })
@@ -112,7 +112,7 @@ describe('driving a lab', () => {
     const lab = createLocalLab([pingSim])
     await lab.open('ping/pings')
     const playback = createPlayback()
-    drive(playback, lab)
+    connectPlayback(playback, lab)
     playback.send({ type: 'RATE', rate: 7 })
     playback.send({ type: 'PLAY' })
     playback.send({ type: 'TICK', elapsedMs: 100 })
@@ -140,7 +140,7 @@ describe('driving a lab', () => {
         { id: 'y', atUs: 1_320_000, do: { kind: 'restart', node: 'n1' } },
       ])
       const playback = createPlayback()
-      drive(playback, lab, { get: () => stops, subscribe: () => () => {} })
+      connectPlayback(playback, lab, { get: () => stops, subscribe: () => () => {} })
       playback.send({ type: 'SEEK', target: { us: 990_000 } })
       await lab.fingerprint()
       playback.send({ type: 'RATE', rate: 7 })

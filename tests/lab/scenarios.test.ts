@@ -8,7 +8,7 @@ import { createWorld } from '../../src/engine/world.ts'
 import { startSettings, worldSpec } from '../../src/kit/system/worldSpec.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 
@@ -38,7 +38,7 @@ describe.each(all)('%s', (_id, place) => {
   const { sim, scenario } = place
 
   beforeAll(() => {
-    session = sessionWith(SIMS, place)
+    session = createDefaultSession(SIMS, place)
   })
 
   test('seeks equal fresh runs to there', () => {
@@ -83,7 +83,7 @@ describe.each(all)('%s', (_id, place) => {
 
   test('the story can be told whatever of it is left out', () => {
     const ids = scenario.interventions.map(({ id }) => id)
-    const edited = sessionWith(SIMS, place)
+    const edited = createDefaultSession(SIMS, place)
     for (const without of [ids, ids.slice(0, ids.length / 2), ids.slice(ids.length / 2)]) {
       edited.setInterventions([], without)
       edited.seek({ to: 'end' })

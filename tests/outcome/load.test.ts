@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
-import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../src/design/legacy/grammar1/nodes.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { PictureView } from '../../src/kit/system/sim.ts'
 import { serviceMetrics } from '../../src/lab/run/frame/metrics.ts'
@@ -103,7 +103,7 @@ test('the outcome follows the world back to a checkpoint and forward again', () 
 })
 
 const design = (writes: number, middle: string, tries = 3) =>
-  boxes(
+  nodesFromLine(
     `users(45/s, 5 keys, ${writes}% writes, ${tries} tries, 200ms timeout) -> ${middle} -> db(500 workers, 5ms)`,
   )
 const QUEUE = design(100, 'jobs(300ms, aside after 2) -> worker*2(2 workers, 20ms)')

@@ -1,9 +1,9 @@
 // Random designs with replicated databases, in grammar 2. The sweep's own generator has released seeds, so it cannot draw them.
 
-import { type Dice, diceFrom } from '../../src/kit/index.ts'
+import { type RandomSource, createRandomSource } from '../../src/kit/index.ts'
 
 export function drawDatabaseDesign(seed: string): string {
-  const dice = diceFrom(seed, 'database design')
+  const dice = createRandomSource(seed, 'database design')
   const maybe = (chance: number, text: string) => (dice.unit() < chance ? [text] : [])
   const regions = maybe(0.3, 'in eu and us')
   const users = `users (${dice.integer(20, 60)} rps, ${dice.pick([3, 20])} keys, ${dice.pick([30, 60])}% writes)`
@@ -31,7 +31,7 @@ export function drawDatabaseDesign(seed: string): string {
   return `${users} -[timeout 1s, 1 retry]-> lb -> ${api} ${call} ${between}db (${database.join(', ')})`
 }
 
-function drawReplication(dice: Dice): readonly string[] {
+function drawReplication(dice: RandomSource): readonly string[] {
   const mode = dice.pick(['async', 'async', 'semi-sync', 'sync', 'raft', 'raft', 'quorum'])
   if (mode === 'raft') return [mode, `${dice.pick([3, 5])} nodes`]
   if (mode === 'quorum')

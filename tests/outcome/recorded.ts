@@ -6,7 +6,7 @@ import type { Scalar } from '../../src/engine/json.ts'
 import type { Settings } from '../../src/engine/process.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../src/engine/world.ts'
-import { diceFrom } from '../../src/kit/chaos/random.ts'
+import { createRandomSource } from '../../src/kit/chaos/random.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { RunOutcome } from '../../src/kit/outcome/outcome.ts'
 import type { Scenario } from '../../src/kit/story/scenario.ts'
@@ -63,7 +63,7 @@ export function randomSpec(
     isChaotic,
     endUs,
   })
-  const dice = diceFrom(String(seed), 'extra crashes')
+  const dice = createRandomSource(String(seed), 'extra crashes')
   const extra = [...crashes, ...wipes].flatMap((name, i): Intervention[] => {
     const node = dice.pick(spec.nodes.filter(({ process }) => process.name === name)).id
     const atUs = dice.integer(endUs / 10, endUs * 0.8)

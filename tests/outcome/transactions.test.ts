@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { shop, topology } from '../../sims/transactions/scenarios/cluster.ts'
-import { paidTopology } from '../../sims/transactions/scenarios/paid.ts'
+import { providerTopology } from '../../sims/transactions/scenarios/paid.ts'
 import { sim } from '../../sims/transactions/sim.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
@@ -172,7 +172,7 @@ const VARIANTS: readonly Variant[] = [
     broken: ['abortsAfterYes'],
   },
   {
-    topology: paidTopology(2, 1, shop(50)),
+    topology: providerTopology(2, 1, shop(50)),
     settings: { protocol: 'orchestrated', workload: 'orders', lossProbability: 0.1, declines: 0.3 },
     broken: ['newKeyEachTry'],
   },

@@ -4,10 +4,10 @@ import { type Place, specOfRun } from '../../src/document/document.ts'
 import type { Command } from '../../src/kit/engineTypes.ts'
 import type { Practice } from '../../src/kit/story/practice.ts'
 import type { Change } from '../../src/kit/story/scenario.ts'
-import { putContrast } from '../../src/lab/run/document/contrast.ts'
+import { applyContrast } from '../../src/lab/run/document/contrast.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import type { PracticePicture } from '../../src/lab/session/practice/picture.ts'
-import { practiceOf, startOf } from '../../src/lab/session/practice/practice.ts'
+import { practiceOf, createTaskDocument } from '../../src/lab/session/practice/practice.ts'
 
 type Judged = NonNullable<PracticePicture['current']>
 
@@ -25,8 +25,8 @@ function asDeeds({ fromMs }: Practice, { settings = {}, rules = [], add = [] }: 
 
 /** What the run of a task comes to when this is done in it. */
 export async function judged(place: Place, practice: Practice, deeds: Change): Promise<Judged> {
-  const document = structuredClone(startOf(place, practice)) as Parameters<typeof putContrast>[0]
-  putContrast(document, asDeeds(practice, deeds))
+  const document = structuredClone(createTaskDocument(place, practice)) as Parameters<typeof applyContrast>[0]
+  applyContrast(document, asDeeds(practice, deeds))
   const timeline = new Timeline(specOfRun(place, document as never))
   timeline.extendTo(place.scenario.durationUs)
   const { current } = await practiceOf({ place, document: document as never, timeline }, practice.id)

@@ -5,7 +5,7 @@ import { SIMS } from '../../src/app/registry.ts'
 import { findPlace, placeOf } from '../../src/document/document.ts'
 import type { Settings } from '../../src/engine/process.ts'
 import { createWorld, type World } from '../../src/engine/world.ts'
-import { diceFrom } from '../../src/kit/chaos/random.ts'
+import { createRandomSource } from '../../src/kit/chaos/random.ts'
 import { pictureView } from '../../src/lab/run/frame/clusterOf.ts'
 import { trial } from '../../src/lab/tools/batch/trial.ts'
 import { tries } from '../effort.ts'
@@ -33,7 +33,7 @@ function acceptsWrites({ history }: World, fromMs = RECOVERED_MS): boolean {
 
 /** Random crashes and restarts, often at the same moment, after which exactly `downCount` nodes stay down. */
 function drawCrashes(seed: string, ids: readonly string[], downCount: number): Step[] {
-  const dice = diceFrom(seed, 'partial recovery')
+  const dice = createRandomSource(seed, 'partial recovery')
   const healthy = [...ids]
   const down = Array.from(
     { length: downCount },

@@ -6,7 +6,7 @@ import type { World } from '../../src/engine/world.ts'
 import { momentOf, predictionOf } from '../../src/kit/story/narration.ts'
 import type { Change, Claim, Scenario, Story } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { REPLAY_CHECKS, straight } from '../../src/lab/tools/batch/replayChecks.ts'
+import { REPLAY_CHECKS, runUninterrupted } from '../../src/lab/tools/batch/replayChecks.ts'
 import { tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { EVERY_SIM } from './everySim.ts'
@@ -78,7 +78,7 @@ describe.each(all)('%s', (_, sim, scenario) => {
   let end: readonly string[]
 
   beforeAll(() => {
-    end = endOf(straight(specOf(sim, scenario, scenario.seed), scenario.durationUs))
+    end = endOf(runUninterrupted(specOf(sim, scenario, scenario.seed), scenario.durationUs))
   })
 
   test(`its claims hold on its seed and on seeds 1 to ${moreSeeds(scenario)}`, () => {

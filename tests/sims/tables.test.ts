@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { TABLES } from '../../src/app/systems.ts'
-import { isWithin } from '../../src/kit/metrics/table.ts'
+import { isWithinTolerance } from '../../src/kit/metrics/table.ts'
 import { tries } from '../effort.ts'
 
 describe.each(Object.entries(TABLES))('%s', (id, load) => {
@@ -12,7 +12,7 @@ describe.each(Object.entries(TABLES))('%s', (id, load) => {
     expect(table.id).toBe(id)
     const rows = [...table.rows('short')]
     expect(rows.length).toBeGreaterThan(3)
-    expect(rows.filter((row) => !isWithin(row))).toEqual([])
+    expect(rows.filter((row) => !isWithinTolerance(row))).toEqual([])
     const again = table.rows('short')[Symbol.iterator]()
     for (const row of rows.slice(0, tries(3))) expect(again.next().value).toEqual(row)
   }, 60_000)

@@ -8,7 +8,7 @@ import { SIMS } from '../../src/app/registry.ts'
 import { parseDesign } from '../../src/design/legacy/grammar2/parse.ts'
 import { serializeDesign } from '../../src/design/legacy/grammar2/serialize.ts'
 import { designsOf } from '../../src/design/support.ts'
-import { type Dice, diceFrom } from '../../src/kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../src/kit/chaos/random.ts'
 import { readCluster, writeCluster } from '../../src/kit/cluster/text.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { IS_LONG } from '../effort.ts'
@@ -54,7 +54,7 @@ const PIECES =
     '|',
   )
 
-function mutate(dice: Dice, text: string): string {
+function mutate(dice: RandomSource, text: string): string {
   const at = dice.integer(0, text.length)
   const end = at + dice.integer(0, 6)
   const { text: other } = dice.pick(LINES)
@@ -69,7 +69,7 @@ function mutate(dice: Dice, text: string): string {
 }
 
 test('mutated lines never throw, errors point into the text, and every suggestion parses', () => {
-  const dice = diceFrom(process.env.FC_SEED ?? '1', 'mutations')
+  const dice = createRandomSource(process.env.FC_SEED ?? '1', 'mutations')
   const counts = { read: 0, suggested: 0 }
   for (let i = 0; i < MUTATIONS; i++) {
     const { sim, text: original } = dice.pick(LINES)

@@ -1,7 +1,7 @@
 // What the stories of event log and read models say, sentence by sentence.
 
-import { type Event, folded } from '../../sims/events/protocol/log.ts'
-import { type ProjectorDisk, shownBy } from '../../sims/events/protocol/state.ts'
+import { type Event, foldEvents } from '../../sims/events/protocol/log.ts'
+import { type ProjectorDisk, servedModelOf } from '../../sims/events/protocol/state.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 
@@ -15,7 +15,7 @@ function log(m: Moment): readonly Event[] {
 }
 
 function inLog(m: Moment): number {
-  return folded(log(m)).x ?? 0
+  return foldEvents(log(m)).x ?? 0
 }
 
 function disk(m: Moment, model: string, row = m.row): ProjectorDisk {
@@ -23,7 +23,7 @@ function disk(m: Moment, model: string, row = m.row): ProjectorDisk {
 }
 
 function shown(m: Moment, model: string): number {
-  return shownBy(disk(m, model)).balances.x ?? 0
+  return servedModelOf(disk(m, model)).balances.x ?? 0
 }
 
 /** The operation that this client asked for last. */
@@ -43,7 +43,7 @@ function isTold(m: Moment, client: string, value: unknown): boolean {
 
 const isStale: Fact = (m) => {
   const [key = '', value] = String(said(m, 1)).split('=')
-  return isTold(m, String(said(m, 0)), Number(value)) && (folded(log(m))[key] ?? 0) !== Number(value)
+  return isTold(m, String(said(m, 0)), Number(value)) && (foldEvents(log(m))[key] ?? 0) !== Number(value)
 }
 
 const stops: Fact = (m) => disk(m, m.told.node!).stopAt !== null
@@ -146,20 +146,20 @@ export const facts: Readonly<Record<string, Facts>> = {
     '{node} drops its read model, and replays the log up to event {upTo}.': (m) =>
       disk(m, m.told.node!).stopAt === said(m, 0),
     '{node} stops there: after {offset:events} x was {balance}.': (m) =>
-      folded(log(m).slice(0, Number(said(m, 0)))).x === said(m, 1) && shown(m, m.told.node!) === said(m, 1),
+      foldEvents(log(m).slice(0, Number(said(m, 0)))).x === said(m, 1) && shown(m, m.told.node!) === said(m, 1),
     '{node} reads the historical balance from {server}: {key} was {value}.': (m) =>
       isTold(m, m.told.node!, said(m, 1)) &&
-      log(m).some((_, i) => (folded(log(m).slice(0, i)).x ?? 0) === said(m, 1)),
+      log(m).some((_, i) => (foldEvents(log(m).slice(0, i)).x ?? 0) === said(m, 1)),
     '{node} resumes consuming after event {offset}.': follows,
     '{node} reads the current balance again: {key} is {value}.': (m) =>
       isTold(m, m.told.node!, said(m, 1)) && inLog(m) === said(m, 1),
     'x is 120 now. r2 replays the log up to event 2. What does it show then?': (m) =>
       inLog(m) === 120 && disk(m, 'r2').stopAt === 2,
-    'That was the balance after the first event.': (m) => folded(log(m).slice(0, 1)).x === 100,
+    'That was the balance after the first event.': (m) => foldEvents(log(m).slice(0, 1)).x === 100,
     '100 deposited and 30 withdrawn: the balance after two events.': (m) =>
-      folded(log(m).slice(0, 2)).x === 70,
+      foldEvents(log(m).slice(0, 2)).x === 70,
     'That is the balance after all four events, but r2 stops after two.': (m) =>
-      folded(log(m).slice(0, 4)).x === 120,
+      foldEvents(log(m).slice(0, 4)).x === 120,
   },
   'events/burst': {
     'Start the burst': ({ story }) => story.history.some(({ f }) => f !== 'read'),

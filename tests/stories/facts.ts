@@ -3,14 +3,14 @@
 
 import type { NodeView, Operation } from '../../src/engine/observer.ts'
 import type { Trace } from '../../src/engine/trace.ts'
-import type { Story, StoryNote, ToldMoment } from '../../src/kit/story/scenario.ts'
+import type { Story, StoryNote, NarratedMoment } from '../../src/kit/story/scenario.ts'
 
 /** The run at the moment at which a sentence is told: just after the event. */
 export interface Moment {
   readonly row: number
   readonly atUs: number
   /** What filled the placeholders. */
-  readonly told: ToldMoment
+  readonly told: NarratedMoment
   /** The whole run, for what a sentence says of before and after. */
   readonly story: Story
   readonly trace: Trace

@@ -1,6 +1,6 @@
 // What the stories of load say of retries, deadlines, circuit breakers and pools, sentence by sentence.
 
-import { inside } from '../../sims/load/parts/jobs.ts'
+import { activeJobCount } from '../../sims/load/parts/jobs.ts'
 import { always, type Facts, type Moment } from './facts.ts'
 import {
   box,
@@ -188,7 +188,7 @@ export const facts: Readonly<Record<string, Facts>> = {
       hangs(m) && callOf(m, 'shop', 'recs').timeoutUs === S && callOf(m, 'shop', 'recs').optional,
     '{0} threads in {node} are blocked on recs. The thread pool is exhausted, so all other requests queue.': (
       m,
-    ) => inside(box(m, 'shop').jobs) === 20 && box(m, 'shop').calls.at(-1)!.active === said(m, 0),
+    ) => activeJobCount(box(m, 'shop').jobs) === 20 && box(m, 'shop').calls.at(-1)!.active === said(m, 0),
     'Only {0}% of requests now succeed. {node} can work without recs, but not without threads.': (m) =>
       isNear(100 * (1 - failed(m, 8, 14)), said(m, 0), 4),
     'recs is optional, and only 30% of requests call it. Which requests are affected when it hangs?': (m) =>

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../src/engine/observer.ts'
 import { momentOf } from '../../src/kit/story/narration.ts'
-import type { Row, Scenario, Story, ToldMoment } from '../../src/kit/story/scenario.ts'
+import type { Row, Scenario, Story, NarratedMoment } from '../../src/kit/story/scenario.ts'
 import { storyOf } from '../../src/kit/story/story.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
@@ -15,7 +15,7 @@ const MAX_ROWS = 200_000
 
 interface Shown {
   readonly text: string
-  readonly at: ToldMoment
+  readonly at: NarratedMoment
 }
 
 /** The sentences that are shown in this run and not true of it. */
@@ -72,7 +72,7 @@ export function textsOf({ press, beats, predict, learnt }: Scenario): string[] {
   ]
 }
 
-function shown(text: string, at: ToldMoment | Row | null): Shown[] {
+function shown(text: string, at: NarratedMoment | Row | null): Shown[] {
   const moment = momentOf(at)
   return moment === null ? [] : [{ text, at: moment }]
 }
@@ -83,7 +83,7 @@ function isTrue(facts: Facts, text: string, moment: Moment): boolean {
   return fact(moment)
 }
 
-function momentAt(timeline: Timeline, story: Story, told: ToldMoment): Moment {
+function momentAt(timeline: Timeline, story: Story, told: NarratedMoment): Moment {
   const { row } = told
   const { trace } = timeline
   return {

@@ -3,12 +3,12 @@
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { apart } from '../../src/ui/base/jsx/apart.ts'
+import { isolateText } from '../../src/ui/base/jsx/apart.ts'
 
 const MARK = createElement('b', null, 'n1')
 
 function made(type: ElementType, ...children: readonly ReactNode[]): ReactElement {
-  return createElement(type, null, ...[apart(type, children)].flat())
+  return createElement(type, null, ...[isolateText(type, children)].flat())
 }
 
 /** A paragraph as it stands in the page. */
@@ -17,9 +17,9 @@ function drawn(...children: readonly ReactNode[]): string {
 }
 
 test('neighbouring texts are one text, alone in its element', () => {
-  expect(apart('p', ['beat ', 2, ' of ', 8])).toBe('beat 2 of 8')
-  expect(apart('p', [3, false, null, ' more'])).toBe('3 more')
-  expect(apart('p', ['', false])).toBe('')
+  expect(isolateText('p', ['beat ', 2, ' of ', 8])).toBe('beat 2 of 8')
+  expect(isolateText('p', [3, false, null, ' more'])).toBe('3 more')
+  expect(isolateText('p', ['', false])).toBe('')
 })
 
 test('text beside an element has an element of its own', () => {
@@ -32,7 +32,7 @@ test('text beside an element has an element of its own', () => {
 
 test('an element stays at its place in the list, whether there is text before it or not', () => {
   for (const before of ['some text', false, null, MARK]) {
-    const children = apart('p', [before, ' ', MARK]) as readonly ReactNode[]
+    const children = isolateText('p', [before, ' ', MARK]) as readonly ReactNode[]
     expect(children).toHaveLength(3)
     expect(children[2]).toBe(MARK)
   }
@@ -43,5 +43,5 @@ test('text of figures and children without text are left as they are', () => {
     ['text', ['n1 ', MARK]],
     ['p', [MARK, false, MARK]],
   ] as const)
-    expect(apart(type, children)).toBe(children)
+    expect(isolateText(type, children)).toBe(children)
 })

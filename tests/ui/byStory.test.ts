@@ -1,12 +1,12 @@
 // A story’s numbers stand in its order: what it speaks of is seen first, and the others do not jump about.
 
 import { expect, test } from 'vitest'
-import { byStory } from '../../src/ui/features/panels/byStory.ts'
+import { sortMetricsByRelevance } from '../../src/ui/features/panels/byStory.ts'
 
 const metric = (title: string) => ({ title, amount: 1, unit: 'count', isBroken: false }) as const
 const METRICS = ['no working leader', 'writes answered', 'stale reads', 'slowest write'].map(metric)
 const titles = (story: { title: string; blurb: string; question: string }) =>
-  byStory(METRICS, story).map(({ title }) => title)
+  sortMetricsByRelevance(METRICS, story).map(({ title }) => title)
 
 test('what a story speaks of stands first, and all else keeps its order', () => {
   expect(titles({ title: 'Is a read stale?', blurb: 'A replica is read.', question: '' })).toEqual([

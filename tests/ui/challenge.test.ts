@@ -5,7 +5,7 @@ import { sim } from '../../sims/load/sim.ts'
 import { lineLink } from '../../src/document/links/stockLink.ts'
 import { registryWith } from '../../src/document/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { keptOf } from '../../src/lab/session/kept.ts'
+import { toStoredSession } from '../../src/lab/session/kept.ts'
 import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
 import { Attempt } from '../../src/ui/features/challenge/attempt.ts'
 import { isChallenge, isDesigning } from '../../src/ui/state/view.ts'
@@ -95,7 +95,7 @@ test('a run that is opened apart leaves no trace in the history of the design', 
   const before = await lab.setLine('users -> api -> db')
   const link = await lab.link()
   expect((await lab.open(lineLink(CHALLENGE, 'users -> web'), null, true)).canUndo).toBe(false)
-  expect((await lab.open(link, keptOf(before))).tree).toEqual(before.tree)
+  expect((await lab.open(link, toStoredSession(before))).tree).toEqual(before.tree)
 })
 
 test('a candidate gets the canvas of a challenge, and its cost follows the design', async () => {

@@ -4,9 +4,9 @@ import { scaleLinear } from 'd3-scale'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TimeChart, TimeCharts } from '../../src/kit/metrics/timeCharts.ts'
-import { placeAbove } from '../../src/ui/figures/charts/annotations.ts'
-import { saysAll, saysNow } from '../../src/ui/figures/charts/ariaLabels.ts'
-import { type ChartsInput, chartsGround, chartsMoment } from '../../src/ui/figures/charts/charts.ts'
+import { placeAnnotations } from '../../src/ui/figures/charts/annotations.ts'
+import { describeChartLines, currentValuesText } from '../../src/ui/figures/charts/ariaLabels.ts'
+import { type ChartsInput, layOutCharts, chartsMoment } from '../../src/ui/figures/charts/charts.ts'
 import { ticksIn, windowOf } from '../../src/ui/figures/charts/window.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
 
@@ -54,7 +54,7 @@ function input(atUs: number, more: Partial<ChartsInput> = {}): ChartsInput {
 
 function drawn(atUs: number, more: Partial<ChartsInput> = {}) {
   const all = input(atUs, more)
-  const ground = chartsGround(all, 800, 'beside', SIZES, SIZES.row)
+  const ground = layOutCharts(all, 800, 'beside', SIZES, SIZES.row)
   return { ground, moment: chartsMoment(all, ground, SIZES) }
 }
 
@@ -134,7 +134,7 @@ describe('values', () => {
 
 describe('above the charts', () => {
   const above = (atUs: number, brokenUs: number | null = null) =>
-    placeAbove(input(atUs, { brokenUs }), scaleLinear([0, 10 * S], [0, 1000]), 1000, 0, SIZES)
+    placeAnnotations(input(atUs, { brokenUs }), scaleLinear([0, 10 * S], [0, 1000]), 1000, 0, SIZES)
 
   it('a fault lasts until it is healed, and no longer than until now', () => {
     expect(above(3 * S).faults).toEqual([])
@@ -153,13 +153,13 @@ describe('above the charts', () => {
 
 describe('in words', () => {
   it('tells what is so now and what was highest until now', () => {
-    expect(saysNow(HERE, 7 * S)).toBe('0/s in time, 50/s failed')
-    expect(saysAll(HERE, 7 * S)).toEqual([
+    expect(currentValuesText(HERE, 7 * S)).toBe('0/s in time, 50/s failed')
+    expect(describeChartLines(HERE, 7 * S)).toEqual([
       'in time: 0/s now, peak 100/s at 1,000 ms',
       'in time, failed: 50/s now, peak 50/s at 5,000 ms',
       'wait, p99: no data now, peak 2 ms at 1,000 ms',
     ])
-    expect(saysAll(HERE, 0)[0]).toBe('in time: nothing measured yet')
+    expect(describeChartLines(HERE, 0)[0]).toBe('in time: nothing measured yet')
   })
 })
 

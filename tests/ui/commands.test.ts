@@ -6,9 +6,9 @@ import { between, oneWay } from '../../src/kit/chaos/partitions.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { GROUPS } from '../../src/ui/actions/action.ts'
 import { actionsOn, worldActions } from '../../src/ui/actions/faults.ts'
-import { linksInWords, list } from '../../src/ui/actions/names.ts'
-import { offersOf } from '../../src/ui/actions/offers.ts'
-import { actionFor, actionsNow } from '../../src/ui/actions/registry.ts'
+import { formatLinks, formatNameList } from '../../src/ui/actions/names.ts'
+import { offersKeyOf } from '../../src/ui/actions/offers.ts'
+import { actionFor, listCurrentActions } from '../../src/ui/actions/registry.ts'
 import { createStore } from '../../src/ui/base/store.ts'
 import { formSpec } from '../../src/ui/features/dialogs/faultForms.ts'
 import { paletteActions } from '../../src/ui/features/dialogs/paletteActions.ts'
@@ -50,7 +50,7 @@ let offers: Offers
 beforeEach(async () => {
   mine = workspace()
   offers = {
-    of: offersOf(mine),
+    of: offersKeyOf(mine),
     onSelection: await mine.lab.menu('n3'),
     onClient: { id: 'c1', items: await mine.lab.menu('c1') },
     onAnything: await mine.lab.menu(null),
@@ -61,24 +61,24 @@ afterEach(() => vi.restoreAllMocks())
 describe('keys', () => {
   it('mean the selection when there is one', () => {
     mine.view.set({ selection: { kind: 'node', id: 'n3' } })
-    expect(actionFor('x', actionsNow(mine, offers))?.full).toBe('Crash n3')
-    expect(actionFor('i', actionsNow(mine, offers))?.full).toBe('Cut n3 off')
+    expect(actionFor('x', listCurrentActions(mine, offers))?.full).toBe('Crash n3')
+    expect(actionFor('i', listCurrentActions(mine, offers))?.full).toBe('Cut n3 off')
     mine.view.set({ selection: { kind: 'message', id: 1 } })
-    expect(actionFor('d', actionsNow(mine, offers))?.full).toBe('Drop: RequestVote from n2 to n1')
+    expect(actionFor('d', listCurrentActions(mine, offers))?.full).toBe('Drop: RequestVote from n2 to n1')
   })
 
   it('ask for a selection when there is none', () => {
-    expect(actionFor('x', actionsNow(mine, NO_OFFERS))?.why).toBe('select a node or a link first')
+    expect(actionFor('x', listCurrentActions(mine, NO_OFFERS))?.why).toBe('select a node or a link first')
   })
 
   it('write through a client whatever is selected', () => {
-    expect(actionFor('w', actionsNow(mine, offers))?.full).toBe('Write x=8 (c1)')
+    expect(actionFor('w', listCurrentActions(mine, offers))?.full).toBe('Write x=8 (c1)')
   })
 
   it('restart what is down', async () => {
     await mine.lab.inject({ kind: 'crash', node: 'n3' })
     mine.view.set({ selection: { kind: 'node', id: 'n3' } })
-    expect(actionFor('x', actionsNow(mine, offers))?.full).toBe('Restart n3')
+    expect(actionFor('x', listCurrentActions(mine, offers))?.full).toBe('Restart n3')
   })
 })
 
@@ -166,7 +166,7 @@ describe('the palette', () => {
 describe('words', () => {
   it('name a link once when both directions are meant', () => {
     expect(
-      linksInWords([
+      formatLinks([
         ['a', 'b'],
         ['b', 'a'],
         ['c', 'd'],
@@ -175,7 +175,7 @@ describe('words', () => {
   })
 
   it('list names as people do', () => {
-    expect([list([]), list(['a']), list(['a', 'b']), list(['a', 'b', 'c'])]).toEqual([
+    expect([formatNameList([]), formatNameList(['a']), formatNameList(['a', 'b']), formatNameList(['a', 'b', 'c'])]).toEqual([
       '',
       'a',
       'a and b',

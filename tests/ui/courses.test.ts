@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { COURSES } from '../../src/catalog/index.ts'
-import { courseLink, courseNamed, storiesOf } from '../../src/ui/features/courses/course.ts'
+import { courseLink, parseCourseId, storiesOf } from '../../src/ui/features/courses/course.ts'
 import { findCoursePosition } from '../../src/ui/features/courses/position.ts'
 import { findStoryToResume } from '../../src/ui/features/courses/resume.ts'
 import { routeOf } from '../../src/ui/state/hooks/useRoute.ts'
-import { NOTHING_PLAYED } from '../../src/ui/state/progress/progress.ts'
+import { EMPTY_PROGRESS } from '../../src/ui/state/progress/progress.ts'
 import { isStory } from '../isStory.ts'
 
 const scenarios = SIMS.flatMap((sim) => sim.scenarios).filter(
@@ -51,7 +51,7 @@ test('a story leads on in the course through which one came, else in its own', (
 })
 
 test('who comes back goes on with what they have not played yet', () => {
-  expect(findStoryToResume(COURSES, NOTHING_PLAYED)).toBeNull()
+  expect(findStoryToResume(COURSES, EMPTY_PROGRESS)).toBeNull()
   const stories = {
     'raft/intro': 'played',
     'raft/leader-dies': 'right',
@@ -65,7 +65,7 @@ test('who comes back goes on with what they have not played yet', () => {
 
 test('a course has an address of its own in the gallery', () => {
   const route = routeOf(courseLink('sharding'))
-  expect(route.page === 'gallery' && courseNamed(route.system)).toBe('sharding')
-  expect(courseNamed('raft')).toBeNull()
-  expect(courseNamed(null)).toBeNull()
+  expect(route.page === 'gallery' && parseCourseId(route.system)).toBe('sharding')
+  expect(parseCourseId('raft')).toBeNull()
+  expect(parseCourseId(null)).toBeNull()
 })

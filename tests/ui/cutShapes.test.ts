@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
-import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
 import { cutShapes } from '../../src/ui/actions/cuts.ts'
 import { fieldValue } from '../../src/ui/base/format.ts'
 
@@ -12,7 +12,7 @@ test.each([
   ['transactions/three-phase', false],
   ['hashing/node-joins', false],
 ])('%s: no cut twice under two names', (id, hasLeader) => {
-  const { state } = sessionWith(SIMS, findPlace(SIMS, id)!)
+  const { state } = createDefaultSession(SIMS, findPlace(SIMS, id)!)
   const shapes = cutShapes(state)
   const cuts = shapes.map(({ links }) => links.map(String).sort().join())
   expect([shapes.length > 3, new Set(cuts).size]).toEqual([true, cuts.length])

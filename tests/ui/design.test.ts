@@ -5,7 +5,7 @@ import { renameComponent } from '../../src/design/edit.ts'
 import type { Kind } from '../../src/design/kinds.ts'
 import { parseDesign } from '../../src/design/legacy/grammar2/parse.ts'
 import { serializeDesign } from '../../src/design/legacy/grammar2/serialize.ts'
-import type { Thing } from '../../src/ui/base/selectable.ts'
+import type { StageItem } from '../../src/ui/base/selectable.ts'
 import { drawDraft } from '../../src/ui/features/design/draftPicture.ts'
 import { type Edit, Editor } from '../../src/ui/features/design/editor.ts'
 import { addAt, connectTo, remove } from '../../src/ui/features/design/edits.ts'
@@ -16,8 +16,8 @@ import { createView } from '../../src/ui/state/view.ts'
 import { readView, writeView } from '../../src/ui/state/viewParts.ts'
 import { openDesign } from './flow/systems.ts'
 
-const node = (id: string): Thing => ({ kind: 'node', id })
-const link = (a: string, b: string): Thing => ({ kind: 'link', a, b })
+const node = (id: string): StageItem => ({ kind: 'node', id })
+const link = (a: string, b: string): StageItem => ({ kind: 'link', a, b })
 
 function applyTo(text: string, { apply }: Edit): string {
   const reading = parseDesign(text)
@@ -27,7 +27,7 @@ function applyTo(text: string, { apply }: Edit): string {
 
 const CHAIN = 'users -> api -[timeout 200ms]-> db'
 
-test.each<[Kind, Thing | null, string[]]>([
+test.each<[Kind, StageItem | null, string[]]>([
   ['cache', link('api', 'db'), ['api -[timeout 200ms]-> cache -> db']],
   ['cache', node('api'), ['-> db', 'api -> cache']],
   ['cache', node('db'), ['-> db', 'api -> cache']],

@@ -1,7 +1,7 @@
 // Smaller figures: the log table's words and the role chart's layout.
 
 import { describe, expect, test } from 'vitest'
-import { keyOf, rowViews } from '../../src/ui/figures/logTable/logTable.ts'
+import { legendMarksOf, rowViews } from '../../src/ui/figures/logTable/logTable.ts'
 import { chartGeometry } from '../../src/ui/figures/roleChart/roleChart.ts'
 import { overlap } from '../../src/ui/figures/shared/geometry.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
@@ -30,8 +30,8 @@ describe('the log table', () => {
   })
 
   test('explains no mark that is not there', () => {
-    expect(keyOf(longTable)).toEqual(['committed', 'appended', 'applied', 'bar'])
-    expect(keyOf(mockTable)).toContain('in-memory')
+    expect(legendMarksOf(longTable)).toEqual(['committed', 'appended', 'applied', 'bar'])
+    expect(legendMarksOf(mockTable)).toContain('in-memory')
   })
 })
 

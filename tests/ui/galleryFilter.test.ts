@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { GallerySection, ScenarioCard, SimCard } from '../../src/lab/session/state.ts'
-import { answersTo, matching } from '../../src/ui/features/gallery/galleryFilter.ts'
+import { searchGallery, findMatchingLessons } from '../../src/ui/features/gallery/galleryFilter.ts'
 
 const card = (id: string, title: string, blurb: string) =>
   ({ id, title, blurb, question: '' }) as ScenarioCard
@@ -19,7 +19,7 @@ const SHELVES = [
 ]
 
 function idsFor(sought: string): readonly string[] {
-  return matching(SHELVES, sought).flatMap(({ scenarios }) => scenarios.map(({ id }) => id))
+  return findMatchingLessons(SHELVES, sought).flatMap(({ scenarios }) => scenarios.map(({ id }) => id))
 }
 
 test.each([
@@ -38,30 +38,30 @@ test.each([
 })
 
 test('a system without a match is not shown', () => {
-  expect(matching(SHELVES, 'saga').map(({ sim }) => sim.title)).toEqual(['Transactions'])
+  expect(findMatchingLessons(SHELVES, 'saga').map(({ sim }) => sim.title)).toEqual(['Transactions'])
 })
 
 const idsOf = (scenarios: readonly ScenarioCard[]) => scenarios.map(({ id }) => id)
 
 test('a term comes with its stories, and others with the word after them', () => {
-  const { answers, rest } = answersTo(SHELVES, 'overselling')
+  const { answers, rest } = searchGallery(SHELVES, 'overselling')
   expect(answers.map(({ term, stories }) => [term.id, idsOf(stories)])).toEqual([
     ['overselling', ['transactions/last-seat']],
   ])
   expect(rest).toEqual([])
-  const saga = answersTo(SHELVES, 'deadlocks')
+  const saga = searchGallery(SHELVES, 'deadlocks')
   expect(saga.answers.map(({ stories }) => idsOf(stories))).toEqual([['transactions/deadlock']])
   expect(saga.rest).toEqual([])
 })
 
 test('where the words stand in a story, no term is guessed', () => {
-  const { answers, rest } = answersTo(SHELVES, 'a saga and a seat')
+  const { answers, rest } = searchGallery(SHELVES, 'a saga and a seat')
   expect(answers).toEqual([])
   expect(rest.flatMap(({ scenarios }) => idsOf(scenarios))).toEqual(['transactions/last-seat'])
 })
 
 test('while it is unclear which term is meant, two are told and the others named', () => {
-  const { answers, others } = answersTo(SHELVES, 'rep')
+  const { answers, others } = searchGallery(SHELVES, 'rep')
   expect(answers).toHaveLength(2)
   expect(others.length).toBeGreaterThan(3)
 })

@@ -6,9 +6,9 @@ import { TERMS } from '../../src/catalog/index.ts'
 import type { Term } from '../../src/catalog/term.ts'
 import { scenarioCard, simCard } from '../../src/lab/session/cards.ts'
 import type { GallerySection } from '../../src/lab/session/state.ts'
-import { answersTo } from '../../src/ui/features/gallery/galleryFilter.ts'
-import { lettersApart, lookUp } from '../../src/ui/features/glossary/lookUp.ts'
-import { marked } from '../../src/ui/features/glossary/marks.ts'
+import { searchGallery } from '../../src/ui/features/gallery/galleryFilter.ts'
+import { boundedEditDistance, lookUp } from '../../src/ui/features/glossary/lookUp.ts'
+import { markTerms } from '../../src/ui/features/glossary/marks.ts'
 import { routeOf } from '../../src/ui/state/hooks/useRoute.ts'
 
 const SHELVES: readonly GallerySection[] = SIMS.map((sim) => ({
@@ -45,7 +45,7 @@ test('every name of a term, and every other word for it, finds the term', () => 
 })
 
 test('a term shows all its stories, the best ones first', () => {
-  const { answers } = answersTo(SHELVES, 'split brain')
+  const { answers } = searchGallery(SHELVES, 'split brain')
   expect(answers.map(({ stories }) => stories.map(({ id }) => id))).toEqual([
     TERMS.find(({ id }) => id === 'split-brain')?.stories,
   ])
@@ -80,7 +80,7 @@ describe('a word is found', () => {
 
 describe('in a sentence', () => {
   const told = (text: string) =>
-    marked(text)
+    markTerms(text)
       .map((piece) => (piece.term === null ? piece.text : `[${piece.text}]`))
       .join('')
   test.each([
@@ -94,7 +94,7 @@ describe('in a sentence', () => {
 })
 
 test('letters apart', () => {
-  const apart = (a: string, b: string) => lettersApart(a, b, 3)
+  const apart = (a: string, b: string) => boundedEditDistance(a, b, 3)
   expect([
     apart('saga', 'saga'),
     apart('saga', 'sage'),

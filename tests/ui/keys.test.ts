@@ -1,7 +1,7 @@
 // Keys have one spelling, and a name that is shown reads as it is printed on the keyboard.
 
 import { describe, expect, it } from 'vitest'
-import { keyName, printed } from '../../src/ui/base/keys.ts'
+import { keyName, formatShortcut } from '../../src/ui/base/keys.ts'
 
 function pressed(key: string, held: Partial<KeyboardEvent> = {}): string {
   return keyName({ key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...held })
@@ -32,9 +32,9 @@ describe('the name of a key', () => {
 
 describe('a key in print', () => {
   it('has arrows as arrows and the plus key as a plus', () => {
-    expect(printed('ArrowLeft')).toBe('←')
-    expect(printed('+')).toBe('+')
-    expect(printed('Shift+ArrowRight')).toBe('Shift →')
-    expect(printed('Mod+k')).toBe('Ctrl K')
+    expect(formatShortcut('ArrowLeft')).toBe('←')
+    expect(formatShortcut('+')).toBe('+')
+    expect(formatShortcut('Shift+ArrowRight')).toBe('Shift →')
+    expect(formatShortcut('Mod+k')).toBe('Ctrl K')
   })
 })

@@ -7,11 +7,11 @@ import { cueOf } from '../../src/ui/features/present/cue.ts'
 import { createFollower } from '../../src/ui/features/present/follow.ts'
 import { move, nextLabel } from '../../src/ui/features/present/moves.ts'
 import { openLink } from '../../src/ui/state/openLink.ts'
-import { LENGTHS, phaseOf, toggled } from '../../src/ui/state/presentation/timer.ts'
+import { LENGTHS, phaseOf, toggleTimer } from '../../src/ui/state/presentation/timer.ts'
 import { readSetList, writeSetList } from '../../src/ui/state/setList/setList.ts'
-import { keepEdits } from '../../src/ui/state/shelf/autosave.ts'
+import { autosaveEdits } from '../../src/ui/state/shelf/autosave.ts'
 import { EMPTY, writeShelf } from '../../src/ui/state/shelf/shelf.ts'
-import { importShelf, keep, shelved } from '../../src/ui/state/shelf/storage.ts'
+import { importShelf, saveShelfEntry, shelfStore } from '../../src/ui/state/shelf/storage.ts'
 import { createWorkspace } from '../../src/ui/state/workspace.ts'
 
 const stored = vi.hoisted(() => {
@@ -28,11 +28,11 @@ afterAll(() => vi.unstubAllGlobals())
 
 beforeEach(() => {
   stored.clear()
-  shelved.set({ shelf: EMPTY, problem: null })
+  shelfStore.set({ shelf: EMPTY, problem: null })
 })
 
 const newWorkspace = () => createWorkspace(createLocalLab(SIMS))
-const entries = () => shelved.get().shelf.entries
+const entries = () => shelfStore.get().shelf.entries
 
 const STORIES =
   process.env.STORIES === 'all'
@@ -62,7 +62,7 @@ test.each(LENGTHS)('the phases fill %i minutes, and a stopped clock stands', (mi
   const timer = { minutes, beforeMs: 0, sinceMs: 0 }
   expect(phaseOf(timer, minutes * 60_000 - 1).says).toBe('Wrap-up, 1 min left')
   expect(phaseOf(timer, (minutes + 2) * 60_000).says).toBe('2 min over')
-  expect(phaseOf(toggled(timer, 60_000), 9_000_000).says).toBe('Introduction, 4 min left')
+  expect(phaseOf(toggleTimer(timer, 60_000), 9_000_000).says).toBe('Introduction, 4 min left')
 })
 
 test('a set list is read as it was written, or refused with a sentence', async () => {
@@ -78,7 +78,7 @@ test('a set list is read as it was written, or refused with a sentence', async (
 
 test('each cluster has one entry, also when it is opened again or undo leads into another', async () => {
   const workspace = newWorkspace()
-  const edit = (line: string) => workspace.lab.setLine(line).then(() => keepEdits(workspace))
+  const edit = (line: string) => workspace.lab.setLine(line).then(() => autosaveEdits(workspace))
   await openLink(workspace, 'raft/own')
   await edit('n1 + c1')
   await edit('n1 + n2 + c1')
@@ -88,7 +88,7 @@ test('each cluster has one entry, also when it is opened again or undo leads int
   await edit('a + b + f + d + e + c1')
   await workspace.lab.undo()
   await workspace.lab.undo()
-  await keepEdits(workspace)
+  await autosaveEdits(workspace)
   expect(entries().map(({ about }) => about)).toEqual(['Consensus, 5 nodes', 'Consensus, 4 nodes'])
 })
 
@@ -96,7 +96,7 @@ test('the settings of a stock sandbox are not saved, but an edit of its design i
   const workspace = newWorkspace()
   const { lab } = workspace
   await openLink(workspace, 'load/sandbox')
-  await keepEdits(workspace)
+  await autosaveEdits(workspace)
   for (const [index, option] of [
     [0, 2],
     [1, 1],
@@ -104,22 +104,22 @@ test('the settings of a stock sandbox are not saved, but an edit of its design i
   ] as const) {
     const { name, settings } = (await lab.sandbox()).controls[index]!.options[option]!
     await lab.editSandbox({ kind: 'settings', title: name, settings })
-    await keepEdits(workspace)
+    await autosaveEdits(workspace)
   }
   const { text } = lab.getState().line!
   expect(text).toMatch(/\bsync\b/)
   expect(entries()).toEqual([])
   await lab.setLine(text.replace('api x3', 'api x4'))
-  await keepEdits(workspace)
+  await autosaveEdits(workspace)
   expect(entries()).toHaveLength(1)
 })
 
 const RUN = { title: 'Mine', about: '', link: '#/raft/own?seed=1', content: '1' }
 
 test('an import overwrites nothing, doubles nothing, and takes no link to another site', () => {
-  keep(RUN, 'id')
-  const file = writeShelf(shelved.get().shelf)
-  keep({ ...RUN, link: '#/raft/own?seed=2' }, 'id')
+  saveShelfEntry(RUN, 'id')
+  const file = writeShelf(shelfStore.get().shelf)
+  saveShelfEntry({ ...RUN, link: '#/raft/own?seed=2' }, 'id')
   expect(importShelf('f', file)).toContain('1 run from f')
   expect(importShelf('f', file)).toContain('already')
   expect(importShelf('f', file.replace('#/raft', 'other:'))).toContain('entries.0.link is other:')
@@ -130,10 +130,10 @@ test('full storage is said and made up for, and a newer shelf is left alone', ()
   vi.spyOn(localStorage, 'setItem').mockImplementationOnce(() => {
     throw new DOMException('', 'QuotaExceededError')
   })
-  expect(keep(RUN)).toContain('storage is full')
-  expect(keep({ ...RUN, content: '2' })).toContain('Kept in this browser')
+  expect(saveShelfEntry(RUN)).toContain('storage is full')
+  expect(saveShelfEntry({ ...RUN, content: '2' })).toContain('Kept in this browser')
   expect(JSON.parse(stored.get('netsplit.shelf')!).entries).toHaveLength(2)
   stored.set('netsplit.shelf', '{"version":2}')
-  expect(keep(RUN)).toContain('version 2')
+  expect(saveShelfEntry(RUN)).toContain('version 2')
   expect(stored.get('netsplit.shelf')).toBe('{"version":2}')
 })

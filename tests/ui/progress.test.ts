@@ -8,11 +8,11 @@ import { outcomeOf } from '../../src/ui/state/progress/completion.ts'
 import {
   countOf,
   merge,
-  NOTHING_PLAYED,
+  EMPTY_PROGRESS,
   type Outcome,
   type Progress,
   parse,
-  played,
+  recordOutcome,
   serialize,
 } from '../../src/ui/state/progress/progress.ts'
 
@@ -52,7 +52,7 @@ test('of what was damaged the rest is kept', () => {
 
 test('the latest answer counts, and skipping the question takes none back', () => {
   const after = (...outcomes: Outcome[]) =>
-    outcomes.reduce((progress, outcome) => played(progress, 'a/b', outcome), NOTHING_PLAYED).stories['a/b']
+    outcomes.reduce((progress, outcome) => recordOutcome(progress, 'a/b', outcome), EMPTY_PROGRESS).stories['a/b']
   expect(after('played')).toBe('played')
   expect(after('wrong', 'right')).toBe('right')
   expect(after('right', 'wrong')).toBe('wrong')
@@ -60,7 +60,7 @@ test('the latest answer counts, and skipping the question takes none back', () =
 })
 
 test('joined with what was there, nothing played is lost', () => {
-  const there = played(NOTHING_PLAYED, 'a/b', 'wrong')
+  const there = recordOutcome(EMPTY_PROGRESS, 'a/b', 'wrong')
   const both = merge(there, some)
   expect(countOf(both)).toBe(3)
   expect(countOf(both, ['a/b', 'c/d'])).toBe(1)

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import type { RequestPicture, RequestStop } from '../../src/kit/pictures/requestPicture.ts'
-import { requestGeometry, requestSays } from '../../src/ui/figures/request/request.ts'
+import { requestGeometry, requestSummaryText } from '../../src/ui/figures/request/request.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
 
 const MS = 1000
@@ -99,11 +99,11 @@ describe('bars', () => {
 })
 
 it('what became of it is told in words', () => {
-  expect(requestSays(GAVE_UP, 0)).toBe(
+  expect(requestSummaryText(GAVE_UP, 0)).toBe(
     'The request failed after 200 ms: the call timed out. db wasted 10 ms on abandoned work.',
   )
-  expect(requestSays({ ...GAVE_UP, failure: null, tries: [] }, 0)).toBe('The request succeeded after 200 ms.')
-  expect(requestSays({ ...GAVE_UP, endedUs: null, tries: [] }, 5 * MS)).toBe(
+  expect(requestSummaryText({ ...GAVE_UP, failure: null, tries: [] }, 0)).toBe('The request succeeded after 200 ms.')
+  expect(requestSummaryText({ ...GAVE_UP, endedUs: null, tries: [] }, 5 * MS)).toBe(
     'The request has been pending for 5 ms.',
   )
 })

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { LESSON_TOPICS } from '../../src/catalog/index.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { answersTo, withoutBoards } from '../../src/ui/features/gallery/galleryFilter.ts'
+import { searchGallery, withoutSandboxes } from '../../src/ui/features/gallery/galleryFilter.ts'
 import { groupByTopic } from '../../src/ui/features/gallery/topics.ts'
 import { lookUp } from '../../src/ui/features/glossary/lookUp.ts'
 
-const catalogue = withoutBoards(await createLocalLab(SIMS).gallery())
+const catalogue = withoutSandboxes(await createLocalLab(SIMS).gallery())
 const ids = catalogue.flatMap(({ scenarios }) => scenarios.map(({ id }) => id))
 
 test('every lesson is listed exactly once', () => {
@@ -35,7 +35,7 @@ test.each([
   ['Lamport clock', false],
   ['multi-leader', false],
 ])('the first result for "%s" is only related: %s', (query, expected) => {
-  const { isRelated } = answersTo(catalogue, query).answers[0]!
+  const { isRelated } = searchGallery(catalogue, query).answers[0]!
   expect(isRelated).toBe(expected)
 })
 
@@ -53,7 +53,7 @@ test.each([
   ['microservices', 'load/monolith-vs-services'],
   ['leader election vs load balancing', 'load/leader-vs-balancer'],
 ])('a search for "%s" leads to %s first', (query, id) => {
-  expect(answersTo(catalogue, query).answers[0]?.stories[0]?.id).toBe(id)
+  expect(searchGallery(catalogue, query).answers[0]?.stories[0]?.id).toBe(id)
 })
 
 test.each([
@@ -73,7 +73,7 @@ test.each([
   ['service discovery', 'gossip/stale-registry'],
 ])('"%s" is a glossary term, and its search result includes %s', (query, id) => {
   expect(lookUp(query).terms[0]?.names).toContain(query)
-  const { isRelated, stories } = answersTo(catalogue, query).answers[0]!
+  const { isRelated, stories } = searchGallery(catalogue, query).answers[0]!
   expect(isRelated).toBe(false)
   expect(stories.map((story) => story.id)).toContain(id)
 })

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { seenIn } from '../../src/document/links/see.ts'
+import { readViewParameters } from '../../src/document/links/see.ts'
 import type { LabState } from '../../src/lab/session/state.ts'
 import { parsePrefs } from '../../src/ui/state/prefs.ts'
 import { BARS, listTabs, PLACEMENT_VIEWS, TAB_TITLES } from '../../src/ui/state/tabs.ts'
-import { createView, DIAGRAM, OPENING_VIEW, type View } from '../../src/ui/state/view.ts'
+import { createView, DEFAULT_DIAGRAM_SETTINGS, OPENING_VIEW, type View } from '../../src/ui/state/view.ts'
 import { readView, writeView } from '../../src/ui/state/viewParts.ts'
 import { createFakeLab } from './fakeLab.ts'
 import { aKey, aPicture } from './ring/pictures.ts'
@@ -48,7 +48,7 @@ const diagrams = () => {
     isCollapsed: fc.boolean(),
     hasList: fc.boolean(),
   })
-  return fc.oneof(fc.constant(DIAGRAM), open)
+  return fc.oneof(fc.constant(DEFAULT_DIAGRAM_SETTINGS), open)
 }
 
 test('1,000 random views come back from their links', () => {
@@ -73,9 +73,9 @@ test('1,000 random views come back from their links', () => {
       const view = { ...createView().get(), ...shown, ...drawer }
       const see = writeView(view, state)
       const link = linkWith(see)
-      expect(seenIn(link)).toEqual(see)
-      expect(readView(seenIn(link), state).problems).toEqual([])
-      expect(opened(seenIn(link))).toEqual(view)
+      expect(readViewParameters(link)).toEqual(see)
+      expect(readView(readViewParameters(link), state).problems).toEqual([])
+      expect(opened(readViewParameters(link))).toEqual(view)
     }),
     { numRuns: 1_000, seed: 6 },
   )
@@ -160,7 +160,7 @@ test.each([
   [['tab:outline'], { inspectTab: 'node' }],
   [['phone:log'], { inspectTab: 'logs' }],
   [['time:charts'], { inspectTab: 'charts' }],
-  [['diagram:event'], { inspectTab: 'messages', diagram: { ...DIAGRAM, mode: 'event' } }],
+  [['diagram:event'], { inspectTab: 'messages', diagram: { ...DEFAULT_DIAGRAM_SETTINGS, mode: 'event' } }],
   [['stage:schemes'], { inspectTab: 'placement', placement: 'schemes' }],
   [['bars:load'], { inspectTab: 'placement', bars: 'load' }],
 ])('the released link parts %j open their nearest equivalent', (see, expected) => {

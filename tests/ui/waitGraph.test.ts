@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { WaitPicture } from '../../src/kit/pictures/transactionsPicture.ts'
-import { roundOf, waitGraphGeometry } from '../../src/ui/figures/waitGraph/waitGraph.ts'
+import { waitCycleOf, waitGraphGeometry } from '../../src/ui/figures/waitGraph/waitGraph.ts'
 
 const SIZE = { width: 240, height: 150 }
 
@@ -37,8 +37,8 @@ describe('the wait-for graph', () => {
 
   it('tells a deadlock in the order of the waits, and leaves out who only waits for it', () => {
     const waits = [wait('t9', 't2'), wait('t2', 't7', true), wait('t7', 't3', true), wait('t3', 't2', true)]
-    expect(roundOf(waits)).toEqual(['t2', 't7', 't3', 't2'])
-    expect(roundOf([wait('t1', 't2')])).toEqual([])
+    expect(waitCycleOf(waits)).toEqual(['t2', 't7', 't3', 't2'])
+    expect(waitCycleOf([wait('t1', 't2')])).toEqual([])
     const stuck = waitGraphGeometry(waits, SIZE).nodes.filter(({ isInCycle }) => isInCycle)
     expect(stuck.map(({ id }) => id)).toEqual(['t2', 't3', 't7'])
   })

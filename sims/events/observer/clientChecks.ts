@@ -5,7 +5,7 @@ import { nodeNamed, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
 import { balanceIn, effectOf, eventAt } from '../protocol/log.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { checkShown, logIn, shouldBe } from './modelChecks.ts'
+import { checkShown, logIn, expectedBalances } from './modelChecks.ts'
 import type { ClientMemo, Truth } from './truth.ts'
 
 export function watchClient(truth: Truth, world: WorldView, view: NodeView<'client'>, report: Report): void {
@@ -33,13 +33,13 @@ function onEnded(
 ): void {
   if (operation.f === 'read') {
     if (operation.outcome !== 'ok') return
-    onShown(truth, world, operation, offset, from, report)
+    onReadServed(truth, world, operation, offset, from, report)
     judgeRead(truth, world, operation, offset, memo, report)
-  } else if (offset > 0) onTold(truth, world, offset, memo, report)
+  } else if (offset > 0) onAcknowledged(truth, world, offset, memo, report)
 }
 
 /** Records that a reader has seen `upTo` events. The node that served them must not lose them. */
-function onShown(
+function onReadServed(
   truth: Truth,
   world: WorldView,
   { invokedUs }: Operation,
@@ -58,7 +58,7 @@ function onShown(
   }
 }
 
-function onTold(truth: Truth, world: WorldView, offset: number, memo: ClientMemo, report: Report): void {
+function onAcknowledged(truth: Truth, world: WorldView, offset: number, memo: ClientMemo, report: Report): void {
   memo.own = Math.max(memo.own, offset)
   if (offset > truth.length) report.violate('noLostWrite', offset)
   else if (truth.told[offset - 1]! < 0) truth.told[offset - 1] = world.nowUs
@@ -80,13 +80,13 @@ function judgeRead(
   truth.reads++
   if (level === 'own' && upTo < memo.floor) report.violate('readYourWrites', client, memo.floor, key, upTo)
   const value = Number(result)
-  const right = balanceIn(shouldBe(world, upTo), key)
+  const right = balanceIn(expectedBalances(world, upTo), key)
   if (value !== right) {
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
     report.note('wrongRead', client, key, value, right)
     return
   }
-  const missing = missingIn(truth, world, operation, upTo)
+  const missing = findMissedEvents(truth, world, operation, upTo)
   const [first] = missing
   if (first === undefined) return
   const behindUs = operation.invokedUs - truth.told[first - 1]!
@@ -99,7 +99,7 @@ function judgeRead(
 /**
  * The numbers of the account's events that were acknowledged before the read began, but are missing from its result.
  */
-function missingIn(
+function findMissedEvents(
   truth: Truth,
   world: WorldView,
   { key, invokedUs }: Operation,

@@ -2,12 +2,12 @@
 
 import { completionOf, type Incidents, incidentsAt, type Operation } from '../../../src/kit/index.ts'
 import { effectOf } from '../protocol/log.ts'
-import type { Ledger, Stamped } from './ledger.ts'
+import type { Ledger, StampedEvent } from './ledger.ts'
 
 const UNREPLICATED = 'The event log is not replicated, so it cannot recover what its disk loses.'
 
-const commandOf = ({ event }: Stamped) => `${event.client}.${event.request}`
-const isApplied = ({ event }: Stamped) => event.kind !== 'refused'
+const commandOf = ({ event }: StampedEvent) => `${event.client}.${event.request}`
+const isApplied = ({ event }: StampedEvent) => event.kind !== 'refused'
 
 export function lostCommands(
   { log, dropped, requestNumbers }: Ledger,

@@ -6,15 +6,15 @@ import type { Event } from '../protocol/log.ts'
 import type { WriterDisk } from '../protocol/writer.ts'
 import type { Truth } from './truth.ts'
 
-export interface Stamped extends EventRef {
+export interface StampedEvent extends EventRef {
   readonly event: Event
 }
 
 export interface Ledger {
   /** The writer's log, with the trace row and time at which each event was appended. */
-  readonly log: Stamped[]
+  readonly log: StampedEvent[]
   /** Events that a crash removed from the log, with the trace row and time of that crash. */
-  readonly dropped: Stamped[]
+  readonly dropped: StampedEvent[]
   /** The client's request number, by operation id. */
   readonly requestNumbers: number[]
   /** When a read model first skipped an event (or, below, repeated one). Null while no current model has. */

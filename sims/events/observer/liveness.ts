@@ -1,30 +1,30 @@
 // The liveness check: without faults, a projector that is behind must keep applying events. It may be slower than the
 // writer and never catch up, but it must not stall.
 
-import { atFarthest } from '../../../src/kit/index.ts'
+import { withMaxLatency } from '../../../src/kit/index.ts'
 import { whyMayStall } from '../guaranteeLimits.ts'
 import { isAtStop } from '../protocol/state.ts'
 import type { Report, WorldView } from '../system.ts'
 import { logIn } from './modelChecks.ts'
 import type { Truth } from './truth.ts'
 
-const LOOK_EVERY_US = 100_000
+const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
 
 /**
  * How long a projector may make no progress: three fetch timeouts, two full batches, 20 messages and syncs, plus slack.
  */
-function patienceUs(world: WorldView): number {
-  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = atFarthest(world).settings
+function maxStallUs(world: WorldView): number {
+  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = withMaxLatency(world).settings
   return SLACK_US + 3 * fetchUs + 2 * batch * applyUs + 20 * (latencyMaxUs + diskSyncUs)
 }
 
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
-  truth.nextLookUs = world.nowUs + LOOK_EVERY_US
+  truth.nextLookUs = world.nowUs + CHECK_INTERVAL_US
   const { length } = logIn(world)
   const isCalm = world.faults.length === 0 && whyMayStall(world.settings) === null
-  const sinceUs = world.nowUs - patienceUs(world)
+  const sinceUs = world.nowUs - maxStallUs(world)
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
     const memo = truth.models[id]!

@@ -1,8 +1,8 @@
 // Checks each read model against the log, for missing events, events applied twice, and balances that are not the fold
 // of its events.
 
-import { type Balances, type Event, eventsFrom, folded, isSame, NOTHING } from '../protocol/log.ts'
-import { addedTo, flawsOf, type ReadModel, type Stretch } from '../protocol/readModel.ts'
+import { type Balances, type Event, eventsFrom, foldEvents, areBalancesEqual, EMPTY_BALANCES } from '../protocol/log.ts'
+import { rangesAppliedSince, flawsOf, type ReadModel, type EventRange } from '../protocol/readModel.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { freshModel, type ModelMemo, type Truth } from './truth.ts'
@@ -70,19 +70,19 @@ function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }:
 
 function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadModel, report: Report): void {
   const { made, generation, balances, upTo } = model
-  const added = generation === memo.generation ? addedTo(memo.made, made) : null
+  const added = generation === memo.generation ? rangesAppliedSince(memo.made, made) : null
   const isKept = added !== null
   if (isKept && added.length === 0 && generation === memo.generation) return
   const events = eventsIn(world, added ?? made)
   memo.generation = generation
   memo.made = made
   if (events === null) return report.violate('isFold', id, upTo)
-  memo.expected = folded(events, isKept ? memo.expected : NOTHING)
-  if (!isSame(memo.expected, balances)) report.violate(generation === 0 ? 'isFold' : 'rebuildsSame', id, upTo)
+  memo.expected = foldEvents(events, isKept ? memo.expected : EMPTY_BALANCES)
+  if (!areBalancesEqual(memo.expected, balances)) report.violate(generation === 0 ? 'isFold' : 'rebuildsSame', id, upTo)
 }
 
 /** The log's events in these ranges, or null if any range extends past the end of the log. */
-function eventsIn(world: WorldView, stretches: readonly Stretch[]): readonly Event[] | null {
+function eventsIn(world: WorldView, stretches: readonly EventRange[]): readonly Event[] | null {
   const log = logIn(world)
   if (stretches.some(([, to]) => to > log.length)) return null
   return stretches.flatMap(([from, to]) => eventsFrom(log, from, to - from + 1))
@@ -147,6 +147,6 @@ function watchProgress(
 }
 
 /** The correct balances after the first `upTo` events. */
-export function shouldBe(world: WorldView, upTo: number): Balances {
-  return folded(logIn(world).slice(0, upTo))
+export function expectedBalances(world: WorldView, upTo: number): Balances {
+  return foldEvents(logIn(world).slice(0, upTo))
 }

@@ -1,6 +1,6 @@
 // Checks the guarantees after every event: the log and the writer's state, each read model, and the replies to clients.
 
-import { balanceIn, effectOf, isSame, NOTHING } from '../protocol/log.ts'
+import { balanceIn, effectOf, areBalancesEqual, EMPTY_BALANCES } from '../protocol/log.ts'
 import type { WriterDisk } from '../protocol/writer.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { watchClient } from './clientChecks.ts'
@@ -13,7 +13,7 @@ export const observer: Observer = {
   start: (nodes) => ({
     ledger: emptyLedger(),
     length: 0,
-    balances: NOTHING,
+    balances: EMPTY_BALANCES,
     commands: {},
     told: [],
     lostAfterAck: 0,
@@ -43,17 +43,17 @@ export const observer: Observer = {
 
 function watchWriter(truth: Truth, world: WorldView, view: NodeView<'writer'>, report: Report): void {
   const { disk } = view
-  if (disk.log.length < truth.length) startOver(truth, world, disk, report)
+  if (disk.log.length < truth.length) onLogTruncated(truth, world, disk, report)
   for (let n = truth.length + 1; n <= disk.log.length; n++) addEvent(truth, world, disk, n, report)
   const { memory } = view
   if (memory === null) return
   const { upTo, balances } = memory.model
-  if (upTo !== truth.length || !isSame(balances, truth.balances))
+  if (upTo !== truth.length || !areBalancesEqual(balances, truth.balances))
     report.violate('stateIsFold', view.id, upTo, truth.length)
 }
 
 /** Recomputes the observer's state after a crash dropped unsynced events from the log. */
-function startOver(truth: Truth, world: WorldView, disk: WriterDisk, report: Report): void {
+function onLogTruncated(truth: Truth, world: WorldView, disk: WriterDisk, report: Report): void {
   const { length } = disk.log
   const told = truth.told.findIndex((us, i) => i >= length && us >= 0)
   if (told >= 0) report.violate('noLostWrite', told + 1)
@@ -63,7 +63,7 @@ function startOver(truth: Truth, world: WorldView, disk: WriterDisk, report: Rep
   truth.shownUpTo = Math.min(truth.shownUpTo, length)
   const kept = truth.told.slice(0, length)
   const keys = Object.keys(truth.balances)
-  Object.assign(truth, { length: 0, balances: NOTHING, commands: {}, told: [] })
+  Object.assign(truth, { length: 0, balances: EMPTY_BALANCES, commands: {}, told: [] })
   // Violations in the surviving events were already reported when they were appended.
   const silent: Report = { violate() {}, note() {} }
   for (let n = 1; n <= length; n++) addEvent(truth, world, disk, n, silent)

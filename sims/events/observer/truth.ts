@@ -3,12 +3,12 @@
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
 import type { Balances } from '../protocol/log.ts'
-import type { Stretch } from '../protocol/readModel.ts'
+import type { EventRange } from '../protocol/readModel.ts'
 import type { Ledger } from './ledger.ts'
 
 export interface ModelMemo {
   generation: number
-  made: readonly Stretch[]
+  made: readonly EventRange[]
   /** The fold of the events that the model applied, which its balances must equal. */
   expected: Balances
   offset: number
@@ -47,7 +47,7 @@ export interface ClientMemo {
   floor: number
 }
 
-export interface Wrong extends WrongAnswer {
+export interface BadRead extends WrongAnswer {
   readonly operation: number
 }
 
@@ -67,7 +67,7 @@ export interface Truth {
   clients: Record<NodeId, ClientMemo>
   /** The number of successful reads. */
   reads: number
-  wrong: Wrong[]
+  wrong: BadRead[]
   nextLookUs: number
 }
 

@@ -20,7 +20,7 @@ export interface Event {
 /** Balances by account. A missing account has a balance of 0. */
 export type Balances = Readonly<Record<string, number>>
 
-export const NOTHING: Balances = Object.freeze({})
+export const EMPTY_BALANCES: Balances = Object.freeze({})
 
 /** The amount by which an event changes its account's balance. */
 export function effectOf({ kind, amount }: Event): number {
@@ -32,7 +32,7 @@ export function balanceIn(balances: Balances, key: string): number {
 }
 
 /** The balances after applying `events` in order to `from`. */
-export function folded(events: readonly Event[], from: Balances = NOTHING): Balances {
+export function foldEvents(events: readonly Event[], from: Balances = EMPTY_BALANCES): Balances {
   const balances: Record<string, number> = { ...from }
   for (const event of events) balances[event.key] = balanceIn(balances, event.key) + effectOf(event)
   return balances
@@ -48,7 +48,7 @@ export function eventsFrom(log: readonly Event[], n: number, most: number): read
   return log.slice(n - 1, n - 1 + most)
 }
 
-export function isSame(a: Balances, b: Balances): boolean {
+export function areBalancesEqual(a: Balances, b: Balances): boolean {
   const isIn = (one: Balances, other: Balances) =>
     Object.keys(one).every((key) => balanceIn(one, key) === balanceIn(other, key))
   return isIn(a, b) && isIn(b, a)

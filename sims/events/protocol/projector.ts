@@ -44,7 +44,7 @@ export const projector: Process<ProjectorDisk, ProjectorMemory> = {
       reads: [],
     }
     ctx.note('starts', disk.offset, disk.model.upTo)
-    goOn({ disk, memory }, ctx)
+    fetchNextBatch({ disk, memory }, ctx)
     return memory
   },
 
@@ -75,7 +75,7 @@ export const projector: Process<ProjectorDisk, ProjectorMemory> = {
 // Fetching events.
 
 /** Fetches the next batch, unless the projector has reached its stop offset. */
-function goOn(state: State, ctx: ProjectorCtx): void {
+function fetchNextBatch(state: State, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   if (isRebuilt(state)) endRebuild(state, ctx)
   if (isAtStop(disk)) return ctx.note('stands', disk.offset)
@@ -109,14 +109,14 @@ function onEvents(state: State, m: Events, ctx: ProjectorCtx): void {
   memory.end = m.end
   if (memory.goal < 0) memory.goal = m.end
   ctx.clearTimer('fetch')
-  if (m.events.length > 0) return take(state, m.events, ctx)
+  if (m.events.length > 0) return acceptBatch(state, m.events, ctx)
   ctx.note('hearsEnd', m.end)
-  goOn(state, ctx)
+  fetchNextBatch(state, ctx)
 }
 
 // Applying events.
 
-function take(state: State, events: readonly Event[], ctx: ProjectorCtx): void {
+function acceptBatch(state: State, events: readonly Event[], ctx: ProjectorCtx): void {
   const { memory } = state
   memory.pending = events
   memory.commit = commitOf(ctx)
@@ -177,7 +177,7 @@ function onAllOnDisk(state: State, ctx: ProjectorCtx): void {
   if (step === 'storing' && commit === 'after') return commitOffset(state, ctx)
   state.memory.pending = []
   state.memory.step = 'idle'
-  goOn(state, ctx)
+  fetchNextBatch(state, ctx)
 }
 
 /** Stops consuming after the current batch. The projector keeps serving reads. */
@@ -199,5 +199,5 @@ function follow(state: State, ctx: ProjectorCtx): void {
   ctx.note('follows', disk.offset)
   ctx.write('stopAt', null)
   ctx.sync()
-  if (isStanding) goOn(state, ctx)
+  if (isStanding) fetchNextBatch(state, ctx)
 }

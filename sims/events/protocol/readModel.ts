@@ -1,43 +1,43 @@
 // A read model: the account balances, and the events that produced them. It is a single record on the projector's disk,
 // so the balances and the number of the last applied event are always written atomically.
 
-import { type Balances, type Event, folded, NOTHING } from './log.ts'
+import { type Balances, type Event, foldEvents, EMPTY_BALANCES } from './log.ts'
 
 /** An inclusive range of event numbers. */
-export type Stretch = readonly [from: number, to: number]
+export type EventRange = readonly [from: number, to: number]
 
 export interface ReadModel {
   readonly balances: Balances
   /** The number of the last applied event, or 0 for none. */
   readonly upTo: number
   /** The applied events, in order of application. For the observer and the views only: the projector never uses it. */
-  readonly made: readonly Stretch[]
+  readonly made: readonly EventRange[]
   /** The number of times the model has been rebuilt. */
   readonly generation: number
 }
 
-export const EMPTY: ReadModel = { balances: NOTHING, upTo: 0, made: [], generation: 0 }
+export const EMPTY: ReadModel = { balances: EMPTY_BALANCES, upTo: 0, made: [], generation: 0 }
 
 /** The model after applying these events, without deduplication. */
 export function withEvents(model: ReadModel, events: readonly Event[]): ReadModel {
   if (events.length === 0) return model
   const last = events.at(-1)!.n
   return {
-    balances: folded(events, model.balances),
+    balances: foldEvents(events, model.balances),
     upTo: Math.max(model.upTo, last),
-    made: withStretch(model.made, [events[0]!.n, last]),
+    made: withRange(model.made, [events[0]!.n, last]),
     generation: model.generation,
   }
 }
 
-function withStretch(made: readonly Stretch[], next: Stretch): readonly Stretch[] {
+function withRange(made: readonly EventRange[], next: EventRange): readonly EventRange[] {
   const last = made.at(-1)
   if (last === undefined || last[1] + 1 !== next[0]) return [...made, next]
   return [...made.slice(0, -1), [last[0], next[1]]]
 }
 
 /** How many times event `n` was applied to the model. */
-export function timesIn({ made }: Pick<ReadModel, 'made'>, n: number): number {
+export function countApplications({ made }: Pick<ReadModel, 'made'>, n: number): number {
   return made.filter(([from, to]) => from <= n && n <= to).length
 }
 
@@ -45,7 +45,7 @@ export function timesIn({ made }: Pick<ReadModel, 'made'>, n: number): number {
  * The ranges applied between the `before` and `now` states of a model. Null if the model was rebuilt or rolled back in
  * between.
  */
-export function addedTo(before: readonly Stretch[], now: readonly Stretch[]): readonly Stretch[] | null {
+export function rangesAppliedSince(before: readonly EventRange[], now: readonly EventRange[]): readonly EventRange[] | null {
   const last = before.length - 1
   if (last < 0) return now
   const isKept = before.every(([from, to], i) => {
@@ -64,7 +64,7 @@ export function addedTo(before: readonly Stretch[], now: readonly Stretch[]): re
  * number of each kind, or 0.
  */
 export function flawsOf(
-  made: readonly Stretch[],
+  made: readonly EventRange[],
   upTo: number,
 ): {
   readonly firstLost: number

@@ -4,13 +4,13 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { balanceIn } from './log.ts'
 import type { Read } from './messages.ts'
-import { type Parked, type ProjectorCtx, type State, shownBy } from './state.ts'
+import { type ParkedRead, type ProjectorCtx, type State, servedModelOf } from './state.ts'
 
 export function onRead(state: State, client: NodeId, { n, key, after }: Read, ctx: ProjectorCtx): void {
   const { memory, disk } = state
-  const { upTo } = shownBy(disk)
-  const read: Parked = { client, n, key, after }
-  if (upTo >= after || ctx.broken.ignoresToken === true) return show(state, read, ctx)
+  const { upTo } = servedModelOf(disk)
+  const read: ParkedRead = { client, n, key, after }
+  if (upTo >= after || ctx.broken.ignoresToken === true) return replyToRead(state, read, ctx)
   memory.reads = [...memory.reads.filter((other) => other.client !== client), read]
   ctx.note('waitsFor', client, key, after, upTo)
 }
@@ -18,18 +18,18 @@ export function onRead(state: State, client: NodeId, { n, key, after }: Read, ct
 /** Answers the waiting reads whose required events have now been applied. */
 export function releaseReads(state: State, ctx: ProjectorCtx): void {
   const { memory, disk } = state
-  const { upTo } = shownBy(disk)
+  const { upTo } = servedModelOf(disk)
   const ready = memory.reads.filter(({ after }) => after <= upTo)
   if (ready.length === 0) return
   memory.reads = memory.reads.filter(({ after }) => after > upTo)
-  for (const read of ready) show(state, read, ctx)
+  for (const read of ready) replyToRead(state, read, ctx)
 }
 
 /**
  * The reply is sent only once the state it reflects is on disk, so that no reader sees data that a crash could undo.
  */
-function show({ disk }: State, { client, n, key }: Parked, ctx: ProjectorCtx): void {
-  const { balances, upTo } = shownBy(disk)
+function replyToRead({ disk }: State, { client, n, key }: ParkedRead, ctx: ProjectorCtx): void {
+  const { balances, upTo } = servedModelOf(disk)
   const value = balanceIn(balances, key)
   ctx.note('shows', client, key, value, upTo)
   ctx.send(client, { type: 'Shown', n, key, value, upTo })

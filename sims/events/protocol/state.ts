@@ -18,7 +18,7 @@ export interface ProjectorDisk {
 }
 
 /** A read that waits until the model has applied `after` events. */
-export interface Parked {
+export interface ParkedRead {
   readonly client: NodeId
   readonly n: number
   readonly key: string
@@ -40,7 +40,7 @@ export interface ProjectorMemory {
   end: number
   /** The offset at which a rebuild is complete, or -1 until it is known. */
   goal: number
-  reads: Parked[]
+  reads: ParkedRead[]
 }
 
 export type State = NodeState<ProjectorDisk, ProjectorMemory>
@@ -51,7 +51,7 @@ export function commitOf(ctx: ProjectorCtx): Commit {
 }
 
 /** The model that serves reads. */
-export function shownBy({ model, old }: ProjectorDisk): ReadModel {
+export function servedModelOf({ model, old }: ProjectorDisk): ReadModel {
   return old ?? model
 }
 

@@ -18,8 +18,8 @@ import {
   eventAt,
   eventsFrom,
   eventText,
-  folded,
-  NOTHING,
+  foldEvents,
+  EMPTY_BALANCES,
 } from './log.ts'
 import type { Command, Fetch, Read } from './messages.ts'
 
@@ -50,7 +50,7 @@ export interface WriterMemory {
 type State = NodeState<WriterDisk, WriterMemory>
 type WriterCtx = Ctx<WriterDisk>
 
-const BEGINNING: WriteModel = { balances: NOTHING, last: {}, upTo: 0 }
+const EMPTY_WRITE_MODEL: WriteModel = { balances: EMPTY_BALANCES, last: {}, upTo: 0 }
 
 export const writer: Process<WriterDisk, WriterMemory> = {
   name: 'writer',
@@ -58,7 +58,7 @@ export const writer: Process<WriterDisk, WriterMemory> = {
   format: () => ({ log: [], snapshot: null }),
 
   boot({ log, snapshot }, ctx) {
-    const start = snapshot ?? BEGINNING
+    const start = snapshot ?? EMPTY_WRITE_MODEL
     const rest = ctx.broken.snapshotOnly === true && snapshot !== null ? [] : log.slice(start.upTo)
     ctx.note('writerStarts', rest.length, start.upTo, log.length)
     return { model: rest.reduce(withEvent, start), waiting: {} }
@@ -80,7 +80,7 @@ export const writer: Process<WriterDisk, WriterMemory> = {
 export function withEvent(model: WriteModel, event: Event): WriteModel {
   const { client, request, n } = event
   return {
-    balances: folded([event], model.balances),
+    balances: foldEvents([event], model.balances),
     last: { ...model.last, [client]: { request, offset: n } },
     upTo: n,
   }
@@ -93,7 +93,7 @@ function onCommand(state: State, from: NodeId, m: Command, ctx: WriterCtx): void
   if (known !== undefined && m.n < known.request) return ctx.note('oldCopy', from, m.n, known.request)
   if (known !== undefined && m.n === known.request) {
     ctx.note('repeated', from, known.offset)
-    return tell(state, from, m.n, known.offset, ctx)
+    return sendDecision(state, from, m.n, known.offset, ctx)
   }
   append(state, eventOf(state, from, m, ctx), ctx)
 }
@@ -123,14 +123,14 @@ function append(state: State, event: Event, ctx: WriterCtx): void {
     ctx.note('snapshots', event.n)
   }
   if (ctx.broken.shipsUnsynced === true) shipAll(state, ctx)
-  if (ctx.broken.answersBeforeSync === true) tell(state, event.client, event.request, event.n, ctx)
+  if (ctx.broken.answersBeforeSync === true) sendDecision(state, event.client, event.request, event.n, ctx)
   // Messages sent after this call are held until the event is on disk.
   ctx.sync()
-  if (ctx.broken.answersBeforeSync !== true) tell(state, event.client, event.request, event.n, ctx)
+  if (ctx.broken.answersBeforeSync !== true) sendDecision(state, event.client, event.request, event.n, ctx)
   shipAll(state, ctx)
 }
 
-function tell({ disk }: State, to: NodeId, n: number, offset: number, ctx: WriterCtx): void {
+function sendDecision({ disk }: State, to: NodeId, n: number, offset: number, ctx: WriterCtx): void {
   const isDone = eventAt(disk.log, offset)?.kind !== 'refused'
   ctx.send(to, { type: 'Decided', n, isDone, offset })
 }

@@ -3,16 +3,16 @@
 import { withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   balanceAt,
   balanceInLog,
   deposit,
   logOf,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   shownAt,
   tell,
   topology,
@@ -20,7 +20,7 @@ import {
 } from './cluster.ts'
 
 /** Whether the log holds exactly the four changes that the captions describe, in order. */
-function isAsTold(story: Story): boolean {
+function hasExpectedLog(story: Story): boolean {
   const changes = logOf(story).map(({ kind, amount }) =>
     kind === 'deposited' ? amount : kind === 'withdrawn' ? -amount : 0,
   )
@@ -37,7 +37,7 @@ export const asOf: Scenario = {
   minutes: 2,
   seed: '1',
   topology: topology(2, 2),
-  settings: STEADY,
+  settings: STEADY_LATENCY,
   rules: [],
   interventions: [
     deposit('e1', 50, 'c1', 100),
@@ -54,9 +54,9 @@ export const asOf: Scenario = {
   opensAt: (story) => story.intervention('e1'),
   press: { label: 'Append four events', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'e1'), say: '{node} deposits {amount}. This will be event 1 of the log.' },
+    { at: (story) => requestNoteOf(story, 'e1'), say: '{node} deposits {amount}. This will be event 1 of the log.' },
     {
-      at: (story) => (isAsTold(story) ? story.first('appends', ({ fields }) => fields.offset === 4) : null),
+      at: (story) => (hasExpectedLog(story) ? story.first('appends', ({ fields }) => fields.offset === 4) : null),
       show: 'log',
       say: 'Four events have changed x: +100, −30, +200 and −150. It is 120 now.',
     },
@@ -101,7 +101,7 @@ export const asOf: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isAsTold(story) ? story.first('goesBack') : null),
+    at: (story) => (hasExpectedLog(story) ? story.first('goesBack') : null),
     question: 'x is 120 now. r2 replays the log up to event 2. What does it show then?',
     options: [
       { text: '100', feedback: 'That was the balance after the first event.' },
@@ -111,7 +111,7 @@ export const asOf: Scenario = {
     answer: (story) => (operation(story, 'c2', 0)?.result === 70 ? 1 : null),
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c2 reads 70 at r2', holds: (story) => operation(story, 'c2', 0)?.result === 70 },
     { text: 'c1 reads 120 at r1', holds: (story) => operation(story, 'c1', 4)?.result === 120 },
     {

@@ -3,16 +3,16 @@
 
 import { count, duration, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { logOf, MS, offsetAt, promisesHold, STEADY, tookUs, topology } from './cluster.ts'
+import { logOf, MS, offsetAt, guaranteesHold, STEADY_LATENCY, tookUs, topology } from './cluster.ts'
 import { staleReads } from './tradeoffs.ts'
 
-const OVER_MS = 800
+const BURST_END_MS = 800
 
 /** The latency limit for a fast write: one round trip plus one or two disk syncs. */
 const QUICK_US = 45 * MS
 
 /** The maximum number of events that r1 still lacked after a fetch. */
-function mostBehind(story: Story): number {
+function maxBacklog(story: Story): number {
   return story.notes
     .filter((note) => note.code === 'takes')
     .filter(({ node }) => node === 'r1')
@@ -36,9 +36,9 @@ export const burst: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(1, 4),
-  settings: { ...STEADY, batch: 1, applyUs: 2 * MS, workloadEveryUs: 15 * MS, workloadReads: 0.2 },
+  settings: { ...STEADY_LATENCY, batch: 1, applyUs: 2 * MS, workloadEveryUs: 15 * MS, workloadReads: 0.2 },
   rules: [],
-  interventions: [{ id: 'over', atUs: OVER_MS * MS, do: { kind: 'set', key: 'workloadEveryUs', value: 0 } }],
+  interventions: [{ id: 'over', atUs: BURST_END_MS * MS, do: { kind: 'set', key: 'workloadEveryUs', value: 0 } }],
   durationUs: 4_000 * MS,
   opensAt: (story) => story.at(0),
   press: { label: 'Start the burst', does: 'next', when: (story) => writesOf(story).length > 0 },
@@ -71,7 +71,7 @@ export const burst: Scenario = {
         const isLast = ({ node, fields }: StoryNote<'applies'>) =>
           node === 'r1' && fields.upTo === logOf(story).length
         const applied = story.first('applies', isLast)
-        const lateUs = (applied?.atUs ?? 0) - OVER_MS * MS
+        const lateUs = (applied?.atUs ?? 0) - BURST_END_MS * MS
         return applied === null || lateUs <= 0
           ? null
           : withFields({ row: applied.row, node: 'r1' }, { lateUs })
@@ -98,11 +98,11 @@ export const burst: Scenario = {
     say: 'Now r1 fetches up to 20 events per batch',
     change: { settings: { batch: 20 } },
     claims: [
-      promisesHold,
-      { text: 'Every fetch picked up the entire backlog', holds: (story) => mostBehind(story) === 0 },
+      guaranteesHold,
+      { text: 'Every fetch picked up the entire backlog', holds: (story) => maxBacklog(story) === 0 },
       {
         text: 'With batching, almost no backlog was left',
-        holds: (story) => (last(story)?.atUs ?? 0) < (OVER_MS + 200) * MS && isCaughtUp(story),
+        holds: (story) => (last(story)?.atUs ?? 0) < (BURST_END_MS + 200) * MS && isCaughtUp(story),
       },
     ],
     tradeoff: {
@@ -119,7 +119,7 @@ export const burst: Scenario = {
         },
       ],
       rows: [
-        { measure: (story) => count('Most events left behind by a fetch', mostBehind(story)) },
+        { measure: (story) => count('Most events left behind by a fetch', maxBacklog(story)) },
         staleReads,
         { measure: (story) => duration('Slowest write', Math.max(0, ...writesOf(story).map(tookUs))) },
       ],
@@ -127,15 +127,15 @@ export const burst: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'r1 falls behind by more than 25 events', holds: (story) => mostBehind(story) > 25 },
+    guaranteesHold,
+    { text: 'r1 falls behind by more than 25 events', holds: (story) => maxBacklog(story) > 25 },
     {
       text: 'Every write is answered within 45 ms',
       holds: (story) => story.history.every((one) => one.f === 'read' || tookUs(one) < QUICK_US),
     },
     {
       text: 'It needs half a second more than the burst, and then has all',
-      holds: (story) => (last(story)?.atUs ?? 0) > (OVER_MS + 500) * MS && isCaughtUp(story),
+      holds: (story) => (last(story)?.atUs ?? 0) > (BURST_END_MS + 500) * MS && isCaughtUp(story),
     },
   ],
 }

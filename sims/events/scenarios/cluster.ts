@@ -9,12 +9,12 @@ import {
   type Operation,
   type Row,
   type ScenarioNode,
-  STEADY,
+  STEADY_LATENCY,
   tell,
 } from '../../../src/kit/index.ts'
-import { type Event, folded } from '../protocol/log.ts'
+import { type Event, foldEvents } from '../protocol/log.ts'
 import type { ReadModel } from '../protocol/readModel.ts'
-import { type ProjectorDisk, shownBy } from '../protocol/state.ts'
+import { type ProjectorDisk, servedModelOf } from '../protocol/state.ts'
 import { type WriterDisk, withEvent } from '../protocol/writer.ts'
 import type { Story, StoryNote } from '../system.ts'
 
@@ -26,10 +26,10 @@ export {
   MS,
   nodeNamed,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   restart,
-  STEADY,
+  STEADY_LATENCY,
   tell,
 } from '../../../src/kit/index.ts'
 
@@ -66,7 +66,7 @@ function writerOf(log: readonly Event[]): WriterDisk {
 
 function modelOf(log: readonly Event[]): ProjectorDisk {
   const upTo = log.length
-  const model: ReadModel = { balances: folded(log), upTo, made: [[1, upTo]], generation: 0 }
+  const model: ReadModel = { balances: foldEvents(log), upTo, made: [[1, upTo]], generation: 0 }
   return { model, offset: upTo, old: null, isRebuilding: false, stopAt: null }
 }
 
@@ -83,7 +83,7 @@ export function drop(id: string, atMs: number, from: string, to: string, nth: nu
 }
 
 /** Syncs are slow enough for a crash to fall between two of them. */
-export const SLOW_DISK = { ...STEADY, diskSyncUs: 20 * MS, applyUs: 10 * MS } as const
+export const SLOW_DISK = { ...STEADY_LATENCY, diskSyncUs: 20 * MS, applyUs: 10 * MS } as const
 
 // Story queries.
 
@@ -93,12 +93,12 @@ export function logOf(story: Story): readonly Event[] {
 
 /** The balance of x that a read model serves just after `row`. */
 export function balanceAt(story: Story, model: string, row: Row): number {
-  return shownBy(story.node(model, row, 'projector').disk).balances.x ?? 0
+  return servedModelOf(story.node(model, row, 'projector').disk).balances.x ?? 0
 }
 
 /** The balance of x according to the whole log just after `row`. */
 export function balanceInLog(story: Story, row: Row): number {
-  return folded(story.node('w', row, 'writer').disk.log).x ?? 0
+  return foldEvents(story.node('w', row, 'writer').disk.log).x ?? 0
 }
 
 /** A read model's disk state at an intervention: its committed offset, and the last event applied to its balances. */
@@ -112,7 +112,7 @@ export function progressAt(story: Story, intervention: string, model: string) {
 /**
  * The note of the client request that an intervention triggered, or null if the request did not start on the same row.
  */
-export function asked(
+export function requestNoteOf(
   story: Story,
   intervention: string,
 ): StoryNote<'deposits' | 'withdraws' | 'reads'> | null {
@@ -123,7 +123,7 @@ export function asked(
 
 /** The balance of x that a read model serves at the end of the run. */
 export function shownAt(story: Story, id: string): number {
-  return shownBy(nodeNamed(story, id, 'projector').disk).balances.x ?? 0
+  return servedModelOf(nodeNamed(story, id, 'projector').disk).balances.x ?? 0
 }
 
 export function offsetAt(story: Story, id: string): number {

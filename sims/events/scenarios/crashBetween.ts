@@ -2,10 +2,10 @@
 // which came first. One atomic record, or deduplication by event number, avoids both. Three stories show the same
 // crash.
 
-import { type ToldMoment, withFields } from '../../../src/kit/index.ts'
+import { type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   balanceAt,
   balanceInLog,
   breaks,
@@ -15,7 +15,7 @@ import {
   MS,
   offsetAt,
   progressAt,
-  promisesHold,
+  guaranteesHold,
   read,
   restart,
   SLOW_DISK,
@@ -52,7 +52,7 @@ const common = {
 } as const
 
 const first: Beat = {
-  at: (story) => asked(story, 'first'),
+  at: (story) => requestNoteOf(story, 'first'),
   say: '{node} deposits {amount}. This will be event 1 of the log.',
 }
 
@@ -74,7 +74,7 @@ function restartWith(offset: number, upTo: number) {
 }
 
 /** The last read, with the correct balance as `expected`. Null if that read agrees with the log. */
-function wrongRead(story: Story): ToldMoment | null {
+function wrongRead(story: Story): NarratedMoment | null {
   const shown = story.last('isShown')
   const right = shown === null ? null : balanceInLog(story, shown.row)
   return shown === null || shown.fields.value === right ? null : withFields(shown, { expected: right })
@@ -106,7 +106,7 @@ export const offsetFirst: Scenario = {
       show: 'log',
       say: '{node} restarts. Its offset says event {offset} was processed, so it fetches the next one.',
     },
-    { at: (story) => asked(story, 'second'), say: '{node} deposits {amount} more.' },
+    { at: (story) => requestNoteOf(story, 'second'), say: '{node} deposits {amount} more.' },
     {
       at: (story) => (story.count('effectLost') > 0 ? wrongRead(story) : null),
       say: '{server} shows {value}, but the log says {expected}. At-most-once delivery can lose an event.',
@@ -132,7 +132,7 @@ export const offsetFirst: Scenario = {
         text: 'r1 crashed before committing its offset, so event 1 is redelivered. r1 skips the duplicate',
         holds: (story) => story.count('passesOver') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'No event was lost: r1 shows the correct balance of 150',
         holds: (story) => shownAt(story, 'r1') === 150,
@@ -152,7 +152,7 @@ export const offsetFirst: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Event 1 is lost', holds: (story) => story.count('effectLost') === 1 },
     {
       text: 'r1 has come to offset 2 and shows 50',
@@ -206,7 +206,7 @@ export const offsetAfter: Scenario = {
     say: 'Now r1 deduplicates events by their sequence number',
     change: { settings: { looksAtNumber: true } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Event 1 is redelivered, and r1 skips it',
         holds: (story) => story.count('passesOver') === 1,
@@ -220,7 +220,7 @@ export const offsetAfter: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Event 1 takes effect twice', holds: (story) => story.count('effectTwice') === 1 },
     { text: 'r1 shows 250', holds: (story) => shownAt(story, 'r1') === 250 },
   ],
@@ -278,7 +278,7 @@ export const oneRecord: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'r1 applies event 1 twice, and the first time is undone with its offset',
       holds: (story) => story.count('applies', ({ fields }) => fields.upTo === 1) === 2,

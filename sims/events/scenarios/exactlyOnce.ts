@@ -3,7 +3,7 @@
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   breaks,
   by,
   deposit,
@@ -11,8 +11,8 @@ import {
   isOk,
   logOf,
   MS,
-  promisesHold,
-  STEADY,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
 } from './cluster.ts'
 
@@ -20,7 +20,7 @@ const eventsOf = (story: Story, client: string) =>
   logOf(story).filter((event) => event.client === client).length
 
 /** Whether the client had to retry before it received an acknowledgement. */
-function isSilent(story: Story, client: string): boolean {
+function hasTimedOut(story: Story, client: string): boolean {
   const again = story.first('retries', by(client))
   return again !== null && (story.first('isDone', by(client))?.row ?? again.row) >= again.row
 }
@@ -43,7 +43,7 @@ export const exactlyOnce: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(1, 2),
-  settings: STEADY,
+  settings: STEADY_LATENCY,
   rules: [],
   interventions: [
     deposit('one', 100, 'c1', 10),
@@ -55,11 +55,11 @@ export const exactlyOnce: Scenario = {
   opensAt: (story) => story.intervention('one'),
   press: { label: 'Send both deposits', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'one'), say: '{node} asks the writer to deposit {amount}.' },
-    { at: (story) => asked(story, 'two'), say: '{node} does the same, for another account.' },
+    { at: (story) => requestNoteOf(story, 'one'), say: '{node} asks the writer to deposit {amount}.' },
+    { at: (story) => requestNoteOf(story, 'two'), say: '{node} does the same, for another account.' },
     {
       at: (story) =>
-        isSilent(story, 'c1') && !isInLog(story, 'c1') ? story.intervention('request-lost') : null,
+        hasTimedOut(story, 'c1') && !isInLog(story, 'c1') ? story.intervention('request-lost') : null,
       say: 'c1’s request is lost.',
     },
     {
@@ -68,13 +68,13 @@ export const exactlyOnce: Scenario = {
     },
     {
       at: (story) =>
-        isSilent(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null,
+        hasTimedOut(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null,
       say: 'The response to c2 is lost.',
     },
     {
       at: (story) => {
         const [one, two] = [story.first('retries', by('c1')), story.first('retries', by('c2'))]
-        if (one === null || two === null || !isSilent(story, 'c1') || !isSilent(story, 'c2')) return null
+        if (one === null || two === null || !hasTimedOut(story, 'c1') || !hasTimedOut(story, 'c2')) return null
         return one.row > two.row ? one : two
       },
       show: 'sequence',
@@ -94,14 +94,14 @@ export const exactlyOnce: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isSilent(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null),
+    at: (story) => (hasTimedOut(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null),
     question: 'Neither client gets a response. Which one can tell whether its deposit succeeded?',
     options: [
       { text: 'c1', feedback: 'For a client, a lost request and a lost response look the same.' },
       { text: 'c2', feedback: 'Its deposit is in the log, but c2 was never told.' },
       { text: 'Neither', feedback: 'After a timeout a client knows nothing. It can retry, or give up.' },
     ],
-    answer: (story) => (isSilent(story, 'c1') && isSilent(story, 'c2') ? 2 : null),
+    answer: (story) => (hasTimedOut(story, 'c1') && hasTimedOut(story, 'c2') ? 2 : null),
   },
   contrast: {
     say: 'Now the writer ignores idempotency keys',
@@ -124,7 +124,7 @@ export const exactlyOnce: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Both are told', holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) },
     { text: 'Both ask twice', holds: (story) => story.count('retries') === 2 },
     {

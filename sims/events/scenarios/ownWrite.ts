@@ -3,15 +3,15 @@
 import { duration } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   balanceInLog,
   deposit,
   isOk,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   tookUs,
   topology,
 } from './cluster.ts'
@@ -29,19 +29,19 @@ export const ownWrite: Scenario = {
   minutes: 2,
   seed: '1',
   topology: topology(2, 1),
-  settings: { ...STEADY, applyUs: 150 * MS },
+  settings: { ...STEADY_LATENCY, applyUs: 150 * MS },
   rules: [],
   interventions: [deposit('first', 100, 'c1', 100), read('look', 150, 'c1'), read('later', 500, 'c1')],
   durationUs: 600 * MS,
   opensAt: (story) => story.intervention('first'),
   press: { label: 'Deposit 100', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'first'), say: '{node} deposits {amount}.' },
+    { at: (story) => requestNoteOf(story, 'first'), say: '{node} deposits {amount}.' },
     {
       at: (story) => story.first('isDone'),
       say: '{node} gets OK: the deposit is event {offset} in the writer’s log.',
     },
-    { at: (story) => asked(story, 'look'), say: '{node} reads the balance at {server}.' },
+    { at: (story) => requestNoteOf(story, 'look'), say: '{node} reads the balance at {server}.' },
     {
       at: (story) =>
         story.first('isShown', ({ row, fields }) => fields.value === 0 && balanceInLog(story, row) === 100),
@@ -55,7 +55,7 @@ export const ownWrite: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isOk(story, 'c1', 0) ? asked(story, 'look') : null),
+    at: (story) => (isOk(story, 'c1', 0) ? requestNoteOf(story, 'look') : null),
     question: 'The deposit of 100 is acknowledged. What does c1 read?',
     options: [
       { text: '100', feedback: 'The deposit is in the log, but the read model applies it a moment later.' },
@@ -75,7 +75,7 @@ export const ownWrite: Scenario = {
         text: 'r1 holds the read until it has applied event 1',
         holds: (story) => story.count('waitsFor') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       { text: 'c1 reads 100, including its own deposit', holds: (story) => look(story)?.result === 100 },
       { text: 'The read took more than 100 ms', holds: (story) => tookUs(look(story)) > 100 * MS },
     ],
@@ -93,7 +93,7 @@ export const ownWrite: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 does not see its own deposit', holds: (story) => look(story)?.result === 0 },
     { text: 'It is answered within 25 ms', holds: (story) => tookUs(look(story)) < 25 * MS },
     { text: 'Later it sees it', holds: (story) => operation(story, 'c1', 2)?.result === 100 },

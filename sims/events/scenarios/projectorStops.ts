@@ -2,15 +2,15 @@
 
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   balanceInLog,
   deposit,
   isOk,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   shownAt,
   tell,
   topology,
@@ -22,8 +22,8 @@ import { occurrences, staleReads } from './tradeoffs.ts'
  * c1's withdrawal request, provided that it exceeds the stale balance c1 read and c2's deposit covers it. Otherwise
  * null.
  */
-function wantsMore(story: Story): StoryNote | null {
-  const withdrawal = asked(story, 'take')
+function findWithdrawalAboveStaleRead(story: Story): StoryNote | null {
+  const withdrawal = requestNoteOf(story, 'take')
   const isShort = resultOf(story, 'c1', 1) === 100 && isOk(story, 'c2', 0)
   return withdrawal !== null && isShort && balanceInLog(story, withdrawal.row) === 150 ? withdrawal : null
 }
@@ -41,7 +41,7 @@ export const projectorStops: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(2, 2),
-  settings: STEADY,
+  settings: STEADY_LATENCY,
   rules: [],
   interventions: [
     deposit('first', 50, 'c1', 100),
@@ -59,7 +59,7 @@ export const projectorStops: Scenario = {
   press: { label: 'Deposit 100', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'first'),
+      at: (story) => requestNoteOf(story, 'first'),
       say: '{node} asks the writer {server} to add {amount} to account {key}.',
     },
     {
@@ -72,7 +72,7 @@ export const projectorStops: Scenario = {
       say: '{node} stops applying events. Its read model still answers reads.',
     },
     {
-      at: (story) => asked(story, 'more'),
+      at: (story) => requestNoteOf(story, 'more'),
       say: '{node} deposits {amount}. The writer does not need the read models for that.',
     },
     {
@@ -81,12 +81,12 @@ export const projectorStops: Scenario = {
       say: '{client} reads {shown}, a stale value that is missing {count:events}.',
     },
     {
-      at: wantsMore,
+      at: findWithdrawalAboveStaleRead,
       say: '{node} tries to withdraw {amount}, more than the balance it read.',
     },
     {
       at: (story) =>
-        wantsMore(story) !== null && story.follows('trustsReadModel')
+        findWithdrawalAboveStaleRead(story) !== null && story.follows('trustsReadModel')
           ? story.first('isDone', ({ node, fields }) => node === 'c1' && fields.offset === 3)
           : null,
       say: 'The writer accepts it, because it validates against its own up-to-date state.',
@@ -110,7 +110,7 @@ export const projectorStops: Scenario = {
     },
   ],
   predict: {
-    at: wantsMore,
+    at: findWithdrawalAboveStaleRead,
     question: 'c1 read 100, which is missing c2’s deposit of 50. What happens when it withdraws 120?',
     options: [
       {
@@ -126,7 +126,7 @@ export const projectorStops: Scenario = {
     say: 'Now all reads go to the writer',
     change: { settings: { reads: 'writer' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'No read was stale, but the writer had to serve them all',
         holds: (story) => story.count('staleRead') === 0,
@@ -153,7 +153,7 @@ export const projectorStops: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Every write is done',
       holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) && isOk(story, 'c1', 2),

@@ -4,15 +4,15 @@
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   by,
   deposit,
   history,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   shownAt,
   tell,
   topology,
@@ -40,7 +40,7 @@ export const rebuild: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(2, 2, history(EVENTS)),
-  settings: { ...STEADY, applyUs: 2 * MS, batch: 40 },
+  settings: { ...STEADY_LATENCY, applyUs: 2 * MS, batch: 40 },
   rules: [],
   interventions: [
     read('before', 50, 'c1'),
@@ -54,11 +54,11 @@ export const rebuild: Scenario = {
   press: {
     label: 'Read x at r1',
     does: 'next',
-    when: (story) => asked(story, 'before')?.fields.server === 'r1',
+    when: (story) => requestNoteOf(story, 'before')?.fields.server === 'r1',
   },
   beats: [
     {
-      at: (story) => asked(story, 'before'),
+      at: (story) => requestNoteOf(story, 'before'),
       say: '{node} reads {key} from {server}, whose balances are derived from the 240 events in the log.',
     },
     {
@@ -71,7 +71,7 @@ export const rebuild: Scenario = {
       say: '{node} gets the first {count:events} of {end}.',
     },
     {
-      at: (story) => (isRebuilding(story, 'meanwhile') ? asked(story, 'meanwhile') : null),
+      at: (story) => (isRebuilding(story, 'meanwhile') ? requestNoteOf(story, 'meanwhile') : null),
       say: '{node} deposits {amount} during the rebuild. The writer is not affected.',
     },
     {
@@ -102,7 +102,7 @@ export const rebuild: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isRebuilding(story, 'during') ? asked(story, 'during') : null),
+    at: (story) => (isRebuilding(story, 'during') ? requestNoteOf(story, 'during') : null),
     question: 'In the middle of the rebuild c1 reads x, which was 800. What does it see?',
     options: [
       { text: '800', feedback: 'That would happen if the new read model were built alongside the old one.' },
@@ -121,7 +121,7 @@ export const rebuild: Scenario = {
     say: 'Now r1 builds the new read model alongside the old one',
     change: { settings: { rebuild: 'beside' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'During the rebuild, the old model still answers: c1 reads 800',
         holds: (story) => during(story) === 800,
@@ -154,7 +154,7 @@ export const rebuild: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 reads less than half while it lasts', holds: (story) => during(story) < 400 },
     {
       text: 'It takes more than half a second, 2 ms for each event and the way for each 40',

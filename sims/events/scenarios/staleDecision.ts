@@ -1,9 +1,9 @@
 // Validating a command against a stale read model can overdraw an account.
 
-import { count, type ToldMoment, withFields } from '../../../src/kit/index.ts'
+import { count, type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
-  asked,
+  requestNoteOf,
   balanceAt,
   breaks,
   deposit,
@@ -11,9 +11,9 @@ import {
   logOf,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   shownAt,
   tell,
   topology,
@@ -21,7 +21,7 @@ import {
 } from './cluster.ts'
 
 /** The row at which r1 has caught up with the log, with its balance at that point. Null if it never catches up. */
-function caughtUp(story: Story): ToldMoment | null {
+function caughtUp(story: Story): NarratedMoment | null {
   const again = story.first('follows', ({ node }) => node === 'r1')
   const isLast = ({ node, fields }: StoryNote<'applies'>) =>
     node === 'r1' && fields.upTo === logOf(story).length
@@ -41,7 +41,7 @@ export const staleDecision: Scenario = {
   minutes: 2,
   seed: '1',
   topology: topology(2, 2),
-  settings: STEADY,
+  settings: STEADY_LATENCY,
   rules: [],
   interventions: [
     deposit('first', 50, 'c1', 100),
@@ -55,20 +55,20 @@ export const staleDecision: Scenario = {
   opensAt: (story) => story.intervention('first'),
   press: { label: 'Deposit 100', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'first'), say: '{node} deposits {amount}.' },
+    { at: (story) => requestNoteOf(story, 'first'), say: '{node} deposits {amount}.' },
     {
       at: (story) => story.first('stops', ({ node }) => node === 'r1'),
       say: '{node} stops applying events.',
     },
     {
-      at: (story) => (story.first('stops') === null ? null : asked(story, 'other')),
+      at: (story) => (story.first('stops') === null ? null : requestNoteOf(story, 'other')),
       say: '{node}, which reads from the second read model r2, withdraws {amount}. r1 misses the event.',
     },
     {
       at: (story) => story.first('staleRead', ({ fields }) => fields.client === 'c1'),
       say: '{client} reads {shown} from r1, which is stale.',
     },
-    { at: (story) => asked(story, 'take'), say: '{node} asks the writer to withdraw {amount}.' },
+    { at: (story) => requestNoteOf(story, 'take'), say: '{node} asks the writer to withdraw {amount}.' },
     {
       at: (story) => story.first('refuses', ({ fields }) => fields.client === 'c1'),
       say: 'The writer’s own state says {balance}. It rejects the withdrawal of {amount}, and records that as event {offset}.',
@@ -92,7 +92,7 @@ export const staleDecision: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 is rejected', holds: (story) => operation(story, 'c1', 2)?.result === 'refused' },
     { text: 'c2 has its money', holds: (story) => isOk(story, 'c2', 0) },
     { text: 'There are 20 left', holds: (story) => shownAt(story, 'r1') === 20 },

@@ -1,19 +1,19 @@
 // The cards of the writer and the read models: balances, the tail of the log, and each model's progress.
 
 import {
-  counted,
+  pluralize,
   counterPart,
   type DrawnNode,
   logPart,
   type NodePart,
   type PartValue,
-  PLAIN,
+  PLAIN_NODE,
   queuePart,
 } from '../../../src/kit/index.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
 import { type Balances, balanceIn, type Event, eventAt, eventText } from '../protocol/log.ts'
-import { timesIn } from '../protocol/readModel.ts'
-import { type ProjectorMemory, shownBy } from '../protocol/state.ts'
+import { countApplications } from '../protocol/readModel.ts'
+import { type ProjectorMemory, servedModelOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 import { type Role, roleOf } from './roleChart.ts'
@@ -68,7 +68,7 @@ export function drawWriter({ disk: { log }, memory, syncedLengths }: Writer): Dr
   const denial =
     last?.kind === 'refused' ? `denied ${last.key}\u2212${last.amount}: insufficient funds` : null
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'leader',
     letter: 'W',
     hue: 1,
@@ -92,7 +92,7 @@ const ROLES: Readonly<Record<Role, string>> = {
 export function drawProjector(node: Projector, source: Source): DrawnNode {
   const { disk, memory, unsyncedWrites } = node
   const role = roleOf(node)
-  const shown = shownBy(disk)
+  const shown = servedModelOf(disk)
   const flaw = describeFlaw(node, source)
   const isOffsetUnsynced =
     unsyncedWrites > 0 &&
@@ -123,7 +123,7 @@ function drawApplied({ disk, memory, unsyncedWrites }: Projector, source: Source
   const pending = memory?.pending ?? []
   const last = Math.max(disk.model.upTo, disk.offset, pending.at(-1)?.n ?? 0)
   return logPart('events', { first: 1, last, longest: source.durable }, (n) => {
-    const times = timesIn(disk.model, n)
+    const times = countApplications(disk.model, n)
     const fetched = pending.find((event) => event.n === n)
     const event = fetched ?? findEvent(source, n)
     const text = event === undefined ? 'event' : cellText(event)
@@ -159,7 +159,7 @@ function describeFlaw({ disk, memory }: Projector, source: Source): string | nul
     return event === undefined ? `#${n}` : `#${n} (${cellText(event)})`
   }
   const more = (count: number) => (count > 1 ? `, ${count - 1} more` : '')
-  if (lost > 0 && twice > 0) return `skipped ${counted(lost, 'event')}, repeated ${twice}`
+  if (lost > 0 && twice > 0) return `skipped ${pluralize(lost, 'event')}, repeated ${twice}`
   if (lost > 0) return `skipped ${name(firstLost)}${more(lost)}`
   return twice > 0 ? `applied ${name(firstTwice)} twice${more(twice)}` : null
 }
@@ -174,7 +174,7 @@ function describeStatus(node: Projector, { durable }: Source): string | null {
   const role = roleOf(node)
   if (role === 'rebuilds')
     return old === null ? 'replaying; reads see a partial model' : 'replaying; reads see the old model'
-  const lag = durable > model.upTo ? `${counted(durable - model.upTo, 'event')} behind` : null
+  const lag = durable > model.upTo ? `${pluralize(durable - model.upTo, 'event')} behind` : null
   if (role === 'stands') return lag ?? `stopped at #${offset}`
   if (role === 'applies') return describeBatch(memory, model.upTo)
   return lag && `${lag}; fetching #${offset + 1}`

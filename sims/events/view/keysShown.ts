@@ -4,19 +4,19 @@
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'
 import { type Balances, balanceIn } from '../protocol/log.ts'
-import { type Stretch, timesIn } from '../protocol/readModel.ts'
-import { shownBy } from '../protocol/state.ts'
+import { type EventRange, countApplications } from '../protocol/readModel.ts'
+import { servedModelOf } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
-interface Showing {
+interface ServedBalances {
   readonly id: string
   readonly balances: Balances
-  readonly made: readonly Stretch[]
+  readonly made: readonly EventRange[]
 }
 
 export function keysShown(view: PictureView): readonly KeyPicture[] {
   const log = logIn(view)
-  const showing = view.nodes.flatMap((node) => showingOf(node))
+  const showing = view.nodes.flatMap((node) => servedBalancesOf(node))
   const keys = [...new Set(log.map(({ key }) => key))].sort()
   return keys.map((key) => {
     const own = log.filter((event) => event.key === key).map(({ n }) => n)
@@ -27,17 +27,17 @@ export function keysShown(view: PictureView): readonly KeyPicture[] {
     const of = (node: string) => showing.find(({ id }) => id === node)!
     // A copy counts as behind only if it lacks an event that the other has. Applying an event twice does not count.
     const lacks = (one: Copy, other: Copy) =>
-      own.some((n) => timesIn(of(one.node), n) === 0 && timesIn(of(other.node), n) > 0)
+      own.some((n) => countApplications(of(one.node), n) === 0 && countApplications(of(other.node), n) > 0)
     const shown = agreementOn(key, copies, lacks, [])
     const { shows } = shown
     return { ...shown, shows: shows.length > 1 ? shows : shows.map((each) => ({ ...each, hue: null })) }
   })
 }
 
-function showingOf({ id, process, disk, memory }: NodeView): readonly Showing[] {
+function servedBalancesOf({ id, process, disk, memory }: NodeView): readonly ServedBalances[] {
   if (memory === null || process === 'client') return []
   if (process === 'projector') {
-    const { balances, made } = shownBy(disk)
+    const { balances, made } = servedModelOf(disk)
     return [{ id, balances, made }]
   }
   const { model } = memory

@@ -1,10 +1,10 @@
 // A node's local view: its own card, without the marks that depend on other nodes' state.
 
-import type { Knowing } from '../../../src/kit/index.ts'
+import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { EventsSystem } from '../system.ts'
 import { drawProjector, drawWriter } from './cards.ts'
 
-export const knowing: Knowing<EventsSystem> = {
+export const knowing: LocalViewRenderer<EventsSystem> = {
   self({ self }) {
     if (self.process === 'client') return undefined
     return self.process === 'writer'

@@ -1,7 +1,7 @@
 // Read model lag, measured in events and as the age of the oldest event not yet applied.
 
 import { type Event, eventAt } from '../protocol/log.ts'
-import { shownBy } from '../protocol/state.ts'
+import { servedModelOf } from '../protocol/state.ts'
 import type { Levels, PictureView } from '../system.ts'
 
 export type Projector = PictureView['nodes'][number] & { readonly process: 'projector' }
@@ -46,7 +46,7 @@ export function lagOf(
   log: readonly Event[],
   nowUs: number,
 ): Lag {
-  const { upTo } = shownBy(disk)
+  const { upTo } = servedModelOf(disk)
   const next = eventAt(log, upTo + 1)
   return {
     id,

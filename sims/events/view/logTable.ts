@@ -3,8 +3,8 @@
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import { type Event, eventAt, shortText } from '../protocol/log.ts'
-import { timesIn } from '../protocol/readModel.ts'
-import { shownBy } from '../protocol/state.ts'
+import { countApplications } from '../protocol/readModel.ts'
+import { servedModelOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { type Projector, projectorsIn } from './lag.ts'
 
@@ -53,14 +53,14 @@ function rowOf(projector: Projector, log: readonly Event[], shown: readonly Even
 }
 
 function modelCell({ disk, memory }: Projector, event: Event): CellPicture | null {
-  const times = timesIn(disk.model, event.n)
+  const times = countApplications(disk.model, event.n)
   const isPending = memory?.pending.some(({ n }) => n === event.n) === true
   if (times === 0 && !isPending) return null
   const cell = cellOf(event, times)
   if (times === 0) return { ...cell, state: 'appended', isOnDisk: false }
   return {
     ...cell,
-    isApplied: event.n <= shownBy(disk).upTo,
+    isApplied: event.n <= servedModelOf(disk).upTo,
     isOnDisk: !(isPending && memory?.step === 'storing'),
   }
 }

@@ -1,6 +1,6 @@
 // This system's metrics: read model lag, read staleness, events lost or applied twice, and rebuild time.
 
-import { answersTo, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
+import { responseTimesOf, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
 import { lostCommands } from '../observer/commands.ts'
 import type { Truth } from '../observer/truth.ts'
 import { isAnswered } from '../protocol/client.ts'
@@ -11,7 +11,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   const { truth } = view
   const { history, nowUs } = view
   const answers = (isRead: boolean) =>
-    answersTo(
+    responseTimesOf(
       history.filter(({ f }) => (f === 'read') === isRead),
       nowUs,
       isAnswered,
@@ -25,7 +25,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   return [
     harm('stale reads', stale.length, truth.reads),
     { ...harm('events lost by read models', lost), insteadOf: 'acknowledged writes lost' },
-    { ...within('write p99', 0.99, writes), insteadOf: 'slowest write' },
+    { ...latencyPercentile('write p99', 0.99, writes), insteadOf: 'slowest write' },
     ...(lostWrites > 0 ? [harm('writes lost from the log', lostWrites)] : []),
     harm('events applied twice', twice),
     harm('wrong reads', truth.wrong.length - stale.length),
@@ -35,9 +35,9 @@ export function metrics(view: PictureView): readonly Metric[] {
       stale.length === 0 ? null : Math.max(...stale.map(({ behindUs = 0 }) => behindUs)),
     ),
     ...rebuild(truth, nowUs),
-    within('write p50', 0.5, writes),
-    within('read p50', 0.5, reads),
-    within('read p99', 0.99, reads),
+    latencyPercentile('write p50', 0.5, writes),
+    latencyPercentile('read p50', 0.5, reads),
+    latencyPercentile('read p99', 0.99, reads),
   ]
 }
 

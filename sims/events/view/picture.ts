@@ -1,6 +1,6 @@
 // Draws the system: cards for the writer, the read models and the clients, and the log table.
 
-import { CLIENT, type DrawnNode, type Operation, told, waiting } from '../../../src/kit/index.ts'
+import { CLIENT, type DrawnNode, type Operation, lastResultCaption, waitingCaption } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { drawProjector, drawWriter } from './cards.ts'
@@ -31,8 +31,8 @@ export function picture(view: PictureView) {
 function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue } = memory
-  if (task === null) return { ...CLIENT, ...told(finished?.operation, view, label, answer) }
-  return { ...CLIENT, caption: waiting(label(view.history[operation]!), operation, queue.length, view) }
+  if (task === null) return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer) }
+  return { ...CLIENT, caption: waitingCaption(label(view.history[operation]!), operation, queue.length, view) }
 }
 
 interface Asked {

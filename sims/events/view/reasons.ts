@@ -1,6 +1,6 @@
 // Explains why a read model is stale or wrong, or why the writer lacks events, while the condition lasts.
 
-import { absence, canTalk, counted } from '../../../src/kit/index.ts'
+import { unavailabilityReason, canTalk, pluralize } from '../../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
 import { isAtStop } from '../protocol/state.ts'
@@ -19,13 +19,13 @@ const EFFECT_ON_READS: Readonly<Record<Level, string>> = {
 export function explainWriter({ id, up, paused }: Writer, view: PictureView): string | null {
   const { truth } = view
   if (truth.lostAfterAck > 0)
-    return `${id}’s disk lost ${counted(truth.lostAfterAck, 'acknowledged event')}. The log has no replica, and their numbers are reused`
+    return `${id}’s disk lost ${pluralize(truth.lostAfterAck, 'acknowledged event')}. The log has no replica, and their numbers are reused`
   if (up && !paused) return null
   const reads =
     view.settings.reads === 'writer'
       ? 'Reads go to it too'
       : 'Reads go to the read models, which do not need it'
-  return `${id} is the only writer and has no failover, so commands get no reply while it is ${absence(view, id)}. ${reads}`
+  return `${id} is the only writer and has no failover, so commands get no reply while it is ${unavailabilityReason(view, id)}. ${reads}`
 }
 
 export function explainProjector(node: Projector, view: PictureView, logLength: number): string | null {

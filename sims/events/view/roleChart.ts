@@ -7,7 +7,7 @@ import type { NodeView } from '../system.ts'
 
 export type Role = 'down' | 'waits' | 'applies' | 'rebuilds' | 'stands'
 
-export interface Move {
+export interface RoleTransition {
   readonly from: Role
   readonly to: Role
   readonly event: string
@@ -15,7 +15,7 @@ export interface Move {
   readonly label: string | null
 }
 
-export const MOVES: readonly Move[] = [
+export const ROLE_TRANSITIONS: readonly RoleTransition[] = [
   { from: 'waits', to: 'applies', event: 'EVENTS', label: 'events arrive' },
   { from: 'applies', to: 'waits', event: 'ON_DISK', label: 'events are on disk' },
   { from: 'waits', to: 'rebuilds', event: 'DROP', label: 'deletes its model' },
@@ -63,7 +63,7 @@ export function chartOf(projectors: readonly NodeView<'projector'>[], before: No
     ...(['stands', 'down'] as const).filter(isSeen),
   ]
   const now = before === null ? undefined : projectors.find(({ id }) => id === before.id)
-  const isLast = ({ from, to }: Move) =>
+  const isLast = ({ from, to }: RoleTransition) =>
     before?.process === 'projector' && now !== undefined && roleOf(before) === from && roleOf(now) === to
   return {
     title: 'States of a read model',
@@ -72,7 +72,7 @@ export function chartOf(projectors: readonly NodeView<'projector'>[], before: No
       title: TITLES[role],
       nodes: projectors.filter((node) => roleOf(node) === role).map(({ id }) => id),
     })),
-    arrows: MOVES.flatMap((move) => {
+    arrows: ROLE_TRANSITIONS.flatMap((move) => {
       const { from, to, label } = move
       if (label === null || !roles.includes(from) || !roles.includes(to)) return []
       return [{ from, to, label, isLast: isLast(move) }]

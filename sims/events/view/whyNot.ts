@@ -3,21 +3,21 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type Message,
   noAnswerQuestions,
   nodeNamed,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { eventText } from '../protocol/log.ts'
 import type { EventsMessage } from '../protocol/messages.ts'
-import { timesIn } from '../protocol/readModel.ts'
-import { isAtStop, shownBy } from '../protocol/state.ts'
+import { countApplications } from '../protocol/readModel.ts'
+import { isAtStop, servedModelOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { durableLog, type Projector, projectorsIn } from './lag.ts'
 
@@ -37,16 +37,16 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
 function answerOf(view: PictureView, { id, client }: Operation): Answer {
   const { memory } = nodeNamed(view, client, 'client')
   if (memory === null || memory.operation !== id) {
-    const say = `${client} ${haltOf(view, client) ?? 'has restarted'}, and is no longer waiting for the response`
+    const say = `${client} ${haltText(view, client) ?? 'has restarted'}, and is no longer waiting for the response`
     return { say, facts: [{ holds: false, text: say }], rule: null }
   }
   const [say, rule = null] = whyUnanswered(view, client, memory)
-  const halt = haltOf(view, memory.server)
+  const halt = haltText(view, memory.server)
   const asked: Fact = {
     holds: halt === null,
     text: `It asked ${memory.server}${halt === null ? '' : `, which ${halt}`}`,
   }
-  const again = timerIn(view, client, 'retry')
+  const again = timeUntilTimerText(view, client, 'retry')
   const retry = again === null ? [] : [{ holds: true, text: `It retries or gives up ${again}` }]
   return { say, facts: [asked, ...retry], rule }
 }
@@ -56,19 +56,19 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
     const m = message as EventsMessage
     return m.type !== 'Fetch' && m.type !== 'Events' && m.n === n
   }
-  if (isOnTheWay(view, server, client, isIts)) return [`${server}’s response is in flight`]
+  if (isMessageInFlight(view, server, client, isIts)) return [`${server}’s response is in flight`]
   const node = view.nodes.find(({ id }) => id === server)
-  const halt = haltOf(view, server)
+  const halt = haltText(view, server)
   if (halt !== null || node === undefined) return [`${client} asked ${server}, which ${halt ?? 'is away'}`]
-  if (isOnTheWay(view, client, server, isIts)) return [`${client}’s request is in flight to ${server}`]
+  if (isMessageInFlight(view, client, server, isIts)) return [`${client}’s request is in flight to ${server}`]
   const projector = projectorsIn(view).find(({ id }) => id === server)
   const parked = projector?.memory?.reads.find((read) => read.client === client && read.n === n)
   if (projector !== undefined && parked !== undefined)
     return [
-      `${client} must see event ${parked.after}, and ${server} is only at ${shownBy(projector.disk).upTo}`,
+      `${client} must see event ${parked.after}, and ${server} is only at ${servedModelOf(projector.disk).upTo}`,
       'Terry et al. 1994',
     ]
-  if (isApart(view, client, server)) return [`${client} is cut off from ${server}`]
+  if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}`]
   if (node.unsyncedWrites > 0)
     return [`${server} answers when the event is on its disk`, 'write ahead, then answer']
   return [`${client}’s request or ${server}’s response was lost, and ${client} cannot tell which`]
@@ -80,8 +80,8 @@ function lackQuestions(view: PictureView, projector: Projector): readonly WhyNot
   const { id, disk } = projector
   const log = durableLog(view)
   const lost = view.truth.models[id]?.lost ?? 0
-  const shown = shownBy(disk)
-  const first = log.find(({ n }) => timesIn(shown, n) === 0)
+  const shown = servedModelOf(disk)
+  const first = log.find(({ n }) => countApplications(shown, n) === 0)
   if (first === undefined) return []
   const isGone = lost > 0 && first.n <= disk.offset
   const [say, rule = null] = isGone
@@ -98,7 +98,7 @@ function lackQuestions(view: PictureView, projector: Projector): readonly WhyNot
 }
 
 function whyLacking(view: PictureView, { id, disk, memory }: Projector, n: number): Finding {
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   if (halt !== null || memory === null)
     return [`${id} ${halt ?? 'is down'}; the event waits in the log`, 'Young, CQRS Documents, 2010']
   if (isAtStop(disk)) return [`${id} has stopped at event ${disk.stopAt}, and shows the state at that event`]
@@ -108,14 +108,14 @@ function whyLacking(view: PictureView, { id, disk, memory }: Projector, n: numbe
   const writer = view.nodes.find((node) => node.process === 'writer')!.id
   if (memory.pending.length > 0)
     return [`${id} is busy with event ${memory.pending[0]!.n} and the ones after it`]
-  const stopped = haltOf(view, writer)
+  const stopped = haltText(view, writer)
   if (stopped !== null) return [`${id} asks ${writer} for it, which ${stopped}`]
-  if (isApart(view, id, writer)) return [`${id} is cut off from ${writer}`]
+  if (isDisconnected(view, id, writer)) return [`${id} is cut off from ${writer}`]
   return [`${id} has asked for it, and it is in flight or was lost`]
 }
 
 function lackFacts(view: PictureView, { id, disk }: Projector, n: number): readonly Fact[] {
-  const again = timerIn(view, id, 'fetch')
+  const again = timeUntilTimerText(view, id, 'fetch')
   return [
     { holds: true, text: `Event ${n} is on the writer’s disk` },
     { holds: disk.offset < n, text: `${id} has committed offset ${disk.offset}` },

@@ -1,7 +1,7 @@
 // Checks that no member keeps a wrong entry for longer than the protocol allows. Time counts from the last change to
 // that entry or the last intervention. The check is skipped while any fault other than a crash is active.
 
-import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
+import { withMaxLatency, nodesRunning } from '../../../src/kit/index.ts'
 import type { Report, World } from '../system.ts'
 import type { Truth } from './observer.ts'
 
@@ -36,7 +36,7 @@ export function checkLiveness(truth: Truth, world: World, report: Report): void 
 /** The limits never shrink, because timers that were set under earlier settings may still be running. */
 function raiseLimits(truth: Truth, world: World, size: number): void {
   const { probing, periodUs, suspicionUs, syncEveryUs, latencyMinUs, latencyMaxUs } =
-    atFarthest(world).settings
+    withMaxLatency(world).settings
   const passes = probing === 'random' ? RANDOM_PASSES : ROUND_ROBIN_PASSES
   const roundTripUs = 2 * Math.max(latencyMinUs, latencyMaxUs)
   truth.detectionLimitUs = Math.max(truth.detectionLimitUs, passes * size * periodUs + suspicionUs)

@@ -173,8 +173,8 @@ export function messageLoad({ messages, periods }: Truth): number | null {
 export function outcome({ truth }: kit.OutcomeView<Truth, System>): kit.Findings {
   const { falsePositives, misrouted, latestCrash } = truth
   const toMs = (us: number | null = null) => (us === null ? null : us / 1000)
-  const misroutedText = `${kit.counted(misrouted.count, 'request')} sent to a crashed instance`
-  const falseText = `${kit.counted(falsePositives.count, 'false positive')}: a running member was declared dead`
+  const misroutedText = `${kit.pluralize(misrouted.count, 'request')} sent to a crashed instance`
+  const falseText = `${kit.pluralize(falsePositives.count, 'false positive')}: a running member was declared dead`
   return {
     details: [
       kit.harmfulDetail('misroutedRequests', 'requests sent to a crashed instance', misrouted, misroutedText),

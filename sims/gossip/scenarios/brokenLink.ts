@@ -125,7 +125,7 @@ export const brokenLink: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     {
       text: 'Nobody is declared dead',
       holds: (story) => confirmed(story) !== null && firstFalsePositive(story) === null,

@@ -14,7 +14,7 @@ export const LESSON = {
 } satisfies Partial<Scenario>
 
 /** No full sync happens during a lesson, so all news travels by gossip. */
-export const TIMING = { ...kit.STEADY, syncEveryUs: 30_000 * kit.MS }
+export const TIMING = { ...kit.STEADY_LATENCY, syncEveryUs: 30_000 * kit.MS }
 
 /** Starts the first periods of n1, n2 and so on 20 ms apart, in place of their random offsets. */
 export function staggerPeriods(size: number, firstMs: number): kit.Intervention[] {

@@ -18,7 +18,7 @@ const VICTIM = 'n6'
 
 const isSwim = (story: Story) => story.count('pingsAll') === 0
 
-function detected(story: Story): kit.ToldMoment | null {
+function detected(story: Story): kit.NarratedMoment | null {
   const note = findNote(story, 'declaresDead', { node: 'n1', member: VICTIM })
   return firstFalsePositive(story) === null && note?.row === story.first('spreads')?.row ? note : null
 }
@@ -33,7 +33,7 @@ const knownBy = (story: Story, count: number) =>
  * The note in which the `count`-th member learns of the crash. Null unless it learned by gossip rather than from its
  * own probe.
  */
-function gossipedTo(story: Story, count: number): kit.ToldMoment | null {
+function gossipedTo(story: Story, count: number): kit.NarratedMoment | null {
   const spread = isSwim(story) ? knownBy(story, count) : null
   return spread && story.first('hears', ({ row }) => row === spread.row)
 }
@@ -133,7 +133,7 @@ export const intro: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     {
       text: 'n1 detects the crash, and all learn of it',
       holds: (story) => knownBy(story, SIZE - 1) !== null,

@@ -149,7 +149,7 @@ export const slowOrDead: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     { text: 'The paused member refutes in time', holds: (story) => cleared(story) !== null },
     {
       text: 'Detecting the crash takes over a second',

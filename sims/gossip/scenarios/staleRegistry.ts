@@ -17,17 +17,17 @@ function timesOut(story: Story, fromUs: number): kit.StoryNote | null {
   return sent && story.first('givesUp', ({ fields }) => fields.member === 'n3', sent.atUs)
 }
 
-function failsBeforeDetection(story: Story): kit.ToldMoment | null {
+function failsBeforeDetection(story: Story): kit.NarratedMoment | null {
   const failed = timesOut(story, CRASH_MS * MS)
   return failed && failed.row < (story.first('spreads')?.row ?? -1) && allKnow(story) ? failed : null
 }
 
-function failsAfterDetection(story: Story): kit.ToldMoment | null {
+function failsAfterDetection(story: Story): kit.NarratedMoment | null {
   const known = allKnow(story)
   return known && isCaching(story) ? timesOut(story, known.atUs) : null
 }
 
-function refreshed(story: Story): kit.ToldMoment | null {
+function refreshed(story: Story): kit.NarratedMoment | null {
   const note = allKnow(story) && findNote(story, 'discovers', { count: 2 })
   return note && kit.withFields(note, { afterUs: note.atUs - CRASH_MS * MS })
 }
@@ -144,7 +144,7 @@ export const staleRegistry: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     {
       text: 'More than five requests go to n3, some after all members know',
       holds: (story) => story.truth.misrouted.count > 5 && failsAfterDetection(story) !== null,

@@ -45,7 +45,7 @@ function createCluster(
     nodes: kit.numberedNodes('n', size, 'member').map(({ id }) => ({ id, process: member })),
     settings: { ...defaults, ...SETTINGS, lossProbability: loss },
     broken: [],
-    network: kit.evenNetwork,
+    network: kit.uniformNetwork,
     disk: () => ({ sync: { kind: 'constant', us: 1 } }),
     observer: null,
     interventions,

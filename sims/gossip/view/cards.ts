@@ -39,7 +39,7 @@ export function drawMember(node: Node<'member'>, scene: Scene): kit.DrawnNode {
       kit.timerPart('suspicion', suspicion, scene.settings.suspicionUs === 0 ? 'off' : 'none'),
     ],
   } as const
-  if (memory === null) return { ...kit.PLAIN, ...card, caption: 'crashed' }
+  if (memory === null) return { ...kit.PLAIN_NODE, ...card, caption: 'crashed' }
   const accusers = kit
     .nodesRunning(scene.nodes, 'member')
     .filter((peer) => peer.memory?.members[id]?.status === 'dead')
@@ -99,7 +99,7 @@ export function drawClient(node: Node<'client'>, view: PictureView): kit.DrawnNo
   if (memory === null || memory.task === null) return card
   const what = `${memory.isLookingUp ? 'lookup at' : 'request to'} ${awaitedBy(memory)}`
   const isBroken = view.nodes.some(({ id, up }) => id === awaitedBy(memory) && !up)
-  return { ...card, caption: kit.waiting(what, memory.operation, memory.queue.length, view), isBroken }
+  return { ...card, caption: kit.waitingCaption(what, memory.operation, memory.queue.length, view), isBroken }
 }
 
 export function drawCache(

@@ -1,10 +1,10 @@
 // A node's local view: its own card, without the marks that depend on other nodes' state.
 
-import type { Knowing } from '../../../src/kit/index.ts'
+import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'
 import { drawCache, drawMember } from './cards.ts'
 
-export const knowing: Knowing<System> = {
+export const knowing: LocalViewRenderer<System> = {
   self({ self, nowUs, settings }) {
     const scene = { nodes: [self], nowUs, settings }
     return self.process === 'member' ? drawMember(self, scene) : drawCache(self, scene)

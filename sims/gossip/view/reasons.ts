@@ -14,7 +14,7 @@ export function explainMember(node: Node<'member'>, view: PictureView): string |
     .filter((peer): peer is Running => peer.id !== id && peer.memory !== null && !peer.paused)
   if (peers.length === 0) return null
   if (!up || paused) return explainStopped(id, peers, view)
-  const connected = peers.filter((peer) => !kit.isApart(view, id, peer.id))
+  const connected = peers.filter((peer) => !kit.isDisconnected(view, id, peer.id))
   if (connected.length === 0) return explainIsolated(node as Running, peers, view)
   return explainRumor(node as Running, connected, view) ?? explainCut(node as Running, peers, view)
 }
@@ -91,7 +91,7 @@ function explainDeaf({ id, memory: { members } }: Running, peers: readonly Runni
 
 /** Explains a cut link or a partition. Only one member per link, or per side, shows the explanation. */
 function explainCut({ id, memory }: Running, peers: readonly Running[], view: PictureView): string | null {
-  const isApart = (a: kit.NodeId, b: kit.NodeId): boolean => kit.isApart(view, a, b)
+  const isApart = (a: kit.NodeId, b: kit.NodeId): boolean => kit.isDisconnected(view, a, b)
   const ids = peers.map((peer) => peer.id)
   const near = ids.filter((peer) => !isApart(id, peer))
   const far = ids.filter((peer) => isApart(id, peer))
@@ -119,7 +119,7 @@ export function explainClient({ id, memory, paused }: Node<'client'>, view: Pict
   const absent = instances.find((instance) => !kit.canTalk(view, id, instance))
   if (absent === undefined) return null
   if (!kit.canTalk(view, id, registry))
-    return `${id}’s registry ${registry} is ${kit.absence(view, registry)}. After a lookup times out, ${id} asks the next member`
+    return `${id}’s registry ${registry} is ${kit.unavailabilityReason(view, registry)}. After a lookup times out, ${id} asks the next member`
   const source = kit.nodesRunning(view.nodes, 'member').find((node) => node.id === registry)!
   if (source.memory!.members[absent]!.status === 'dead')
     return view.settings.cacheTtlUs === 0

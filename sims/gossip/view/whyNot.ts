@@ -13,7 +13,7 @@ function answerWith(text: string, holds: boolean, rule: string | null = null): A
 export function whyNot(view: PictureView): readonly kit.WhyNotQuestion[] {
   const crashed = kit
     .nodesRunning(view.nodes, 'member')
-    .filter(({ id }) => kit.haltOf(view, id) === 'has crashed')
+    .filter(({ id }) => kit.haltText(view, id) === 'has crashed')
   return [
     ...kit.noAnswerQuestions(view.history, (operation) => explainNoReply(view, operation)),
     ...crashed.flatMap(({ id }) => askStillListed(view, id)),
@@ -25,15 +25,15 @@ function explainNoReply(view: PictureView, { id, client }: kit.Operation): Answe
   if (memory?.operation !== id) return answerWith(`${client} crashed and no longer waits`, false)
   const member = awaitedBy(memory)
   const isThisRequest = (message: kit.Message) => 'n' in message && message.n === memory.n
-  if (kit.isOnTheWay(view, member, client, isThisRequest))
+  if (kit.isMessageInFlight(view, member, client, isThisRequest))
     return answerWith(`The reply from ${member} is in flight`, true)
-  const halt = kit.haltOf(view, member)
+  const halt = kit.haltText(view, member)
   const chosen = memory.isLookingUp
     ? `${client} asked ${member} for the list`
     : `${client} picked ${member} from its list`
   if (halt !== null) return answerWith(`${chosen}, but ${member} ${halt}`, false)
-  if (kit.isApart(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
-  if (kit.isOnTheWay(view, client, member, isThisRequest))
+  if (kit.isDisconnected(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
+  if (kit.isMessageInFlight(view, client, member, isThisRequest))
     return answerWith(`The request is on its way to ${member}`, true)
   return answerWith('The request or its reply was lost', false)
 }

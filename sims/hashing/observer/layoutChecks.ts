@@ -3,18 +3,18 @@
 
 import { FAIR_TOKENS } from '../guaranteeLimits.ts'
 import { copiesIn, keysOf, type Layout, ownersOf, placementOf, type View } from '../protocol/layout.ts'
-import { lidsOf } from '../protocol/placement/bounded.ts'
+import { loadLimitsOf } from '../protocol/placement/bounded.ts'
 import { domainAt } from '../protocol/placement/copies.ts'
 import { leastMoved } from '../protocol/placement/measure.ts'
 import { isRing, ringShares } from '../protocol/placement/ring.ts'
 import { schemeOf } from '../protocol/placement/schemes.ts'
 import type { Report } from '../system.ts'
-import type { Asked, Truth } from './truth.ts'
+import type { PlacementSettings, Truth } from './truth.ts'
 
 /** The maximum share of a node of weight 1 or more, as a multiple of its fair share. */
-const FAIR_AT_MOST = 2
+const MAX_FAIR_SHARE_RATIO = 2
 
-export function checkLayout(truth: Truth, view: View, asked: Asked, report: Report): void {
+export function checkLayout(truth: Truth, view: View, asked: PlacementSettings, report: Report): void {
   const before = truth.layout
   const { now } = view
   if (before === now) return
@@ -23,8 +23,8 @@ export function checkLayout(truth: Truth, view: View, asked: Asked, report: Repo
   // Compare consecutive epochs only: in a skipped epoch, the user may have reassigned partitions manually.
   if (before !== null && view.epoch === truth.epoch + 1) checkLeastMoved(before, now, keys, asked, report)
   checkFairShares(now, asked, report)
-  checkLids(now, asked, report)
-  checkApart(now, keys, asked, report)
+  checkLoadLimits(now, asked, report)
+  checkFailureDomains(now, keys, asked, report)
 }
 
 function countMoves(truth: Truth, was: Layout, now: Layout, keys: readonly string[], report: Report): void {
@@ -41,7 +41,7 @@ function checkLeastMoved(
   before: Layout,
   now: Layout,
   keys: readonly string[],
-  asked: Asked,
+  asked: PlacementSettings,
   report: Report,
 ): void {
   const isChanged = changedMembers(before, now)
@@ -67,22 +67,22 @@ function isSameOptions(a: Layout, b: Layout): boolean {
   )
 }
 
-function checkFairShares(now: Layout, asked: Asked, report: Report): void {
+function checkFairShares(now: Layout, asked: PlacementSettings, report: Report): void {
   const placement = placementOf(now)
   if (asked.scheme !== 'ring' || asked.tokens < FAIR_TOKENS || !isRing(placement)) return
   const all = now.members.reduce((sum, { weight }) => sum + weight, 0)
   ringShares(placement).forEach((share, i) => {
     const { id, weight } = now.members[i]!
     const ratio = (share * all) / weight
-    if (weight >= 1 && ratio > FAIR_AT_MOST)
+    if (weight >= 1 && ratio > MAX_FAIR_SHARE_RATIO)
       report.violate('fairShares', id, Math.round(100 * share), Math.round((100 * weight) / all))
   })
 }
 
 /** Bounded loads (Mirrokni et al.): no node may hold more partitions than its load limit. */
-function checkLids(now: Layout, asked: Asked, report: Report): void {
+function checkLoadLimits(now: Layout, asked: PlacementSettings, report: Report): void {
   if (asked.scheme !== 'bounded' || now.scheme !== 'bounded') return
-  const lids = lidsOf(now.members, now.parts, asked.epsilon)
+  const lids = loadLimitsOf(now.members, now.parts, asked.epsilon)
   const placement = placementOf(now)
   const loads = now.members.map(() => 0)
   for (let part = 0; part < now.parts; part++)
@@ -93,7 +93,7 @@ function checkLids(now: Layout, asked: Asked, report: Report): void {
 }
 
 /** Checks that a key's replicas are in different failure domains, as far as there are enough domains. */
-function checkApart(now: Layout, keys: readonly string[], asked: Asked, report: Report): void {
+function checkFailureDomains(now: Layout, keys: readonly string[], asked: PlacementSettings, report: Report): void {
   const copies = copiesIn(now)
   if (!asked.isSpread || copies < 2) return
   const domainOf = Object.fromEntries(

@@ -10,7 +10,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { whyNotFresh } from '../guaranteeLimits.ts'
 import type { Finished, Task } from '../protocol/clientState.ts'
-import { isMember, isOverlapping, keysOf, knowsPlaces, type View } from '../protocol/layout.ts'
+import { isMember, hasOverlappingQuorums, keysOf, canLocateKeys, type View } from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'
 import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
@@ -18,7 +18,7 @@ import { checkLayout } from './layoutChecks.ts'
 import { listLostKeys } from './lostKeys.ts'
 import {
   type Acked,
-  type Asked,
+  type PlacementSettings,
   type ClientMemo,
   emptyTally,
   type NodeMemo,
@@ -106,10 +106,10 @@ function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'dire
   print.value({ ...view.now, deal: null })
   const plan = print.toString()
   const reused = [epoch, epoch - 1].map((e) => truth.asked[`e${e}`]).find((asked) => asked?.plan === plan)
-  truth.asked[`e${epoch}`] = { ...(reused ?? askedNow(world)), plan }
+  truth.asked[`e${epoch}`] = { ...(reused ?? currentPlacementSettings(world)), plan }
 }
 
-function askedNow(world: WorldView): Asked {
+function currentPlacementSettings(world: WorldView): PlacementSettings {
   const { scheme, tokens, epsilon, isSpread, apart } = world.settings
   return { scheme, tokens, epsilon, isSpread, apart }
 }
@@ -133,7 +133,7 @@ function watchNode(
   memo.born = disk.born
   memo.epoch = epoch
   // A replica can lose data only through a crash, a lost disk or a new view, so checking on those changes is enough.
-  checkAllKept(truth, world, report)
+  checkAckedWrites(truth, world, report)
   if (truth.layout === null || (truth.wipes === 0 && epoch <= 1)) return
   for (const key of listLostKeys(world.nodes, truth.layout)) {
     truth.everLost[key] = true
@@ -160,15 +160,15 @@ function watchMembership(truth: Truth, nowUs: number, { id, disk }: NodeView<'st
 
 /** Checks that each epoch has exactly one view, so that all nodes in that epoch agree on the owners of every key. */
 function watchView(truth: Truth, world: WorldView, view: View | null, node: string, report: Report): void {
-  if (view === null || !knowsPlaces(view.now)) return
+  if (view === null || !canLocateKeys(view.now)) return
   const name = `e${view.epoch}`
   const known = truth.views[name]
   const print = printOf(view)
   if (known === undefined) truth.views[name] = print
   else if (known !== print) report.violate('oneOwner', view.epoch, node)
   if (view.epoch <= truth.epoch) return
-  if (!isOverlapping(view.now)) truth.loose++
-  checkLayout(truth, view, truth.asked[name] ?? askedNow(world), report)
+  if (!hasOverlappingQuorums(view.now)) truth.loose++
+  checkLayout(truth, view, truth.asked[name] ?? currentPlacementSettings(world), report)
   truth.layout = view.now
   for (const { id } of view.now.members) truth.everMember[id] = true
   truth.epoch = view.epoch
@@ -195,10 +195,10 @@ function isLater(a: Rec | null, b: Rec | null): boolean {
   return a.version > b.version || (a.version === b.version && a.tag > b.tag)
 }
 
-function checkAllKept(truth: Truth, world: WorldView, report: Report): void {
+function checkAckedWrites(truth: Truth, world: WorldView, report: Report): void {
   for (const key in truth.acked) {
     const acked = truth.acked[key]!
-    if (holdersOf(world, key, acked.rec) === 0) lose(truth, world, key, acked, report)
+    if (holdersOf(world, key, acked.rec) === 0) recordLostWrite(truth, world, key, acked, report)
   }
 }
 
@@ -213,7 +213,7 @@ function holdersOf({ nodes }: WorldView, key: string, rec: Rec): number {
 /**
  * Records a lost write. It is not a violation if as many disks were lost as held the write when it was acknowledged.
  */
-function lose(truth: Truth, world: WorldView, key: string, acked: Acked, report: Report): void {
+function recordLostWrite(truth: Truth, world: WorldView, key: string, acked: Acked, report: Report): void {
   const { operation, rec, holders, wipes } = acked
   const text = `${key}=${rec.value}`
   if (truth.wipes - wipes < holders) report.violate('noLostWrite', text, holders)
@@ -283,7 +283,7 @@ function onAcked(
   for (const name of names) {
     const holders = isStore(truth) ? holdersOf(world, name, rec) : 1
     const acked = { rec, operation: id, holders, wipes: truth.wipes, loose: truth.loose }
-    if (holders === 0) lose(truth, world, name, { ...acked, holders: 1 }, report)
+    if (holders === 0) recordLostWrite(truth, world, name, { ...acked, holders: 1 }, report)
     else if (isLater(rec, truth.acked[name]?.rec ?? null)) truth.acked[name] = acked
   }
   for (const each of f === 'both' ? names : [key]) report.note('truth', each, Number(value))
@@ -303,7 +303,7 @@ function checkFresh(
     markStale(truth, world, operation, `${key} exists`)
   if (floor === null || !isLater(floor.rec, { version, tag, value: 0 })) return
   markStale(truth, world, operation, `${key}=${floor.rec.value}`)
-  if (!isOtherName && isPromised(truth, world, operation, floor))
+  if (!isOtherName && isFreshnessGuaranteed(truth, world, operation, floor))
     report.violate('freshReads', key, result as number | null, floor.rec.value)
 }
 
@@ -320,9 +320,9 @@ function markStale(truth: Truth, world: WorldView, { id, result }: Operation, ex
  * Whether this read is guaranteed to see the write: every layout since had overlapping quorums, no disk was lost, and
  * no setting weakens freshness.
  */
-function isPromised(truth: Truth, world: WorldView, { invokedUs }: Operation, floor: Acked): boolean {
+function isFreshnessGuaranteed(truth: Truth, world: WorldView, { invokedUs }: Operation, floor: Acked): boolean {
   const { clientCacheUs } = world.settings
-  const isLoose = truth.layout === null || !isOverlapping(truth.layout) || truth.loose !== floor.loose
+  const isLoose = truth.layout === null || !hasOverlappingQuorums(truth.layout) || truth.loose !== floor.loose
   return (
     isStore(truth) &&
     !isLoose &&

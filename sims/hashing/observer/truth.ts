@@ -48,7 +48,7 @@ export interface ClientMemo {
 }
 
 /** The placement settings that were in effect when a view was planned. */
-export type Asked = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsilon' | 'isSpread' | 'apart'>
+export type PlacementSettings = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsilon' | 'isSpread' | 'apart'>
 
 export interface Truth {
   /** By node index. Null for nodes of another kind. */
@@ -68,7 +68,7 @@ export interface Truth {
    * the epoch.
    */
   planned: number
-  asked: Record<string, Asked & { readonly plan: string }>
+  asked: Record<string, PlacementSettings & { readonly plan: string }>
   /**
    * The last time at which the `meanwhile` setting was 'miss' (reads of moving keys return nothing), or -1 for never.
    */

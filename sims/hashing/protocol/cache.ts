@@ -5,7 +5,7 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Get, Loaded, Put } from './messages.ts'
-import { counted, type Pace, STILL } from './pace.ts'
+import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './pace.ts'
 import { countServed, type Rec, recordOf } from './state.ts'
 
 /** A client request that is waiting for the database. */
@@ -19,12 +19,12 @@ export interface CacheMemory {
   misses: Miss[]
   lastOp: number
   served: number
-  servedPace: Pace
+  servedPace: RateCounter
   /** Reads served from memory (`hits`), and all reads (`reads`). */
   hits: number
   reads: number
-  hitPace: Pace
-  readPace: Pace
+  hitPace: RateCounter
+  readPace: RateCounter
 }
 
 type State = NodeState<object, CacheMemory>
@@ -47,11 +47,11 @@ export const cache: Process<object, CacheMemory> = {
       misses: [],
       lastOp: ctx.now(),
       served: 0,
-      servedPace: STILL,
+      servedPace: EMPTY_RATE_COUNTER,
       hits: 0,
       reads: 0,
-      hitPace: STILL,
-      readPace: STILL,
+      hitPace: EMPTY_RATE_COUNTER,
+      readPace: EMPTY_RATE_COUNTER,
     }
   },
 
@@ -80,11 +80,11 @@ function onGet(state: State, request: Get, ctx: CacheCtx): void {
   const { memory } = state
   const entry = memory.entries[request.key]
   memory.reads++
-  memory.readPace = counted(memory.readPace, ctx.now())
+  memory.readPace = incrementRate(memory.readPace, ctx.now())
   if (entry === undefined) return askDatabase(state, request, ctx)
   countServed(memory, ctx.now())
   memory.hits++
-  memory.hitPace = counted(memory.hitPace, ctx.now())
+  memory.hitPace = incrementRate(memory.hitPace, ctx.now())
   ctx.note('hit', request.key, entry.value, request.client)
   answer(request, entry, ctx)
 }

@@ -2,11 +2,11 @@
 // time, and retries with the same request number. A write first reads the latest version, then writes the next version
 // with a unique tag. A retry is therefore idempotent, and a delayed duplicate cannot overwrite a later write.
 
-import { type NodeId, type Order, ownValue, think } from '../../../src/kit/index.ts'
+import { type NodeId, type Order, uniqueWriteValue, scheduleNextOperation } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import type { ClientCtx, ClientMemory, Remembered, ClientState as State, Task } from './clientState.ts'
+import type { ClientCtx, ClientMemory, CachedRead, ClientState as State, Task } from './clientState.ts'
 import { withoutTable } from './directory.ts'
-import { MAX_SALTS, pairName, pairOf, type QueryBy, salted, userOf } from './keys.ts'
+import { MAX_SALTS, pairName, pairOf, type QueryBy, saltedName, userOf } from './keys.ts'
 import { nodesFor, type View } from './layout.ts'
 import type { Done, Got, Located, Scanned } from './messages.ts'
 import { lookUp, targetOf } from './routing.ts'
@@ -19,7 +19,7 @@ export const client: Process<object, ClientMemory> = {
 
   boot(_disk, ctx) {
     const { clientTimeoutUs } = ctx.settings
-    think(ctx)
+    scheduleNextOperation(ctx)
     if (ctx.now() > 0) ctx.send(ctx.group('directory')[0]!, { type: 'AskView', epoch: 0 })
     ctx.setTimer('view', clientTimeoutUs)
     return {
@@ -80,9 +80,9 @@ function onView({ memory }: State, view: View, ctx: ClientCtx): void {
   ctx.clearTimer('view')
   ctx.note('learnsView', view.epoch, view.now.members.length)
   if (task === null) return
-  const isCountedAnew = task.step === 'scan' && isOneViewAQuery(ctx)
+  const isCountedAnew = task.step === 'scan' && isQueryPinnedToView(ctx)
   if (isCountedAnew) Object.assign(task, { heard: {}, nodes: null })
-  if (isFirst || isCountedAnew) ask(task, memory, ctx)
+  if (isFirst || isCountedAnew) sendTaskRequests(task, memory, ctx)
 }
 
 /**
@@ -113,7 +113,7 @@ function onLocated({ memory }: State, { part, owner, epoch }: Located, ctx: Clie
   if (epoch < (memory.view?.epoch ?? 0)) return
   memory.located = { ...memory.located, [`p${part}`]: owner }
   ctx.note('located', part, owner)
-  if (memory.task !== null) ask(memory.task, memory, ctx)
+  if (memory.task !== null) sendTaskRequests(memory.task, memory, ctx)
 }
 
 // Operations.
@@ -131,7 +131,7 @@ function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx
   const { salts, readFrom } = ctx.settings
   const length = Math.min(salts, MAX_SALTS)
   const isSalted = length > 1 && isCelebrity(key, ctx)
-  const names = isSalted ? Array.from({ length }, (_, i) => salted(key, i)) : [key]
+  const names = isSalted ? Array.from({ length }, (_, i) => saltedName(key, i)) : [key]
   const one = ctx.randomInteger('name', 0, length - 1)
   const start = ctx.random('copy')
   return {
@@ -179,30 +179,30 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   memory.n++
   task.operation = ctx.invoke({ f: task.f, key: task.key, value: isWrite(task) ? task.value : null })
   ctx.note(isWrite(task) ? 'writes' : task.f === 'query' ? 'queries' : 'reads', task.key, task.value)
-  const known = rememberedNow(state, task, ctx)
-  if (known !== null) return fromMemory(state, known, ctx)
-  ask(task, memory, ctx)
+  const known = findCachedRead(state, task, ctx)
+  if (known !== null) return completeFromCache(state, known, ctx)
+  sendTaskRequests(task, memory, ctx)
 }
 
-function rememberedNow({ memory }: State, { f, key }: Task, ctx: ClientCtx): Remembered | null {
+function findCachedRead({ memory }: State, { f, key }: Task, ctx: ClientCtx): CachedRead | null {
   const known = memory.remembered[key]
   const isOn = ctx.settings.clientCacheUs > 0
   return f === 'read' && isOn && known !== undefined && known.untilUs > ctx.now() ? known : null
 }
 
 /** Completes a read from the client-side cache, without a request. */
-function fromMemory(state: State, { value, version, tag }: Remembered, ctx: ClientCtx): void {
+function completeFromCache(state: State, { value, version, tag }: CachedRead, ctx: ClientCtx): void {
   ctx.note('remembers', state.memory.task!.key, value)
   end(state, 'ok', value, version, tag, ctx)
 }
 
 /** Sends the task's outstanding requests, and resets the retry timer. */
-function ask(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
+function sendTaskRequests(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
   const { view, n } = memory
   ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
   if (view === null) return ctx.note('noView')
   const { epoch } = view
-  if (task.step === 'scan') return askAll(task, view, n, ctx)
+  if (task.step === 'scan') return sendScans(task, view, n, ctx)
   for (const key of task.names.filter((name) => task.heard[name] === undefined)) {
     const to = targetOf(memory, key, task)
     if (to === null) return lookUp(view, key, ctx)
@@ -220,12 +220,12 @@ function ask(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
  * Scatter-gather: sends the query to every node that may hold matching keys. It completes when the slowest node
  * replies.
  */
-function askAll(task: Task, view: View, n: number, ctx: ClientCtx): void {
+function sendScans(task: Task, view: View, n: number, ctx: ClientCtx): void {
   const query: QueryBy = task.key === 'recent' ? 'recent' : 'user'
   const nodes = nodesFor(view.was ?? view.now, query, task.key)
   ctx.note('asksAll', nodes.length, task.key)
   task.nodes ??= nodes
-  const by = isOneViewAQuery(ctx) ? { epoch: view.epoch } : {}
+  const by = isQueryPinnedToView(ctx) ? { epoch: view.epoch } : {}
   for (const node of task.nodes)
     if (task.heard[node] === undefined) ctx.send(node, { type: 'Scan', n, query, of: task.key, ...by })
 }
@@ -234,7 +234,7 @@ function askAll(task: Task, view: View, n: number, ctx: ClientCtx): void {
  * Whether a query must use a single view, because counts made under different views cannot be summed. False for runs
  * recorded with random stream version 1, which predate this rule.
  */
-function isOneViewAQuery({ dice }: ClientCtx): boolean {
+function isQueryPinnedToView({ dice }: ClientCtx): boolean {
   return dice !== 1
 }
 
@@ -263,7 +263,7 @@ function onVersion(task: Task, from: NodeId, m: Got, memory: ClientMemory, ctx: 
   task.version = Math.max(...Object.values(task.heard)) + 1
   task.heard = {}
   task.step = 'put'
-  ask(task, memory, ctx)
+  sendTaskRequests(task, memory, ctx)
 }
 
 function remember({ memory }: State, key: string, { value, version, tag }: Got, ctx: ClientCtx): void {
@@ -293,7 +293,7 @@ function writeNext(task: Task, next: string, from: NodeId, memory: ClientMemory,
   task.step = 'get'
   task.heard = {}
   task.attempts = 0
-  ask(task, memory, ctx)
+  sendTaskRequests(task, memory, ctx)
 }
 
 function onScanned(state: State, from: NodeId, m: Scanned, ctx: ClientCtx): void {
@@ -321,7 +321,7 @@ function onRetry(state: State, ctx: ClientCtx): void {
   task.attempts++
   memory.located = {}
   ctx.note('retries', task.key, task.attempts)
-  ask(task, memory, ctx)
+  sendTaskRequests(task, memory, ctx)
 }
 
 function end(
@@ -354,10 +354,10 @@ function onWorkload(state: State, ctx: ClientCtx): void {
   if (state.memory.task !== null) ctx.note('stillBusy')
   else if (isQuery) accept(state, queryTask(queryBy === 'user' ? userOf(key) : 'recent', ctx), ctx)
   else accept(state, keyTask(isRead ? 'read' : 'write', key, freshValue(state, ctx), ctx), ctx)
-  think(ctx)
+  scheduleNextOperation(ctx)
 }
 
 function freshValue({ memory }: State, ctx: ClientCtx): number {
   memory.made++
-  return ownValue(memory.made, ctx)
+  return uniqueWriteValue(memory.made, ctx)
 }

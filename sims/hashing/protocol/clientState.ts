@@ -36,7 +36,7 @@ export interface Finished {
 }
 
 /** An entry of the client-side cache, valid until `untilUs`. */
-export interface Remembered {
+export interface CachedRead {
   readonly value: number
   readonly version: number
   readonly tag: string
@@ -54,7 +54,7 @@ export interface ClientMemory {
   finished: Finished | null
   /** The number of nodes that the latest query was sent to, or 0 if there was no query. */
   shards: number
-  remembered: Readonly<Record<string, Remembered>>
+  remembered: Readonly<Record<string, CachedRead>>
   /** A counter for generating unique workload values. */
   made: number
 }

@@ -4,8 +4,8 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Load, Save } from './messages.ts'
-import { counted, type Pace, STILL } from './pace.ts'
-import { FIRST, type Rec, recordOf } from './state.ts'
+import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './pace.ts'
+import { INITIAL_RECORD, type Rec, recordOf } from './state.ts'
 
 export interface DatabaseDisk {
   /** The keys written during the run. All others have their initial value. */
@@ -16,7 +16,7 @@ export interface DatabaseDisk {
 
 export interface DatabaseMemory {
   served: number
-  pace: Pace
+  pace: RateCounter
 }
 
 export const database: Process<DatabaseDisk, DatabaseMemory> = {
@@ -26,12 +26,12 @@ export const database: Process<DatabaseDisk, DatabaseMemory> = {
 
   format: () => ({ data: {}, last: {} }),
 
-  boot: () => ({ served: 0, pace: STILL }),
+  boot: () => ({ served: 0, pace: EMPTY_RATE_COUNTER }),
 
   onMessage(state, from, message, ctx) {
     if (message.type !== 'Load' && message.type !== 'Save') return ctx.note('notForMe', from, message.type)
     state.memory.served++
-    state.memory.pace = counted(state.memory.pace, ctx.now())
+    state.memory.pace = incrementRate(state.memory.pace, ctx.now())
     if (message.type === 'Save') save(state, message, ctx)
     else ctx.note('loads', message.key, from)
     const { op, key } = message
@@ -42,7 +42,7 @@ export const database: Process<DatabaseDisk, DatabaseMemory> = {
 }
 
 function recordAt({ disk }: NodeState<DatabaseDisk, DatabaseMemory>, { key }: Load | Save): Rec {
-  return disk.data[key] ?? FIRST
+  return disk.data[key] ?? INITIAL_RECORD
 }
 
 /** Applies a write, unless it is a duplicate or older than the client's last write. */

@@ -5,21 +5,21 @@
 
 import type { NodeId, NodeState, Order } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
-import { copiesIn, frozen, isMember, type Layout, type View } from './layout.ts'
+import { copiesIn, deepFrozenCopy, isMember, type Layout, type View } from './layout.ts'
 import type { Lookup, Ready, StoreMessage } from './messages.ts'
-import { assigned } from './placement/directory.ts'
+import { withPartitionOwner } from './placement/directory.ts'
 import type { Member } from './placement/placement.ts'
 import { splitAt } from './placement/ranges.ts'
 import { planLayout } from './plan.ts'
 
 /** A node that the directory knows of, whether or not it is currently a member. */
-export interface Seat extends Member {
+export interface KnownNode extends Member {
   readonly isSpare: boolean
 }
 
 export interface DirectoryDisk {
   /** If empty, defaults to all storage and cache nodes, each on its own host. */
-  readonly seats: readonly Seat[]
+  readonly seats: readonly KnownNode[]
   readonly view: View | null
 }
 
@@ -47,11 +47,11 @@ export const directory: Process<DirectoryDisk, DirectoryMemory> = {
   boot(disk, ctx) {
     const memory: DirectoryMemory = { seen: {}, ready: {}, heardUs: {}, lastPingUs: ctx.now() }
     const state = { disk, memory }
-    if (ctx.now() === 0) ctx.write('seats', seatsOf(disk, ctx))
+    if (ctx.now() === 0) ctx.write('seats', knownNodesOf(disk, ctx))
     if (ctx.now() === 0 && disk.view === null) announceFirst(state, ctx)
     // After a restart with an empty disk, recover the view from the nodes.
     else if (disk.view === null) for (const id of nodesOf(ctx)) ctx.send(id, { type: 'AskView', epoch: 0 })
-    else tellEverybody(state, ctx)
+    else broadcastView(state, ctx)
     ctx.setTimer('tick', TICK_US)
     ctx.sync()
     return memory
@@ -70,7 +70,7 @@ export const directory: Process<DirectoryDisk, DirectoryMemory> = {
   },
 
   onOrder(state, order, ctx) {
-    obey(state, order, ctx)
+    handleOrder(state, order, ctx)
     ctx.sync()
   },
 }
@@ -81,11 +81,11 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: Directo
       state.memory.seen[from] = Math.max(state.memory.seen[from] ?? 0, message.epoch)
       return
     case 'AskView':
-      return tell(state, from, message.epoch, ctx)
+      return sendView(state, from, message.epoch, ctx)
     case 'View':
       return recover(state, from, message.view, ctx)
     case 'Wish':
-      return message.wants === 'in' ? letIn(state, from, ctx) : letGo(state, [from], 'wish', ctx)
+      return message.wants === 'in' ? addMember(state, from, ctx) : removeMembers(state, [from], 'wish', ctx)
     case 'Ready':
       return onReady(state, from, message, ctx)
     case 'Lookup':
@@ -99,7 +99,7 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: Directo
 
 // Views.
 
-function seatsOf({ seats }: DirectoryDisk, ctx: DirectoryCtx): readonly Seat[] {
+function knownNodesOf({ seats }: DirectoryDisk, ctx: DirectoryCtx): readonly KnownNode[] {
   if (seats.length > 0) return seats
   return nodesOf(ctx).map((id) => ({ id, weight: 1, domain: id, isSpare: false }))
 }
@@ -115,29 +115,29 @@ function announceFirst(state: State, ctx: DirectoryCtx): void {
   announce(state, { epoch: 1, now, was: null, origin: now }, ctx)
 }
 
-function memberOf({ id, weight, domain, shard }: Seat): Member {
+function memberOf({ id, weight, domain, shard }: KnownNode): Member {
   return { id, weight, domain, ...(shard !== undefined && { shard }) }
 }
 
 function announce(state: State, view: View, ctx: DirectoryCtx): void {
-  ctx.write('view', frozen(view))
+  ctx.write('view', deepFrozenCopy(view))
   if (ctx.broken.announcesBeforeSync !== true) ctx.sync()
   ctx.note(view.was === null ? 'settles' : 'announces', view.epoch, view.now.members.length, view.now.scheme)
-  tellEverybody(state, ctx)
+  broadcastView(state, ctx)
 }
 
-function tellEverybody(state: State, ctx: DirectoryCtx): void {
-  for (const id of [...nodesOf(ctx), ...ctx.group('client')]) tell(state, id, 0, ctx)
+function broadcastView(state: State, ctx: DirectoryCtx): void {
+  for (const id of [...nodesOf(ctx), ...ctx.group('client')]) sendView(state, id, 0, ctx)
 }
 
-function tell({ disk }: State, to: NodeId, epoch: number, ctx: DirectoryCtx): void {
+function sendView({ disk }: State, to: NodeId, epoch: number, ctx: DirectoryCtx): void {
   const { view } = disk
   if (view === null || view.epoch <= epoch) return
   const isClient = ctx.group('client').includes(to)
   ctx.send(to, { type: 'View', epoch: view.epoch, view: isClient ? withoutTable(view) : view })
 }
 
-const WITHOUT = new WeakMap<View, View>()
+const CLIENT_VIEWS = new WeakMap<View, View>()
 
 /**
  * The view as sent to clients. Under the directory scheme it omits the partition table, so clients must look up each
@@ -145,11 +145,11 @@ const WITHOUT = new WeakMap<View, View>()
  */
 export function withoutTable(view: View): View {
   if (view.now.scheme !== 'directory') return view
-  let bare = WITHOUT.get(view)
+  let bare = CLIENT_VIEWS.get(view)
   if (bare === undefined) {
     const empty = { owners: [], weights: {} }
-    bare = frozen({ ...view, now: { ...view.now, deal: empty }, was: null, origin: view.now })
-    WITHOUT.set(view, bare)
+    bare = deepFrozenCopy({ ...view, now: { ...view.now, deal: empty }, was: null, origin: view.now })
+    CLIENT_VIEWS.set(view, bare)
   }
   return bare
 }
@@ -158,7 +158,7 @@ export function withoutTable(view: View): View {
 function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): void {
   if (view.epoch <= (state.disk.view?.epoch ?? 0)) return
   ctx.write('view', view)
-  if (state.disk.seats.length === 0) ctx.write('seats', seatsOf(state.disk, ctx))
+  if (state.disk.seats.length === 0) ctx.write('seats', knownNodesOf(state.disk, ctx))
   ctx.note('recovers', from, view.epoch)
 }
 
@@ -182,17 +182,17 @@ function changeMembers(state: State, members: readonly Member[], ctx: DirectoryC
   if (view !== null) change(state, planLayout(ctx, members, view.now.salt, view.now), ctx)
 }
 
-function letIn(state: State, id: NodeId, ctx: DirectoryCtx): void {
+function addMember(state: State, id: NodeId, ctx: DirectoryCtx): void {
   const { view, seats } = state.disk
   const seat = seats.find((each) => each.id === id)
   if (view === null || seat === undefined) return
-  if (isMember(view.now, id)) return tell(state, id, 0, ctx)
+  if (isMember(view.now, id)) return sendView(state, id, 0, ctx)
   ctx.note('letsIn', id)
   changeMembers(state, inOrder([...view.now.members, memberOf(seat)], seats), ctx)
 }
 
 /** Removes members, unless that would leave fewer members than the replication factor. */
-function letGo(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx: DirectoryCtx): void {
+function removeMembers(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx: DirectoryCtx): void {
   const { view } = state.disk
   if (view === null) return
   const left = view.now.members.filter(({ id }) => !ids.includes(id))
@@ -204,7 +204,7 @@ function letGo(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx
 }
 
 /** Sorts members in their configured order, so that a returning node gets its old position. */
-function inOrder(members: readonly Member[], seats: readonly Seat[]): readonly Member[] {
+function inOrder(members: readonly Member[], seats: readonly KnownNode[]): readonly Member[] {
   const place = (member: Member) => seats.findIndex(({ id }) => id === member.id)
   return [...members].sort((a, b) => place(a) - place(b))
 }
@@ -238,20 +238,20 @@ function tick(state: State, ctx: DirectoryCtx): void {
   const { view } = disk
   if (view === null) return
   const late = [...nodesOf(ctx), ...ctx.group('client')].filter((id) => (memory.seen[id] ?? 0) < view.epoch)
-  for (const id of late) tell(state, id, 0, ctx)
+  for (const id of late) sendView(state, id, 0, ctx)
   if (late.length > 0) ctx.note('tellsAgain', late.length, view.epoch)
   const planned = planLayout(ctx, view.now.members, view.now.salt, view.now)
-  if (isOtherwise(planned, view.now)) {
+  if (hasDifferentSettings(planned, view.now)) {
     ctx.note('replans', planned.scheme)
     return change(state, planned, ctx)
   }
-  lookForSilent(state, view, ctx)
+  removeUnresponsiveMembers(state, view, ctx)
 }
 
 /**
  * Whether two layouts have different settings. The partition assignment is derived from those, so it is not compared.
  */
-function isOtherwise(a: Layout, b: Layout): boolean {
+function hasDifferentSettings(a: Layout, b: Layout): boolean {
   return (
     a.scheme !== b.scheme ||
     a.tokens !== b.tokens ||
@@ -266,7 +266,7 @@ function isOtherwise(a: Layout, b: Layout): boolean {
   )
 }
 
-function lookForSilent(state: State, view: View, ctx: DirectoryCtx): void {
+function removeUnresponsiveMembers(state: State, view: View, ctx: DirectoryCtx): void {
   const { removeAfterUs } = ctx.settings
   const { memory } = state
   if (removeAfterUs === 0) return
@@ -277,15 +277,15 @@ function lookForSilent(state: State, view: View, ctx: DirectoryCtx): void {
   const silentUs = (id: NodeId) => ctx.now() - (memory.heardUs[id] ?? 0)
   const silent = view.now.members.filter(({ id }) => silentUs(id) > removeAfterUs).map(({ id }) => id)
   for (const { id } of view.now.members) ctx.send(id, { type: 'Ping' })
-  if (silent.length > 0) letGo(state, silent, 'silent', ctx)
+  if (silent.length > 0) removeMembers(state, silent, 'silent', ctx)
 }
 
-function obey(state: State, order: Order, ctx: DirectoryCtx): void {
+function handleOrder(state: State, order: Order, ctx: DirectoryCtx): void {
   const { view } = state.disk
   const node = String(order.node ?? '')
   if (view === null) return ctx.note('orderUnknown', order.name)
   const { now } = view
-  if (order.name === 'remove') return letGo(state, [node], 'wish', ctx)
+  if (order.name === 'remove') return removeMembers(state, [node], 'wish', ctx)
   if (order.name === 'weigh' && isMember(now, node))
     return weigh(state, view, node, Number(order.weight), ctx)
   if (order.name === 'split' && now.deal?.starts !== undefined && isMember(now, node)) {
@@ -294,7 +294,7 @@ function obey(state: State, order: Order, ctx: DirectoryCtx): void {
   }
   if (order.name === 'assign' && now.deal !== null && isMember(now, node)) {
     ctx.note('assigns', Number(order.part), node)
-    return change(state, { ...now, deal: assigned(now.deal, Number(order.part), node) }, ctx)
+    return change(state, { ...now, deal: withPartitionOwner(now.deal, Number(order.part), node) }, ctx)
   }
   ctx.note('orderUnknown', order.name)
 }

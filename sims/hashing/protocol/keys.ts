@@ -24,7 +24,7 @@ export function postIndex(key: string): number {
 }
 
 /** A salted name such as "post:033~2", which may hash to a different node. Salt 0 gives the original key. */
-export function salted(key: string, salt: number): string {
+export function saltedName(key: string, salt: number): string {
   return salt === 0 ? key : `${key}~${salt}`
 }
 
@@ -38,14 +38,14 @@ export function pairOf(name: string): readonly string[] {
 }
 
 /** The hot key, if the workload has one. */
-export function celebrity(posts: number): string {
+export function celebrityKeyOf(posts: number): string {
   return postName(Math.floor(posts / 3))
 }
 
 /** All keys that exist at the start: the posts, and the salted names of the hot key. */
 export function allKeys(posts: number): readonly string[] {
   const names = Array.from({ length: posts }, (_, i) => postName(i))
-  const others = Array.from({ length: MAX_SALTS - 1 }, (_, i) => salted(celebrity(posts), i + 1))
+  const others = Array.from({ length: MAX_SALTS - 1 }, (_, i) => saltedName(celebrityKeyOf(posts), i + 1))
   return [...names, ...others]
 }
 
@@ -94,7 +94,7 @@ export function firstRecent(posts: number): number {
 }
 
 /** Whether a query matches this key. Salted names never match, so that each post counts once. */
-export function isAskedFor(key: string, query: QueryBy, of: string, posts: number): boolean {
+export function matchesQuery(key: string, query: QueryBy, of: string, posts: number): boolean {
   if (key.includes('~')) return false
   return query === 'user' ? userOf(key) === of : postIndex(key) >= firstRecent(posts)
 }

@@ -12,10 +12,10 @@ import {
   type QueryBy,
   regionOfUser,
 } from './keys.ts'
-import { type Apart, copiesOf } from './placement/copies.ts'
+import { type FailureDomainLevel, copiesOf } from './placement/copies.ts'
 import { murmur3 } from './placement/hash.ts'
 import { type Moves, movesOf } from './placement/measure.ts'
-import type { Deal, Member, Placement, PlacementOptions, SchemeId } from './placement/placement.ts'
+import type { PartitionAssignment, Member, Placement, PlacementOptions, SchemeId } from './placement/placement.ts'
 import { rangeOf } from './placement/ranges.ts'
 import { schemeOf } from './placement/schemes.ts'
 
@@ -30,12 +30,12 @@ export interface Layout {
   readonly epsilon: number
   readonly salt: number
   readonly starts: readonly string[]
-  readonly deal: Deal | null
+  readonly deal: PartitionAssignment | null
   readonly copies: number
   /** Whether replicas are placed in different failure domains, as far as there are enough domains. */
   readonly isSpread: boolean
   /** The failure domain level that replicas must not share. Defaults to 'host'. */
-  readonly apart?: Apart
+  readonly apart?: FailureDomainLevel
   readonly writes: Policy
   readonly reads: Policy
   readonly partitionBy: PartitionBy
@@ -136,7 +136,7 @@ export function isMember({ members }: Layout, node: NodeId): boolean {
 // Quorums.
 
 /** The quorum size under this policy, given the number of replicas. */
-export function needed(policy: Policy, copies: number): number {
+export function quorumSizeOf(policy: Policy, copies: number): number {
   if (policy === 'one') return 1
   return policy === 'all' ? copies : Math.floor(copies / 2) + 1
 }
@@ -147,10 +147,10 @@ export function copiesIn({ copies, members }: Layout): number {
 }
 
 /** Whether every read quorum intersects every write quorum, and any two write quorums intersect. */
-export function isOverlapping(layout: Layout): boolean {
+export function hasOverlappingQuorums(layout: Layout): boolean {
   const copies = copiesIn(layout)
-  const writes = needed(layout.writes, copies)
-  return needed(layout.reads, copies) + writes > copies && 2 * writes > copies
+  const writes = quorumSizeOf(layout.writes, copies)
+  return quorumSizeOf(layout.reads, copies) + writes > copies && 2 * writes > copies
 }
 
 /**
@@ -158,9 +158,9 @@ export function isOverlapping(layout: Layout): boolean {
  * the old epoch, so they include every acknowledged write, and no read or write quorum can form in the old epoch any
  * more.
  */
-export function fence(was: Layout): number {
+export function fencingQuorumOf(was: Layout): number {
   const copies = copiesIn(was)
-  return copies - Math.min(needed(was.writes, copies), needed(was.reads, copies)) + 1
+  return copies - Math.min(quorumSizeOf(was.writes, copies), quorumSizeOf(was.reads, copies)) + 1
 }
 
 /**
@@ -168,7 +168,7 @@ export function fence(was: Layout): number {
  * new one does.
  */
 export function mustAllCatchUp(was: Layout, now: Layout): boolean {
-  const lacking = (layout: Layout) => copiesIn(layout) - needed(layout.writes, copiesIn(layout))
+  const lacking = (layout: Layout) => copiesIn(layout) - quorumSizeOf(layout.writes, copiesIn(layout))
   return lacking(was) > lacking(now)
 }
 
@@ -178,14 +178,14 @@ export function mustAllCatchUp(was: Layout, now: Layout): boolean {
  * Whether the layout is enough to locate keys. False for a client's copy under the directory scheme, which lacks the
  * partition table.
  */
-export function knowsPlaces({ deal }: Layout): boolean {
+export function canLocateKeys({ deal }: Layout): boolean {
   return deal === null || deal.owners.length > 0
 }
 
 /** The nodes that a query must be sent to in order to cover all matching keys. */
 export function nodesFor(layout: Layout, query: QueryBy, of: string): readonly NodeId[] {
   const everyone = layout.members.map(({ id }) => id)
-  if (!knowsPlaces(layout)) return everyone
+  if (!canLocateKeys(layout)) return everyone
   if (query === 'user' && layout.partitionBy === 'user') return [firstOwner(layout, of)]
   // The client can derive a user's region from the user id.
   if (query === 'user' && layout.partitionBy === 'region') return [firstOwner(layout, regionOfUser(of))]
@@ -206,10 +206,10 @@ function lastDay({ posts }: Layout): string {
 }
 
 /** A deeply frozen copy. Parts that are already frozen are shared. */
-export function frozen<T>(value: T): T {
+export function deepFrozenCopy<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
-  if (Array.isArray(value)) return Object.freeze(value.map(frozen)) as T
-  const parts = Object.entries(value).map(([key, part]) => [key, frozen(part)])
+  if (Array.isArray(value)) return Object.freeze(value.map(deepFrozenCopy)) as T
+  const parts = Object.entries(value).map(([key, part]) => [key, deepFrozenCopy(part)])
   return Object.freeze(Object.fromEntries(parts)) as T
 }
 

@@ -5,10 +5,10 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View } from './layout.ts'
 import type { ReplicaMessage, Scan, StoreMessage } from './messages.ts'
-import { FIRST, keep, type State, type StoreCtx } from './state.ts'
+import { INITIAL_RECORD, storeNewerRecords, type State, type StoreCtx } from './state.ts'
 
 /** The retry interval for membership requests. */
-const ASK_AGAIN_US = 150_000
+const MEMBERSHIP_RETRY_US = 150_000
 /**
  * The maximum number of messages held for a view that has not arrived. Further ones are dropped, and their senders
  * retry.
@@ -27,35 +27,35 @@ export function begin(disk: State['disk'], ctx: StoreCtx): void {
 
 function askForView({ view }: State['disk'], ctx: StoreCtx): void {
   ctx.send(directoryOf(ctx), { type: 'AskView', epoch: view?.epoch ?? 0 })
-  ctx.setTimer('view', ASK_AGAIN_US)
+  ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
 
 /** Retries if the node has no view yet, or if its join or leave request has not taken effect. */
 export function onViewTimer(state: State, ctx: StoreCtx): void {
   const { view, hasLeft } = state.disk
   if (view === null) askForView(state.disk, ctx)
-  else if (hasLeft === isMember(view.now, ctx.id)) wish(state, ctx)
+  else if (hasLeft === isMember(view.now, ctx.id)) requestMembershipChange(state, ctx)
 }
 
 /** Asks the directory to add or remove this node, and retries until the view reflects that. */
-export function wish({ disk }: State, ctx: StoreCtx): void {
+export function requestMembershipChange({ disk }: State, ctx: StoreCtx): void {
   const wants = disk.hasLeft ? 'out' : 'in'
   ctx.note('wishes', wants)
   ctx.send(directoryOf(ctx), { type: 'Wish', wants })
-  ctx.setTimer('view', ASK_AGAIN_US)
+  ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
 
 /** Handles a user's order to join or leave. */
-export function onWish(state: State, wants: 'in' | 'out', ctx: StoreCtx): void {
+export function onMembershipOrder(state: State, wants: 'in' | 'out', ctx: StoreCtx): void {
   ctx.write('hasLeft', wants === 'out')
-  wish(state, ctx)
+  requestMembershipChange(state, ctx)
 }
 
 /**
  * Adopts the view if it is newer, and acknowledges it. Returns true if it was new, in which case the caller must
  * rebuild any state derived from the view.
  */
-export function hearView(state: State, view: View, ctx: StoreCtx): boolean {
+export function receiveView(state: State, view: View, ctx: StoreCtx): boolean {
   const { disk } = state
   const known = disk.view?.epoch ?? 0
   const isNew = view.epoch > known
@@ -80,8 +80,8 @@ function adopt(state: State, view: View, ctx: StoreCtx): void {
   const isIn = isMember(view.now, ctx.id)
   ctx.clearTimer('view')
   // The node was removed as unresponsive without having asked to leave, so it asks to rejoin.
-  if (wasMember && !isIn && !state.disk.hasLeft) wish(state, ctx)
-  else if (isIn === state.disk.hasLeft) ctx.setTimer('view', ASK_AGAIN_US)
+  if (wasMember && !isIn && !state.disk.hasLeft) requestMembershipChange(state, ctx)
+  else if (isIn === state.disk.hasLeft) ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
 
 /** Loads the node's share of the initial data. A disk that is lost later stays empty. */
@@ -89,9 +89,9 @@ function load(state: State, { origin }: View, ctx: StoreCtx): void {
   ctx.write('born', ctx.now() + 1)
   const mine = keysOf(origin).filter((key) => ownersOf(origin, key).includes(ctx.id))
   if (mine.length === 0) return
-  keep(
+  storeNewerRecords(
     state,
-    mine.map((key) => ({ key, rec: FIRST })),
+    mine.map((key) => ({ key, rec: INITIAL_RECORD })),
     ctx,
   )
   ctx.note('loaded', mine.length)
@@ -170,7 +170,7 @@ export function park({ disk, memory }: State, from: NodeId, message: StoreMessag
 }
 
 /** Sends this node's view to `to`, if it is newer than `epoch`. */
-export function tellView({ disk }: State, to: NodeId, epoch: number, ctx: StoreCtx): void {
+export function sendViewIfNewer({ disk }: State, to: NodeId, epoch: number, ctx: StoreCtx): void {
   if (disk.view === null || disk.view.epoch <= epoch) return
   ctx.send(to, { type: 'View', epoch: disk.view.epoch, view: disk.view })
 }
@@ -178,6 +178,6 @@ export function tellView({ disk }: State, to: NodeId, epoch: number, ctx: StoreC
 /**
  * Whether requests for incoming keys must wait: the `meanwhile` setting is 'wait', and the transfer is not finished.
  */
-export function isWaiting({ memory }: State, ctx: StoreCtx): boolean {
+export function isWaitingForTransfer({ memory }: State, ctx: StoreCtx): boolean {
   return ctx.settings.meanwhile === 'wait' && memory.pull !== null && !memory.pull.isReady
 }

@@ -6,7 +6,7 @@ import type { NodeView } from '../system.ts'
 import { pairOf } from './keys.ts'
 
 /** The abandoned two-key writes that were applied to exactly one of their keys. */
-export function halfDone(nodes: readonly NodeView[], history: readonly Operation[]): readonly Operation[] {
+export function listPartialWrites(nodes: readonly NodeView[], history: readonly Operation[]): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
   // An acknowledged pair was fully written, even if one of its keys has been overwritten since.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'
@@ -20,7 +20,7 @@ export function halfDone(nodes: readonly NodeView[], history: readonly Operation
 }
 
 /** The single-key operations on keys that no two-key write touched. Only these can be checked key by key. */
-export function singles(history: readonly Operation[]): readonly Operation[] {
+export function listSingleKeyOperations(history: readonly Operation[]): readonly Operation[] {
   const paired = new Set(history.flatMap(({ f, key }) => (f === 'both' ? pairOf(key) : [])))
   return history.filter(({ f, key }) => (f === 'read' || f === 'write') && !paired.has(key))
 }

@@ -7,7 +7,7 @@ import { type Layout, optionsOf } from './layout.ts'
 import type { Member } from './placement/placement.ts'
 import { schemeOf } from './placement/schemes.ts'
 
-interface Asked {
+interface PlanInputs {
   /** With explicit shards, `plan.copies` is the shard size and overrides the setting. */
   readonly plan?: Plan
   readonly settings: StoreSettings
@@ -15,11 +15,11 @@ interface Asked {
 }
 
 /** An epsilon so large that the load limit never applies. */
-const NO_LID = 1_000
+const UNBOUNDED_EPSILON = 1_000
 
 /** Plans a layout. `before` is the current layout, whose partition assignment is the starting point. */
 export function planLayout(
-  asked: Asked,
+  asked: PlanInputs,
   members: readonly Member[],
   salt: number,
   before: Layout | null,
@@ -34,7 +34,7 @@ export function planLayout(
     members,
     tokens: broken.oneToken === true ? 1 : tokens,
     parts,
-    epsilon: broken.ignoresLid === true ? NO_LID : epsilon,
+    epsilon: broken.ignoresLid === true ? UNBOUNDED_EPSILON : epsilon,
     salt,
     copies: Number(asked.plan?.copies ?? copies),
     isSpread: isSpread && broken.sameHosts !== true,
@@ -47,13 +47,13 @@ export function planLayout(
     starts: scheme === 'ranges' ? evenStarts(count, partitionBy, parts, keys) : [''],
     deal: null,
   }
-  return { ...layout, deal: dealFor(layout, before) }
+  return { ...layout, deal: assignmentFor(layout, before) }
 }
 
 /**
  * The partition assignment. It builds on the previous one, unless the scheme, partition count or partition key changed.
  */
-function dealFor(layout: Layout, before: Layout | null): Layout['deal'] {
+function assignmentFor(layout: Layout, before: Layout | null): Layout['deal'] {
   const { deal } = schemeOf(layout.scheme)
   if (deal === null) return null
   const isSame =

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isOfEpoch } from './membership.ts'
 import type { Read, Store } from './messages.ts'
-import { dataAt, keep, NOTHING, persist, recordOf, type State, type StoreCtx } from './state.ts'
+import { dataAt, storeNewerRecords, EMPTY_RECORD, persist, recordOf, type State, type StoreCtx } from './state.ts'
 
 export function onRead(state: State, from: NodeId, m: Read, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return
@@ -14,14 +14,14 @@ export function onRead(state: State, from: NodeId, m: Read, ctx: StoreCtx): void
     type: 'ReadReply',
     op: m.op,
     epoch: m.epoch,
-    ...(found ?? { ...NOTHING, value: null }),
+    ...(found ?? { ...EMPTY_RECORD, value: null }),
   })
 }
 
 /** A record older than the stored one is ignored but still acknowledged, because the newer record supersedes it. */
 export function onStore(state: State, from: NodeId, m: Store, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return
-  const kept = keep(state, [{ key: m.key, rec: recordOf(m) }], ctx)
+  const kept = storeNewerRecords(state, [{ key: m.key, rec: recordOf(m) }], ctx)
   ctx.note(kept > 0 ? 'storedCopy' : 'hasNewer', m.key, m.value, from)
   if (m.op === 0) return
   persist(ctx)

@@ -5,15 +5,15 @@
 // under either layout.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { allOwners, isOwner, type Layout, needed, ownersOf, type View } from './layout.ts'
-import { isWaiting, park } from './membership.ts'
+import { allOwners, isOwner, type Layout, quorumSizeOf, ownersOf, type View } from './layout.ts'
+import { isWaitingForTransfer, park } from './membership.ts'
 import type { Get, Put, ReadReply, Stored } from './messages.ts'
 import {
   countServed,
   dataAt,
   isNewer,
-  keep,
-  NOTHING,
+  storeNewerRecords,
+  EMPTY_RECORD,
   type Op,
   persist,
   type Rec,
@@ -35,21 +35,21 @@ export function onRequest(state: State, from: NodeId, request: Get | Put, ctx: S
   if (view === null || (request.epoch > view.epoch && ctx.broken.noForwarding !== true))
     return park(state, from, request, ctx)
   countServed(state.memory, ctx.now())
-  if (!isOwner(view, ctx.id, request.key)) return notMine(state, view, request, ctx)
+  if (!isOwner(view, ctx.id, request.key)) return forwardToOwner(state, view, request, ctx)
   const isComing = view.was !== null && !ownersOf(view.was, request.key).includes(ctx.id)
-  if (isComing && isWaiting(state, ctx)) {
+  if (isComing && isWaitingForTransfer(state, ctx)) {
     const others = state.memory.waiting.filter(({ message }) => message.client !== request.client)
     state.memory.waiting = [...others, { from, message: request }]
     return ctx.note('waitsForKey', request.key, request.client)
   }
   if (isComing && request.type === 'Get' && ctx.settings.meanwhile === 'miss')
-    return answerAlone(state, request, ctx)
+    return replyFromLocalData(state, request, ctx)
   coordinate(state, view, request, ctx)
 }
 
-function notMine(state: State, view: View, request: Get | Put, ctx: StoreCtx): void {
+function forwardToOwner(state: State, view: View, request: Get | Put, ctx: StoreCtx): void {
   const { key, client, hops, epoch } = request
-  if (ctx.broken.noForwarding === true) return answerAlone(state, request, ctx)
+  if (ctx.broken.noForwarding === true) return replyFromLocalData(state, request, ctx)
   const owner = ownersOf(view.now, key)[0]!
   if (hops >= MAX_HOPS) return ctx.note('wentRound', key, client)
   state.memory.forwarded++
@@ -58,11 +58,11 @@ function notMine(state: State, view: View, request: Get | Put, ctx: StoreCtx): v
 }
 
 /** Serves the request from local data only, without contacting other replicas. */
-function answerAlone(state: State, request: Get | Put, ctx: StoreCtx): void {
+function replyFromLocalData(state: State, request: Get | Put, ctx: StoreCtx): void {
   const { key, n, client } = request
   const epoch = state.disk.view?.epoch ?? 0
   if (request.type === 'Put') {
-    keep(state, [{ key, rec: recordOf(request) }], ctx)
+    storeNewerRecords(state, [{ key, rec: recordOf(request) }], ctx)
     persist(ctx)
     ctx.note('answeredAlone', key, client, request.value)
     ctx.send(client, { type: 'Done', n, key, version: request.version, epoch })
@@ -70,7 +70,7 @@ function answerAlone(state: State, request: Get | Put, ctx: StoreCtx): void {
   }
   const found = dataAt(state.disk, key)
   ctx.note(found === null ? 'missed' : 'answeredAlone', key, client, found?.value ?? null)
-  ctx.send(client, { type: 'Got', n, key, epoch, ...(found ?? { ...NOTHING, value: null }) })
+  ctx.send(client, { type: 'Got', n, key, epoch, ...(found ?? { ...EMPTY_RECORD, value: null }) })
 }
 
 /** Starts a quorum operation, with this node as the coordinator. */
@@ -88,7 +88,7 @@ export function coordinate(state: State, view: View, request: Get | Put, ctx: St
   }
   memory.ops.push(op)
   const owners = askedOwners(view, key, request.type, ctx)
-  if (owners.includes(ctx.id)) hearMyself(state, op, ctx)
+  if (owners.includes(ctx.id)) serveLocalReplica(state, op, ctx)
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
   // One timer covers all pending operations, so only the first one sets it.
@@ -102,13 +102,13 @@ function askedOwners(view: View, key: string, type: 'Get' | 'Put', ctx: StoreCtx
   return isForgetful ? ownersOf(view.was!, key) : allOwners(view, key)
 }
 
-function hearMyself(state: State, op: Op, ctx: StoreCtx): void {
+function serveLocalReplica(state: State, op: Op, ctx: StoreCtx): void {
   const { key } = op.request
   if (op.request.type === 'Put') {
-    keep(state, [{ key, rec: op.best! }], ctx)
+    storeNewerRecords(state, [{ key, rec: op.best! }], ctx)
     persist(ctx)
     op.heard[ctx.id] = op.best
-  } else hear(op, ctx.id, dataAt(state.disk, key))
+  } else recordReadReply(op, ctx.id, dataAt(state.disk, key))
 }
 
 function askOwner({ id, request, best, epoch }: Op, owner: NodeId, ctx: StoreCtx): void {
@@ -117,7 +117,7 @@ function askOwner({ id, request, best, epoch }: Op, owner: NodeId, ctx: StoreCtx
   else ctx.send(owner, { type: 'Store', op: id, key, epoch, ...best! })
 }
 
-function hear(op: Op, from: NodeId, rec: Rec | null): void {
+function recordReadReply(op: Op, from: NodeId, rec: Rec | null): void {
   op.heard[from] = rec
   if (op.request.type === 'Get' && isNewer(rec, op.best)) op.best = rec
 }
@@ -135,7 +135,7 @@ function onAnswer(state: State, from: NodeId, m: ReadReply | Stored, rec: Rec | 
   const { view } = state.disk
   const op = state.memory.ops.find(({ id }) => id === m.op)
   if (view === null || op === undefined || op.epoch !== m.epoch) return ctx.note('lateAnswer', from)
-  if (op.request.type === 'Get') hear(op, from, rec)
+  if (op.request.type === 'Get') recordReadReply(op, from, rec)
   else op.heard[from] = op.best
   ctx.note('heardFrom', from, op.request.key, Object.keys(op.heard).length)
   progress(state, view, op, ctx)
@@ -143,17 +143,17 @@ function onAnswer(state: State, from: NodeId, m: ReadReply | Stored, rec: Rec | 
 
 /** Replies to the client once a quorum has responded, and removes the operation once all replicas have. */
 function progress(state: State, view: View, op: Op, ctx: StoreCtx): void {
-  if (!op.isAnswered && isEnough(view, op, ctx)) {
+  if (!op.isAnswered && hasRequiredQuorums(view, op, ctx)) {
     op.isAnswered = true
     answer(op, ctx)
-    if (op.request.type === 'Get') mend(state, op, ctx)
+    if (op.request.type === 'Get') repairStaleReplicas(state, op, ctx)
   }
   const asked = askedOwners(view, op.request.key, op.request.type, ctx)
   if (asked.every((owner) => Object.hasOwn(op.heard, owner)))
     state.memory.ops = state.memory.ops.filter((other) => other !== op)
 }
 
-function isEnough({ now, was }: View, op: Op, ctx: StoreCtx): boolean {
+function hasRequiredQuorums({ now, was }: View, op: Op, ctx: StoreCtx): boolean {
   if (ctx.broken.oneIsEnough === true) return Object.keys(op.heard).length > 0
   if (was === null) return isQuorum(now, op)
   const isForgetful = ctx.broken.forgetsDuringMove === true && op.request.type === 'Put'
@@ -163,7 +163,7 @@ function isEnough({ now, was }: View, op: Op, ctx: StoreCtx): boolean {
 function isQuorum(layout: Layout, { request, heard }: Op): boolean {
   const owners = ownersOf(layout, request.key)
   const policy = request.type === 'Put' ? layout.writes : layout.reads
-  return owners.filter((owner) => Object.hasOwn(heard, owner)).length >= needed(policy, owners.length)
+  return owners.filter((owner) => Object.hasOwn(heard, owner)).length >= quorumSizeOf(policy, owners.length)
 }
 
 function answer({ request, best, epoch, heard }: Op, ctx: StoreCtx): void {
@@ -176,17 +176,17 @@ function answer({ request, best, epoch, heard }: Op, ctx: StoreCtx): void {
   }
   if (best === null) ctx.note('foundNothing', key, client)
   else ctx.note(isAlone ? 'hasIt' : 'found', key, best.value, client)
-  ctx.send(client, { type: 'Got', n, key, epoch, ...(best ?? { ...NOTHING, value: null }) })
+  ctx.send(client, { type: 'Got', n, key, epoch, ...(best ?? { ...EMPTY_RECORD, value: null }) })
 }
 
 /** Read repair: sends the newest record to the replicas that returned an older one. */
-function mend(state: State, { request, heard, best, epoch }: Op, ctx: StoreCtx): void {
+function repairStaleReplicas(state: State, { request, heard, best, epoch }: Op, ctx: StoreCtx): void {
   if (best === null) return
   const { key } = request
   for (const owner of Object.keys(heard)) {
     if (!isNewer(best, heard[owner]!)) continue
     ctx.note('mends', key, owner)
-    if (owner === ctx.id) keep(state, [{ key, rec: best }], ctx)
+    if (owner === ctx.id) storeNewerRecords(state, [{ key, rec: best }], ctx)
     else ctx.send(owner, { type: 'Store', op: 0, key, epoch, ...best })
   }
 }
@@ -194,7 +194,7 @@ function mend(state: State, { request, heard, best, epoch }: Op, ctx: StoreCtx):
 /** Serves the requests that were waiting for incoming keys, once the transfer is complete. */
 export function answerWaiting(state: State, ctx: StoreCtx): void {
   const { waiting } = state.memory
-  if (waiting.length === 0 || isWaiting(state, ctx)) return
+  if (waiting.length === 0 || isWaitingForTransfer(state, ctx)) return
   state.memory.waiting = []
   for (const { from, message } of waiting) onRequest(state, from, message, ctx)
 }

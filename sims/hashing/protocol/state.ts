@@ -4,7 +4,7 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
 import type { Get, Item, Put, StoreMessage } from './messages.ts'
-import { counted, type Pace, STILL } from './pace.ts'
+import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './pace.ts'
 
 /** An immutable record for a key. The higher version is newer, and the tag breaks ties. */
 export interface Rec {
@@ -65,7 +65,7 @@ export interface Pull {
 }
 
 /** A held message: one from a later epoch that waits for its view, or a request that waits for its key. */
-export interface Parked<M = StoreMessage> {
+export interface ParkedMessage<M = StoreMessage> {
   readonly from: NodeId
   readonly message: M
 }
@@ -75,14 +75,14 @@ export interface Memory {
   /** The last operation id. It starts from the clock, so that ids exceed all those used before a crash. */
   lastOp: number
   pull: Pull | null
-  parked: Parked[]
+  parked: ParkedMessage[]
   /** Requests that wait for keys still being transferred, when `meanwhile` is 'wait'. */
-  waiting: Parked<Get | Put>[]
+  waiting: ParkedMessage<Get | Put>[]
   /**
    * Counters since the last boot: requests served, requests forwarded, keys and bytes received, and hints delivered.
    */
   served: number
-  servedPace: Pace
+  servedPace: RateCounter
   forwarded: number
   takenKeys: number
   takenBytes: number
@@ -100,7 +100,7 @@ export function freshMemory(nowUs: number): Memory {
     parked: [],
     waiting: [],
     served: 0,
-    servedPace: STILL,
+    servedPace: EMPTY_RATE_COUNTER,
     forwarded: 0,
     takenKeys: 0,
     takenBytes: 0,
@@ -111,13 +111,13 @@ export function freshMemory(nowUs: number): Memory {
 /** Counts a request that this node serves or forwards. */
 export function countServed(memory: Pick<Memory, 'served' | 'servedPace'>, nowUs: number): void {
   memory.served++
-  memory.servedPace = counted(memory.servedPace, nowUs)
+  memory.servedPace = incrementRate(memory.servedPace, nowUs)
 }
 
-export const NOTHING: Rec = Object.freeze({ version: 0, tag: '', value: 0 })
+export const EMPTY_RECORD: Rec = Object.freeze({ version: 0, tag: '', value: 0 })
 
 /** The initial record of every preloaded key. */
-export const FIRST: Rec = Object.freeze({ version: 1, tag: '', value: 0 })
+export const INITIAL_RECORD: Rec = Object.freeze({ version: 1, tag: '', value: 0 })
 
 export function isNewer(a: Item | Rec | null, b: Item | Rec | null): boolean {
   if (a === null || b === null) return a !== null
@@ -133,7 +133,7 @@ export function dataAt({ data }: Disk, key: string): Rec | null {
 }
 
 /** Writes the records that are newer than the stored ones, and returns their number. */
-export function keep(
+export function storeNewerRecords(
   { disk }: State,
   records: readonly { readonly key: string; readonly rec: Rec }[],
   ctx: StoreCtx,

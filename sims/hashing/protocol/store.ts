@@ -25,9 +25,9 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import { onHintStored, onHintsTimer, onOpsTimer } from './hints.ts'
-import { isAskedFor } from './keys.ts'
+import { matchesQuery } from './keys.ts'
 import { ownersOf } from './layout.ts'
-import { begin, hearView, isOfEpoch, onViewTimer, onWish, tellView } from './membership.ts'
+import { begin, receiveView, isOfEpoch, onViewTimer, onMembershipOrder, sendViewIfNewer } from './membership.ts'
 import type { Scan, StoreMessage, ViewMessage } from './messages.ts'
 import { onRead, onStore } from './replica.ts'
 import { answerWaiting, onReadReply, onRequest, onStored, restartOps } from './requests.ts'
@@ -75,8 +75,8 @@ export const store: Process<Disk, Memory> = {
   },
 
   onOrder(state, order, ctx) {
-    if (order.name === 'join') onWish(state, 'in', ctx)
-    else if (order.name === 'leave') onWish(state, 'out', ctx)
+    if (order.name === 'join') onMembershipOrder(state, 'in', ctx)
+    else if (order.name === 'leave') onMembershipOrder(state, 'out', ctx)
     else ctx.note('orderUnknown', order.name)
     ctx.sync()
   },
@@ -89,7 +89,7 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: StoreCt
     case 'View':
       return onView(state, message, ctx)
     case 'AskView':
-      return tellView(state, from, message.epoch, ctx)
+      return sendViewIfNewer(state, from, message.epoch, ctx)
     case 'Ping':
       return ctx.send(from, { type: 'Pong' })
     case 'Get':
@@ -122,7 +122,7 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: StoreCt
 
 /** On a new view, restarts the transfer and the pending operations, and then processes the held messages. */
 function onView(state: State, { view }: ViewMessage, ctx: StoreCtx): void {
-  if (!hearView(state, view, ctx)) return
+  if (!receiveView(state, view, ctx)) return
   const { memory } = state
   beginPull(state, view, ctx)
   restartOps(state, view, ctx)
@@ -144,7 +144,7 @@ function onScan(state: State, from: NodeId, message: Scan, ctx: StoreCtx): void 
   countServed(state.memory, ctx.now())
   const { now, was } = view
   const found = Object.keys(data).filter(
-    (key) => ownersOf(was ?? now, key)[0] === ctx.id && isAskedFor(key, query, of, now.posts),
+    (key) => ownersOf(was ?? now, key)[0] === ctx.id && matchesQuery(key, query, of, now.posts),
   )
   ctx.note('counts', found.length, query, of)
   ctx.send(from, { type: 'Scanned', n, count: found.length, ...(epoch !== undefined && { epoch }) })

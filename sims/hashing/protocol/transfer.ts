@@ -6,13 +6,13 @@
 // replicas have sent their digests, every acknowledged write is either on one of them or also goes to the new replicas.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { copiesIn, fence, isMember, isOwedKeys, type Layout, takesOver, type View } from './layout.ts'
-import { directoryOf, isOfEpoch, tellView } from './membership.ts'
+import { copiesIn, fencingQuorumOf, isMember, isOwedKeys, type Layout, takesOver, type View } from './layout.ts'
+import { directoryOf, isOfEpoch, sendViewIfNewer } from './membership.ts'
 import type { Ask, Data, Digest, Item, Want } from './messages.ts'
 import {
   dataAt,
   isNewer,
-  keep,
+  storeNewerRecords,
   type Pull,
   recordOf,
   type Source,
@@ -24,9 +24,9 @@ import {
  * The base retry timeout. It is extended by the round trip and the batch transfer time, and backs off after each
  * timeout.
  */
-const ASK_AGAIN_US = 200_000
+const PULL_RETRY_US = 200_000
 /** The timeout doubles on each retry, up to this factor. */
-const MAX_PATIENCE = 16
+const MAX_BACKOFF_FACTOR = 16
 
 /** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
@@ -39,7 +39,7 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
   const sources = Object.fromEntries(others.map((id): [string, Source] => [id, { items: null, asked: [] }]))
   memory.pull = { epoch: view.epoch, sources, silences: 0, isReady: false }
   for (const id of others) ctx.send(id, { type: 'Ask', epoch: view.epoch })
-  windClock(memory.pull, ctx)
+  setPullTimer(memory.pull, ctx)
   checkReady(state, view, ctx)
 }
 
@@ -47,11 +47,11 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
  * Sets the retry timer. It allows for transfer time, because requesting a batch that is still in flight would only
  * delay it.
  */
-function windClock({ silences }: Pull, ctx: StoreCtx): void {
+function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
   const chunkUs = Math.floor((chunkKeys * recordBytes * 1_000_000) / bytesPerSecond)
-  const times = Math.min(MAX_PATIENCE, 1 << Math.min(silences, 10))
-  ctx.setTimer('pull', times * (ASK_AGAIN_US + 2 * ctx.farthestUs + 4 * chunkUs))
+  const times = Math.min(MAX_BACKOFF_FACTOR, 1 << Math.min(silences, 10))
+  ctx.setTimer('pull', times * (PULL_RETRY_US + 2 * ctx.farthestUs + 4 * chunkUs))
 }
 
 // The sending side: previous owners.
@@ -84,37 +84,37 @@ export function onWant(state: State, from: NodeId, m: Want, ctx: StoreCtx): void
 
 export function onDigest(state: State, from: NodeId, m: Digest, ctx: StoreCtx): void {
   const source = sourceOf(state, from, m.epoch)
-  if (source === null) return tellView(state, from, m.epoch, ctx)
+  if (source === null) return sendViewIfNewer(state, from, m.epoch, ctx)
   if (source.items !== null) return ctx.note('lateAnswer', from)
   source.items = m.items
-  hearSomething(state, ctx)
+  resetBackoff(state, ctx)
   ctx.note('heardList', from, m.count, missing(state, source).length)
-  wantMore(state, from, source, ctx)
+  requestNextBatch(state, from, source, ctx)
   checkReady(state, state.disk.view!, ctx)
 }
 
 export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void {
   const source = sourceOf(state, from, m.epoch)
-  if (source === null) return tellView(state, from, m.epoch, ctx)
-  const taken = keep(
+  if (source === null) return sendViewIfNewer(state, from, m.epoch, ctx)
+  const taken = storeNewerRecords(
     state,
     m.records.map((record) => ({ key: record.key, rec: recordOf(record) })),
     ctx,
   )
   state.memory.takenKeys += taken
   state.memory.takenBytes += taken * ctx.settings.recordBytes
-  hearSomething(state, ctx)
+  resetBackoff(state, ctx)
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
   ctx.note('tookKeys', taken, from, missing(state, source).length)
-  if (source.asked.length === 0) wantMore(state, from, source, ctx)
+  if (source.asked.length === 0) requestNextBatch(state, from, source, ctx)
   checkReady(state, state.disk.view!, ctx)
 }
 
-function hearSomething({ memory }: State, ctx: StoreCtx): void {
+function resetBackoff({ memory }: State, ctx: StoreCtx): void {
   const pull = memory.pull!
   pull.silences = 0
-  windClock(pull, ctx)
+  setPullTimer(pull, ctx)
 }
 
 function sourceOf({ memory }: State, from: NodeId, epoch: number): Source | null {
@@ -127,7 +127,7 @@ function missing({ disk }: State, { items }: Source): readonly Item[] {
 }
 
 /** Requests the next batch of keys, skipping those already requested from another source. */
-function wantMore(state: State, from: NodeId, source: Source, ctx: StoreCtx): void {
+function requestNextBatch(state: State, from: NodeId, source: Source, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   const elsewhere = new Set(Object.keys(pull.sources).flatMap((id) => pull.sources[id]!.asked))
   const keys = missing(state, source)
@@ -145,19 +145,19 @@ export function onPullTimer(state: State, ctx: StoreCtx): void {
   const { pull } = memory
   if (pull === null || disk.view?.epoch !== pull.epoch || disk.view.was === null) return
   if (pull.isReady) ctx.send(directoryOf(ctx), { type: 'Ready', epoch: pull.epoch })
-  else askAgain(state, ctx)
+  else retryPull(state, ctx)
   pull.silences++
-  windClock(pull, ctx)
+  setPullTimer(pull, ctx)
 }
 
-function askAgain(state: State, ctx: StoreCtx): void {
+function retryPull(state: State, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   const ids = Object.keys(pull.sources)
   for (const id of ids) pull.sources[id]!.asked = []
   for (const id of ids) {
     const source = pull.sources[id]!
     if (source.items === null) ctx.send(id, { type: 'Ask', epoch: pull.epoch })
-    else wantMore(state, id, source, ctx)
+    else requestNextBatch(state, id, source, ctx)
   }
   ctx.note('asksAgain', silentSources(state).length)
 }
@@ -172,7 +172,7 @@ function silentSources({ memory }: State): readonly NodeId[] {
  */
 function checkReady(state: State, view: View, ctx: StoreCtx): void {
   const pull = state.memory.pull!
-  if (pull.isReady || silentSources(state).length > slack(view.was!)) return
+  if (pull.isReady || silentSources(state).length > maxSilentSources(view.was!)) return
   if (Object.keys(pull.sources).some((id) => missing(state, pull.sources[id]!).length > 0)) return
   pull.isReady = true
   ctx.note('ready', view.epoch, state.memory.takenKeys)
@@ -181,6 +181,6 @@ function checkReady(state: State, view: View, ctx: StoreCtx): void {
 }
 
 /** How many previous members may fail to reply while every key still has a fencing quorum among the rest. */
-export function slack(was: Layout): number {
-  return copiesIn(was) - fence(was)
+export function maxSilentSources(was: Layout): number {
+  return copiesIn(was) - fencingQuorumOf(was)
 }

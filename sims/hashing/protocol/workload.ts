@@ -2,7 +2,7 @@
 // makes the same number of random draws, whatever the traffic pattern.
 
 import type { ClientCtx } from './clientState.ts'
-import { celebrity, firstRecent, namedKeys, postName } from './keys.ts'
+import { celebrityKeyOf, firstRecent, namedKeys, postName } from './keys.ts'
 
 export function drawKey(ctx: ClientCtx): string {
   const { posts, crowd, crowdShare } = ctx.settings
@@ -11,7 +11,7 @@ export function drawKey(ctx: ClientCtx): string {
   const named = namedKeys(ctx.plan)
   if (named !== undefined)
     return named[crowd !== 'even' && isWithCrowd ? 0 : Math.floor(place * named.length)]!
-  if (crowd === 'celebrity' && isWithCrowd) return celebrity(posts)
+  if (crowd === 'celebrity' && isWithCrowd) return celebrityKeyOf(posts)
   const from = crowd === 'recent' && isWithCrowd ? firstRecent(posts) : 0
   return postName(from + Math.floor(place * (posts - from)))
 }
@@ -19,5 +19,5 @@ export function drawKey(ctx: ClientCtx): string {
 /** Whether `key` is the workload's hot key, which is the only one that can be salted. */
 export function isCelebrity(key: string, ctx: ClientCtx): boolean {
   const { crowd, posts } = ctx.settings
-  return crowd === 'celebrity' && key === celebrity(posts)
+  return crowd === 'celebrity' && key === celebrityKeyOf(posts)
 }

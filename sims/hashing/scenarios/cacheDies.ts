@@ -1,9 +1,9 @@
 // One of six caches fails and is removed. With hash mod N, nearly every key maps to a different cache and misses. With
 // a ring, only the failed cache's keys do. The misses all go to the database.
 
-import { crash, isWaiting, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { crash, isWaiting, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { cacheTopology, direct, endingWith } from './cluster.ts'
+import { cacheTopology, orderDirectory, momentWithValues } from './cluster.ts'
 import { keysMoved, routingEntries } from './tradeoffs.ts'
 
 const GONE_MS = 800
@@ -35,7 +35,7 @@ export const cacheDies: Scenario = {
     workloadReads: 1,
   },
   rules: [],
-  interventions: [crash('crash', GONE_MS - 5, 'n3'), direct('remove', GONE_MS, 'remove', { node: 'n3' })],
+  interventions: [crash('crash', GONE_MS - 5, 'n3'), orderDirectory('remove', GONE_MS, 'remove', { node: 'n3' })],
   durationUs: 1_100 * MS,
   opensAt: (story) => story.at(760 * MS),
   press: { label: 'Crash n3', does: 'next' },
@@ -44,7 +44,7 @@ export const cacheDies: Scenario = {
       at: (story) => {
         const now = ({ atUs }: StoryNote) => atUs > 560 * MS && atUs <= 760 * MS
         const hits = story.count('hit', now)
-        return endingWith(story, 760, hits, hits + story.count('miss', now))
+        return momentWithValues(story, 760, hits, hits + story.count('miss', now))
       },
       say: 'Six caches sit in front of one database. {0} of the last {1} reads were cache hits.',
     },
@@ -66,7 +66,7 @@ export const cacheDies: Scenario = {
       say: '{client} looks for {key} on {node}. It is a cache miss, so the read goes to the database.',
     },
     {
-      at: (story) => endingWith(story, SEEN_MS, percent(missShare(story))),
+      at: (story) => momentWithValues(story, SEEN_MS, percent(missShare(story))),
       say: 'In the first 200 ms without n3, {0}% of reads missed the cache.',
     },
   ],
@@ -97,7 +97,7 @@ export const cacheDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'More than three of ten reads miss', holds: (story) => missShare(story) > 0.3 },
   ],
 }

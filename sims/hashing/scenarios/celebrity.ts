@@ -1,9 +1,9 @@
 // A hot key. Virtual nodes do not help, because a single key always maps to a single node.
 
-import { count, MS, nodeNamed, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { count, MS, nodeNamed, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import { evenness } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
-import { busiestShare, endingWith, newOwners, set, topology, viewOf } from './cluster.ts'
+import { busiestShare, momentWithValues, newOwners, set, topology, viewOf } from './cluster.ts'
 
 /** The busiest node's request count divided by the mean. */
 function busiest(story: Story): number {
@@ -43,7 +43,7 @@ export const celebrity: Scenario = {
     {
       at: (story) => {
         const load = story.settings.workloadReads === 1 ? busiestShare(story, 50, 280) : 0
-        return load > 0.5 ? endingWith(story, 280, percent(load)) : null
+        return load > 0.5 ? momentWithValues(story, 280, percent(load)) : null
       },
       say: 'One post is a hot key, so a single node serves {0}% of all requests.',
     },
@@ -55,7 +55,7 @@ export const celebrity: Scenario = {
     {
       at: (story) => {
         const load = story.settings.workloadReads === 1 ? busiestShare(story, 600, 880) : 0
-        return load > 0.5 ? endingWith(story, 880, percent(load)) : null
+        return load > 0.5 ? momentWithValues(story, 880, percent(load)) : null
       },
       say: 'One node still serves {0}% of requests, because a single key has only one owner.',
     },
@@ -82,7 +82,7 @@ export const celebrity: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'The busiest node serves twice the mean or more', holds: (story) => busiest(story) > 2 },
   ],
 }

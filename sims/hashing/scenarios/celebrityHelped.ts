@@ -1,10 +1,10 @@
 // Hot key mitigations, tried in sequence in one run: bounded loads, key salting, more replicas, and a client-side
 // cache.
 
-import type { ToldMoment } from '../../../src/kit/index.ts'
-import { MS, percent, promisesHold } from '../../../src/kit/index.ts'
+import type { NarratedMoment } from '../../../src/kit/index.ts'
+import { MS, percent, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { busiestShare, endingWith, set, topology } from './cluster.ts'
+import { busiestShare, momentWithValues, set, topology } from './cluster.ts'
 
 /** The first mitigation starts at `BEGIN_MS` and each lasts `EACH_MS`. A new setting can take 200 ms to take effect. */
 const BEGIN_MS = 400
@@ -17,7 +17,7 @@ function during(story: Story, remedy: number): number {
 }
 
 /** The row of the `next` intervention, with the busiest node's share under the mitigation that it ends. */
-function afterRemedy(story: Story, remedy: number, next: string): ToldMoment | null {
+function afterRemedy(story: Story, remedy: number, next: string): NarratedMoment | null {
   const row = story.intervention(next)
   const share = during(story, remedy)
   return row === null || !Number.isFinite(share) ? null : { row, params: [percent(share)] }
@@ -62,7 +62,7 @@ export const celebrityHelped: Scenario = {
     {
       at: (story) => {
         const share = busiestShare(story, 50, BEGIN_MS)
-        return share > 0.5 ? endingWith(story, BEGIN_MS - 10, percent(share)) : null
+        return share > 0.5 ? momentWithValues(story, BEGIN_MS - 10, percent(share)) : null
       },
       say: 'A hot key sends {0}% of all requests to one node.',
     },
@@ -83,12 +83,12 @@ export const celebrityHelped: Scenario = {
       say: 'Replicas cut it to {0}%, but tripled the storage. Next, add a 150 ms client-side cache.',
     },
     {
-      at: (story) => endingWith(story, at(4) - 10, percent(during(story, 3))),
+      at: (story) => momentWithValues(story, at(4) - 10, percent(during(story, 3))),
       say: 'With client caches, the busiest node serves {0}% of reads, but a read can be 150 ms stale.',
     },
   ],
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'At first one node answers most', holds: (story) => busiestShare(story, 50, BEGIN_MS) > 0.7 },
     { text: 'Under bounded loads one still does', holds: (story) => during(story, 0) > 0.7 },
     {

@@ -7,10 +7,10 @@ import {
   numberedNodes,
   type Operation,
   type ScenarioNode,
-  type ToldMoment,
+  type NarratedMoment,
   tell,
 } from '../../../src/kit/index.ts'
-import type { Seat } from '../protocol/directory.ts'
+import type { KnownNode } from '../protocol/directory.ts'
 import { allKeys } from '../protocol/keys.ts'
 import { type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { Story, StoryNote } from '../system.ts'
@@ -29,40 +29,40 @@ export interface Cluster {
 
 /** Storage nodes, the directory and clients. */
 export function topology(cluster: Cluster): ScenarioNode[] {
-  return [...keepers(cluster, 'store'), directory(cluster), ...numberedNodes('c', cluster.clients, 'client')]
+  return [...dataNodes(cluster, 'store'), directory(cluster), ...numberedNodes('c', cluster.clients, 'client')]
 }
 
 /** Caches, the directory, the database behind them, and clients. */
 export function cacheTopology(cluster: Cluster): ScenarioNode[] {
   const database = { id: 'db', process: 'database' }
   return [
-    ...keepers(cluster, 'cache'),
+    ...dataNodes(cluster, 'cache'),
     directory(cluster),
     database,
     ...numberedNodes('c', cluster.clients, 'client'),
   ]
 }
 
-function keepers(cluster: Cluster, process: string): ScenarioNode[] {
-  return seatsOf(cluster).map((seat) => ({ id: seat.id, process, written: writtenOf(seat) }))
+function dataNodes(cluster: Cluster, process: string): ScenarioNode[] {
+  return knownNodesOf(cluster).map((seat) => ({ id: seat.id, process, written: writtenOf(seat) }))
 }
 
 /** Converts a node to its region and options in the cluster notation. Domains are written as "a/rack 1/host 1". */
-function writtenOf({ id, weight, domain, isSpare }: Seat): NonNullable<ScenarioNode['written']> {
+function writtenOf({ id, weight, domain, isSpare }: KnownNode): NonNullable<ScenarioNode['written']> {
   const [host, rack, region = null] = domain.split('/').reverse()
   const options = [isSpare && 'spare', weight !== 1 && `weight ${weight}`, rack, host !== id && host]
   return { region, options: options.filter((option) => typeof option === 'string') }
 }
 
-function seatsOf({ nodes, spares = 0, domains = [], weights = {} }: Cluster): readonly Seat[] {
-  return Array.from({ length: nodes + spares }, (_, i): Seat => {
+function knownNodesOf({ nodes, spares = 0, domains = [], weights = {} }: Cluster): readonly KnownNode[] {
+  return Array.from({ length: nodes + spares }, (_, i): KnownNode => {
     const id = `n${i + 1}`
     return { id, weight: weights[id] ?? 1, domain: domains[i] ?? id, isSpare: i >= nodes }
   })
 }
 
 function directory(cluster: Cluster): ScenarioNode {
-  return { id: 'dir', process: 'directory', disk: { seats: seatsOf(cluster), view: null } as never }
+  return { id: 'dir', process: 'directory', disk: { seats: knownNodesOf(cluster), view: null } as never }
 }
 
 // Interventions.
@@ -89,7 +89,7 @@ export function slow(id: string, atMs: number, node: string, eachMs: number): In
 }
 
 /** An order to the directory, such as removing a node, splitting a range or changing a weight. */
-export function direct(
+export function orderDirectory(
   id: string,
   atMs: number,
   name: string,
@@ -143,7 +143,7 @@ export function newOwners(story: Story, fromMs: number): StoryNote<'changesHands
 }
 
 /** The moment at `atMs`, with `values` as the caption's parameters. Null if any value is not finite. */
-export function endingWith(story: Story, atMs: number, ...values: readonly number[]): ToldMoment | null {
+export function momentWithValues(story: Story, atMs: number, ...values: readonly number[]): NarratedMoment | null {
   return values.every(Number.isFinite) ? { row: story.at(atMs * MS), params: values } : null
 }
 

@@ -1,24 +1,24 @@
 // A node fails and is removed. With one token per node, its successor takes over all its keys. With 100 tokens, they
 // spread over the other nodes.
 
-import { crash, MS, promisesHold, share } from '../../../src/kit/index.ts'
+import { crash, MS, guaranteesHold, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Flow } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
-import { busiestShare, direct, topology, viewOf } from './cluster.ts'
+import { busiestShare, orderDirectory, topology, viewOf } from './cluster.ts'
 import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const DIE_MS = 400
 
 /** The flows of keys from `node` to their new primaries, largest first. */
-function heirs(story: Story, node: string): readonly Flow[] {
+function takeoverFlows(story: Story, node: string): readonly Flow[] {
   const { origin, now } = viewOf(story)
   return movesOfLayouts(origin, now).flows.filter(({ from }) => from === node)
 }
 
-function busiestHeir(story: Story, node: string): number {
-  const inherited = heirs(story, node).reduce((sum, { keys }) => sum + keys, 0)
-  return inherited === 0 ? 0 : (heirs(story, node)[0]?.keys ?? 0) / inherited
+function largestTakeoverShare(story: Story, node: string): number {
+  const inherited = takeoverFlows(story, node).reduce((sum, { keys }) => sum + keys, 0)
+  return inherited === 0 ? 0 : (takeoverFlows(story, node)[0]?.keys ?? 0) / inherited
 }
 
 /** Whether the layout is a ring with one token per node and three replicas per key. */
@@ -44,7 +44,7 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
       bytesPerSecond: 50_000_000,
     },
     rules: [],
-    interventions: [crash('crash', DIE_MS, node), direct('remove', DIE_MS + 60, 'remove', { node: node })],
+    interventions: [crash('crash', DIE_MS, node), orderDirectory('remove', DIE_MS + 60, 'remove', { node: node })],
     durationUs: 1_100 * MS,
     opensAt: (story) => story.at((DIE_MS - 10) * MS),
     press: { label: 'Crash the node', does: 'next' },
@@ -68,8 +68,8 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
       {
         at: (story) => {
           const settled = story.first('settles', undefined, (DIE_MS + 60) * MS)
-          const [heir] = heirs(story, node)
-          return settled === null || heir === undefined || !isPlain(story) || heirs(story, node).length > 1
+          const [heir] = takeoverFlows(story, node)
+          return settled === null || heir === undefined || !isPlain(story) || takeoverFlows(story, node).length > 1
             ? null
             : { ...settled, params: [heir.to, heir.keys, node] }
         },
@@ -92,7 +92,7 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
           feedback: 'With one position, {node} has a single successor, which inherits all of its load.',
         },
       ],
-      answer: (story) => (heirs(story, node).length === 1 ? 1 : null),
+      answer: (story) => (takeoverFlows(story, node).length === 1 ? 1 : null),
     },
     contrast: {
       say: 'The same crash, with 100 virtual nodes per node',
@@ -100,27 +100,27 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
       claims: [
         {
           text: 'Its many small arcs have different successors, so several nodes take over its keys',
-          holds: (story) => heirs(story, node).length >= 3,
+          holds: (story) => takeoverFlows(story, node).length >= 3,
         },
         {
           text: 'No single node inherits the whole load',
-          holds: (story) => busiestHeir(story, node) < 0.7,
+          holds: (story) => largestTakeoverShare(story, node) < 0.7,
         },
       ],
       tradeoff: {
         title: 'Virtual nodes spread a failed node’s load, at the cost of a larger ring.',
         sides: [SINGLE_TOKEN, VIRTUAL_NODES],
         rows: [
-          { measure: (story) => share('Largest share one node inherits', busiestHeir(story, node)) },
+          { measure: (story) => share('Largest share one node inherits', largestTakeoverShare(story, node)) },
           routingEntries,
         ],
       },
     },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'One node takes over everything that it served first',
-        holds: (story) => heirs(story, node).length === 1,
+        holds: (story) => takeoverFlows(story, node).length === 1,
         isUsual: true,
       },
       { text: 'The move ends', holds: (story) => viewOf(story).was === null && viewOf(story).epoch === 3 },
@@ -156,5 +156,5 @@ export const deadNode: Scenario = {
   blurb: 'Six nodes have one ring position each. n3, whose arc contains no keys, crashes.',
   question: 'Which node takes over from n3?',
   beats: unanswered.beats.slice(0, 3),
-  claims: [promisesHold],
+  claims: [guaranteesHold],
 }

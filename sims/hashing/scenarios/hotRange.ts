@@ -1,10 +1,10 @@
 // Most requests go to the latest posts, and range sharding puts those on one node. Splitting that range in the middle
 // only moves the hot spot. The split must divide the hot keys.
 
-import { count, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { count, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import { nodesFor } from '../protocol/layout.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { busiestShare, direct, endingWith, topology, viewOf } from './cluster.ts'
+import { busiestShare, orderDirectory, momentWithValues, topology, viewOf } from './cluster.ts'
 import { HASH_SHARDING, RANGE_SHARDING } from './tradeoffs.ts'
 
 const FIRST_MS = 400
@@ -59,15 +59,15 @@ export const hotRange: Scenario = {
   },
   rules: [],
   interventions: [
-    direct('middle', FIRST_MS, 'split', { key: 'post:105', node: 'n1' }),
-    direct('hot', SECOND_MS, 'split', { key: 'post:114', node: 'n2' }),
+    orderDirectory('middle', FIRST_MS, 'split', { key: 'post:105', node: 'n1' }),
+    orderDirectory('hot', SECOND_MS, 'split', { key: 'post:114', node: 'n2' }),
   ],
   durationUs: END_MS * MS,
   opensAt: (story) => story.at((FIRST_MS - 10) * MS),
   press: { label: 'Split it in the middle', does: 'next' },
   beats: [
     {
-      at: (story) => (isHot(story) ? endingWith(story, FIRST_MS - 10, percent(before(story))) : null),
+      at: (story) => (isHot(story) ? momentWithValues(story, FIRST_MS - 10, percent(before(story))) : null),
       say: 'Each node stores a range of 30 consecutive posts. The one with the latest posts serves {0}% of requests.',
     },
     {
@@ -75,7 +75,7 @@ export const hotRange: Scenario = {
       say: 'Its range is split at {key}. The second half goes to {owner}.',
     },
     {
-      at: (story) => (isHot(story) ? endingWith(story, SECOND_MS - 10, percent(between(story))) : null),
+      at: (story) => (isHot(story) ? momentWithValues(story, SECOND_MS - 10, percent(between(story))) : null),
       say: 'The hot spot has only moved: the new owner of the latest posts serves {0}% of requests.',
     },
     {
@@ -85,7 +85,7 @@ export const hotRange: Scenario = {
     {
       at: (story) =>
         isHot(story) && after(story) < between(story)
-          ? endingWith(story, END_MS - 10, percent(after(story)))
+          ? momentWithValues(story, END_MS - 10, percent(after(story)))
           : null,
       say: 'The busiest node now serves {0}%, until newer posts create the next hot spot.',
     },
@@ -128,7 +128,7 @@ export const hotRange: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'At first one node answers over two thirds', holds: (story) => before(story) > 0.67 },
     { text: 'Split in the middle, one node still does', holds: (story) => between(story) > 0.67 },
     { text: 'Split where it is hot, none does', holds: (story) => after(story) < 0.67 },

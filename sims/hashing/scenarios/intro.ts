@@ -4,10 +4,10 @@ import {
   count,
   MS,
   percent,
-  promisesHold,
+  guaranteesHold,
   read,
   share,
-  type ToldMoment,
+  type NarratedMoment,
   withFields,
 } from '../../../src/kit/index.ts'
 import { NAMED_KEYS_PLAN } from '../protocol/keys.ts'
@@ -38,7 +38,7 @@ const PHASES = {
 type Phase = keyof typeof PHASES
 
 /** The moment at which a phase's keys have finished moving. Null if this run has a different layout at that point. */
-function settled(story: Story, phase: Phase): (ToldMoment & { readonly layout: Layout }) | null {
+function settled(story: Story, phase: Phase): (NarratedMoment & { readonly layout: Layout }) | null {
   const { fromMs, scheme, members, tokens } = PHASES[phase]
   const row = story.first('settles', undefined, fromMs * MS)?.row
   const layout = row === undefined ? undefined : story.node('dir', row, 'directory').disk.view?.now
@@ -47,13 +47,13 @@ function settled(story: Story, phase: Phase): (ToldMoment & { readonly layout: L
 }
 
 /** Returns `moment` if the phase's layout is in effect at that point, otherwise null. */
-function during(story: Story, phase: Phase, moment: ToldMoment | null): ToldMoment | null {
+function during(story: Story, phase: Phase, moment: NarratedMoment | null): NarratedMoment | null {
   const start = settled(story, phase)
   if (start === null || moment === null || moment.row < start.row) return null
   return story.first('announces', ({ row }) => row > start.row && row <= moment.row) ? null : moment
 }
 
-function lookup(story: Story, phase: Phase): ToldMoment | null {
+function lookup(story: Story, phase: Phase): NarratedMoment | null {
   return during(
     story,
     phase,
@@ -66,12 +66,12 @@ function movesBetween(story: Story, from: Phase, to: Phase) {
   return before && after && movesOfLayouts(before.layout, after.layout)
 }
 
-function withMoves(story: Story, from: Phase, to: Phase, momentOf = lookup): ToldMoment | null {
+function withMoves(story: Story, from: Phase, to: Phase, momentOf = lookup): NarratedMoment | null {
   const [moment, moves] = [momentOf(story, to), movesBetween(story, from, to)]
   return moment && moves && withFields(moment, { moved: moves.moved })
 }
 
-function withShares(story: Story, phase: Phase, moment: ToldMoment | null): ToldMoment | null {
+function withShares(story: Story, phase: Phase, moment: NarratedMoment | null): NarratedMoment | null {
   const start = settled(story, phase)
   const placement = start && placementOf(start.layout)
   if (moment === null || placement === null || !isRing(placement)) return null
@@ -79,7 +79,7 @@ function withShares(story: Story, phase: Phase, moment: ToldMoment | null): Told
   return withFields(moment, { max: percent(Math.max(...shares)), min: percent(Math.min(...shares)) })
 }
 
-function joinRequest(story: Story): ToldMoment | null {
+function joinRequest(story: Story): NarratedMoment | null {
   return during(
     story,
     'ring3',
@@ -216,7 +216,7 @@ export const intro: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'With hash mod N, a join moves three quarters of the keys',
       holds: (story) => movesBetween(story, 'mod3', 'mod4')?.moved === 9,

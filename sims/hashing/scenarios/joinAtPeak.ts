@@ -1,13 +1,13 @@
 // A node joins at peak load. Each key transfer occupies both nodes, and client requests queue up meanwhile.
 
-import { duration, MS, promisesHold } from '../../../src/kit/index.ts'
+import { duration, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { endingWith, join, latencies, mean, topology } from './cluster.ts'
+import { momentWithValues, join, latencies, mean, topology } from './cluster.ts'
 
 const JOIN_MS = 400
 
 /** The mean latency during rebalancing divided by the mean latency before it. */
-function hump(story: Story): number {
+function latencyRatio(story: Story): number {
   const begins = (story.first('announces')?.atUs ?? 0) / MS
   const ends = Math.max(
     begins + 60,
@@ -40,7 +40,7 @@ export const joinAtPeak: Scenario = {
   press: { label: 'Let n5 join', does: 'next' },
   beats: [
     {
-      at: (story) => endingWith(story, 390, mean(latencies(story, 50, 390))),
+      at: (story) => momentWithValues(story, 390, mean(latencies(story, 50, 390))),
       say: 'Four nodes serve four busy clients, with a mean latency of {0:ms}.',
     },
     { at: (story) => story.intervention('join'), say: 'n5 asks to join.' },
@@ -63,7 +63,7 @@ export const joinAtPeak: Scenario = {
     claims: [
       {
         text: 'With bandwidth to spare, transfers finish before long queues can build up',
-        holds: (story) => hump(story) < 2,
+        holds: (story) => latencyRatio(story) < 2,
       },
     ],
     tradeoff: {
@@ -79,7 +79,7 @@ export const joinAtPeak: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'While keys move, answers take more than twice as long', holds: (story) => hump(story) > 2 },
+    guaranteesHold,
+    { text: 'While keys move, answers take more than twice as long', holds: (story) => latencyRatio(story) > 2 },
   ],
 }

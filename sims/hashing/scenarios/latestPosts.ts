@@ -1,14 +1,14 @@
 // A query for the latest posts. Hashing spreads them over all nodes, so the query must visit every shard. Range
 // sharding keeps them together.
 
-import { MS, promisesHold } from '../../../src/kit/index.ts'
+import { MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { topology } from './cluster.ts'
 import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from './tradeoffs.ts'
 
 const ASK_MS = 100
 
-function asked(story: Story): number {
+function shardsQueried(story: Story): number {
   return Number(story.first('asksAll')?.fields.shards)
 }
 
@@ -67,7 +67,7 @@ export const latestPosts: Scenario = {
     say: 'The same query, with range sharding: each node stores consecutive posts',
     change: { settings: { scheme: 'ranges' } },
     claims: [
-      { text: 'Adjacent posts are stored together', holds: (story) => asked(story) <= 2 },
+      { text: 'Adjacent posts are stored together', holds: (story) => shardsQueried(story) <= 2 },
       {
         text: 'The query returns the same 12 posts without involving the other shards',
         holds: (story) => found(story) === 12,
@@ -80,8 +80,8 @@ export const latestPosts: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'All six nodes are asked', holds: (story) => asked(story) === 6 },
+    guaranteesHold,
+    { text: 'All six nodes are asked', holds: (story) => shardsQueried(story) === 6 },
     { text: 'The latest tenth of 120 posts is found', holds: (story) => found(story) === 12 },
   ],
 }

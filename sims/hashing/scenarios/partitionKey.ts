@@ -1,10 +1,10 @@
 // Three shard keys, tried in sequence in one run. For queries by user, region is too coarse, post is too fine, and user
 // fits. A different query would need a different key.
 
-import { MS, percent, promisesHold } from '../../../src/kit/index.ts'
+import { MS, percent, guaranteesHold } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import type { Scenario, Story } from '../system.ts'
-import { endingWith, set, topology, viewOf } from './cluster.ts'
+import { momentWithValues, set, topology, viewOf } from './cluster.ts'
 import { shardsPerQuery } from './tradeoffs.ts'
 
 const POST_MS = 400
@@ -13,7 +13,7 @@ const END_MS = 1_800
 const POSTS = 100
 
 /** The number of shards contacted by each query that began in a time range. */
-function asked(story: Story, fromMs: number, untilMs: number): readonly number[] {
+function shardsQueried(story: Story, fromMs: number, untilMs: number): readonly number[] {
   return story.notes
     .filter((note) => note.code === 'asksAll')
     .filter(({ atUs }) => atUs >= fromMs * MS && atUs < untilMs * MS)
@@ -63,7 +63,7 @@ export const partitionKey: Scenario = {
       at: (story) => {
         const times = Math.round(10 * fullestAtStart(story)) / 10
         return times > 2 && viewOf(story).origin.partitionBy === 'region' && story.settings.copies === 1
-          ? endingWith(story, POST_MS - 10, times)
+          ? momentWithValues(story, POST_MS - 10, times)
           : null
       },
       say: 'Sharding by region gives only three distinct values, so one node stores {0} times its fair share.',
@@ -96,7 +96,7 @@ export const partitionKey: Scenario = {
           .filter((note) => note.code === 'changesHands')
           .map(({ fields }) => fields.moved / fields.total)
         return moved.length === 2
-          ? endingWith(story, END_MS - 10, percent(moved[0]!), percent(moved[1]!))
+          ? momentWithValues(story, END_MS - 10, percent(moved[0]!), percent(moved[1]!))
           : null
       },
       say: 'Resharding is expensive: the first change moved {0}% of the keys, and the second {1}%.',
@@ -108,7 +108,7 @@ export const partitionKey: Scenario = {
     claims: [
       {
         text: 'None of these shard keys groups posts by time, so every query fanned out to all six nodes',
-        holds: (story) => asked(story, 0, END_MS).every((nodes) => nodes === 6),
+        holds: (story) => shardsQueried(story, 0, END_MS).every((nodes) => nodes === 6),
       },
     ],
     tradeoff: {
@@ -118,26 +118,26 @@ export const partitionKey: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'By region, one node has more than three times the mean of the keys',
       holds: (story) => fullestAtStart(story) > 3,
     },
     {
       text: 'By region, a query asks one node',
-      holds: (story) => asked(story, 0, POST_MS).every((nodes) => nodes === 1),
+      holds: (story) => shardsQueried(story, 0, POST_MS).every((nodes) => nodes === 1),
     },
     {
       text: 'By post, a query asks all six',
       holds: (story) => {
-        const nodes = asked(story, settledAt(story, POST_MS) + 10, USER_MS)
+        const nodes = shardsQueried(story, settledAt(story, POST_MS) + 10, USER_MS)
         return nodes.length > 0 && nodes.every((count) => count === 6)
       },
     },
     {
       text: 'By user, a query asks one',
       holds: (story) => {
-        const nodes = asked(story, settledAt(story, USER_MS) + 10, END_MS)
+        const nodes = shardsQueried(story, settledAt(story, USER_MS) + 10, END_MS)
         return nodes.length > 0 && nodes.every((count) => count === 1)
       },
     },

@@ -1,9 +1,9 @@
 // One of six nodes is slow. A point read hits it one time in six, but a scatter-gather query hits it every time.
 
 import type { Operation } from '../../../src/kit/index.ts'
-import { MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { endingWith, latencies, slow, topology } from './cluster.ts'
+import { momentWithValues, latencies, slow, topology } from './cluster.ts'
 import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from './tradeoffs.ts'
 
 const SLOW_MS = 300
@@ -57,7 +57,7 @@ export const slowShard: Scenario = {
     {
       at: (story) =>
         queries(story) > reads(story)
-          ? endingWith(story, END_MS - 20, percent(queries(story)), percent(reads(story)))
+          ? momentWithValues(story, END_MS - 20, percent(queries(story)), percent(reads(story)))
           : null,
       say: 'Fan-out amplifies tail latency: {0}% of queries were slow, but only {1}% of point reads.',
     },
@@ -88,7 +88,7 @@ export const slowShard: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Every query is slow', holds: (story) => queries(story) === 1 },
     { text: 'Fewer than half of the reads are', holds: (story) => reads(story) < 0.5 },
   ],

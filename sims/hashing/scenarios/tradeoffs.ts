@@ -1,7 +1,7 @@
 // Columns and rows that several trade-off tables share.
 
 import { count } from '../../../src/kit/index.ts'
-import { isAskedFor } from '../protocol/keys.ts'
+import { matchesQuery } from '../protocol/keys.ts'
 import { keysOf, ownersOf, placementOf } from '../protocol/layout.ts'
 import { isRing } from '../protocol/placement/ring.ts'
 import type { Story } from '../system.ts'
@@ -68,7 +68,7 @@ export const failedRequests = {
 export const latestOnOneShard = {
   measure(story: Story) {
     const { now } = viewOf(story)
-    const latest = keysOf(now).filter((key) => isAskedFor(key, 'recent', '', now.posts))
+    const latest = keysOf(now).filter((key) => matchesQuery(key, 'recent', '', now.posts))
     const counts = now.members.map(({ id }) => latest.filter((key) => ownersOf(now, key)[0] === id).length)
     return count('Latest posts on a single shard', Math.max(...counts), latest.length)
   },

@@ -2,11 +2,11 @@
 // that is either up or down, both succeed or both fail.
 
 import type { Intervention } from '../../../src/kit/index.ts'
-import { count, crash, MS, promisesHold } from '../../../src/kit/index.ts'
+import { count, crash, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import { postName } from '../protocol/keys.ts'
-import { halfDone } from '../protocol/pairs.ts'
+import { listPartialWrites } from '../protocol/pairs.ts'
 import type { Scenario, Story } from '../system.ts'
-import { endingWith, topology } from './cluster.ts'
+import { momentWithValues, topology } from './cluster.ts'
 
 const DIE_MS = 150
 const PAIRS = 24
@@ -29,7 +29,7 @@ const pairs = Array.from(
   }),
 )
 
-const halves = ({ nodes, history }: Story) => halfDone(nodes, history).length
+const halves = ({ nodes, history }: Story) => listPartialWrites(nodes, history).length
 
 export const twoPosts: Scenario = {
   id: 'hashing/two-posts',
@@ -72,7 +72,7 @@ export const twoPosts: Scenario = {
       say: '{node} times out on {key}. Nothing rolls back a write that has already succeeded.',
     },
     {
-      at: (story) => (halves(story) > 0 ? endingWith(story, 990, halves(story)) : null),
+      at: (story) => (halves(story) > 0 ? momentWithValues(story, 990, halves(story)) : null),
       say: '{0} of 24 pairs are only half updated. Atomic writes across shards need a distributed transaction.',
     },
   ],
@@ -98,13 +98,13 @@ export const twoPosts: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Some pairs are half done', holds: (story) => halves(story) > 0, isUsual: true },
     {
       text: 'Whoever was told OK has both posts written',
       holds: ({ nodes, history }) =>
         history.some(({ outcome }) => outcome === 'ok') &&
-        halfDone(nodes, history).every(({ outcome }) => outcome !== 'ok'),
+        listPartialWrites(nodes, history).every(({ outcome }) => outcome !== 'ok'),
     },
   ],
 }

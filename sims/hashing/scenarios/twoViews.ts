@@ -1,7 +1,7 @@
 // A node joins, and one client misses the new cluster map. The two clients route the same key to different nodes. Both
 // get replies, because a node forwards requests for keys it does not own.
 
-import { isolate, MS, promisesHold } from '../../../src/kit/index.ts'
+import { isolate, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import { join, topology } from './cluster.ts'
 
@@ -48,7 +48,7 @@ export const twoViews: Scenario = {
     },
   ],
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'c2 learns of the new cluster map although the directory cannot reach it',
       holds: (story) => story.first('learnsView', ({ node }) => node === 'c2', 200 * MS) !== null,

@@ -1,12 +1,12 @@
 // Ten nodes with one token each. Hashing places the tokens at random, so the arcs are uneven.
 
-import { count, MS, promisesHold } from '../../../src/kit/index.ts'
+import { count, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import { placementOf } from '../protocol/layout.ts'
 import { evenness } from '../protocol/placement/measure.ts'
 import { isRing, ringShares } from '../protocol/placement/ring.ts'
 import type { Scenario, Story } from '../system.ts'
 import { evennessOf } from '../view/balanceMetrics.ts'
-import { endingWith, topology, viewOf } from './cluster.ts'
+import { momentWithValues, topology, viewOf } from './cluster.ts'
 import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const OPENS_MS = 100
@@ -19,7 +19,7 @@ function fullest(story: Story): number {
 }
 
 /** The max/mean ratios of ring share and of key count, rounded for the caption. */
-function mostOf(story: Story): readonly [number, number] {
+function skewRatiosOf(story: Story): readonly [number, number] {
   const keys = evennessOf(viewOf(story).now).maxOverMean
   return [Math.round(10 * fullest(story)) / 10, Math.round(100 * keys) / 100]
 }
@@ -58,7 +58,7 @@ export const unevenRing: Scenario = {
       say: 'A longer arc holds more keys, so its node gets more requests.',
     },
     {
-      at: (story) => (isPlain(story) ? endingWith(story, 390, ...mostOf(story)) : null),
+      at: (story) => (isPlain(story) ? momentWithValues(story, 390, ...skewRatiosOf(story)) : null),
       say: 'The longest arc is {0} times the average, and the largest shard holds {1} times its fair share of keys.',
     },
   ],
@@ -96,7 +96,7 @@ export const unevenRing: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'The fullest node has more than one and a half shares', holds: (story) => fullest(story) > 1.5 },
   ],
 }

@@ -1,10 +1,10 @@
 // One of five machines is much slower but owns as many keys as the others. Lowering its weight moves keys off it, and
 // no other keys move.
 
-import { duration, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { duration, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
-import { direct, endingWith, latencies, mean, newOwners, shareOf, slow, topology, viewOf } from './cluster.ts'
+import { orderDirectory, momentWithValues, latencies, mean, newOwners, shareOf, slow, topology, viewOf } from './cluster.ts'
 import { keysMoved } from './tradeoffs.ts'
 
 const WEIGH_MS = 600
@@ -36,13 +36,13 @@ export const weights: Scenario = {
   topology: topology({ nodes: 5, clients: 4 }),
   settings: { workloadEveryUs: 10 * MS, bytesPerSecond: 50_000_000, clientTimeoutUs: 1_000 * MS },
   rules: [],
-  interventions: [slow('old', 0, 'n1', 20), direct('weigh', WEIGH_MS, 'weigh', { node: 'n1', weight: 0.1 })],
+  interventions: [slow('old', 0, 'n1', 20), orderDirectory('weigh', WEIGH_MS, 'weigh', { node: 'n1', weight: 0.1 })],
   durationUs: END_MS * MS,
   opensAt: (story) => story.at((WEIGH_MS - 10) * MS),
   press: { label: 'Give n1 a tenth of the weight', does: 'next' },
   beats: [
     {
-      at: (story) => endingWith(story, WEIGH_MS - 10, percent(shareOfN1(story).before)),
+      at: (story) => momentWithValues(story, WEIGH_MS - 10, percent(shareOfN1(story).before)),
       say: 'n1 is an old machine that takes 20 ms per request, yet it owns {0}% of the keys.',
     },
     {
@@ -93,7 +93,7 @@ export const weights: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n1 keeps less than half of what it kept',
       holds: (story) => shareOfN1(story).after < shareOfN1(story).before / 2,

@@ -1,10 +1,10 @@
 // Nine nodes in three zones, with each key replicated on three hosts. Those three hosts can still be in the same zone.
 
-import { MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
+import { MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
-import { endingWith, loseDisk, topology, viewOf } from './cluster.ts'
+import { momentWithValues, loseDisk, topology, viewOf } from './cluster.ts'
 import { failedRequests } from './tradeoffs.ts'
 
 const DIE_MS = 300
@@ -72,7 +72,7 @@ export const zoneDies: Scenario = {
     {
       at: (story) =>
         inZoneA(story, 2) > 0 && story.settings.copies === 3
-          ? endingWith(story, 990, percent(inZoneA(story, 2)))
+          ? momentWithValues(story, 990, percent(inZoneA(story, 2)))
           : null,
       say: 'Losing one zone left {0}% of the keys without a quorum.',
     },
@@ -114,7 +114,7 @@ export const zoneDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'More than one key in twenty has lost its majority, and fewer than half',
       holds: (story) => inZoneA(story, 2) > 0.05 && inZoneA(story, 2) < 0.5,

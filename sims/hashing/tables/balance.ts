@@ -23,9 +23,9 @@ export const balance: Table = {
     const keys = keysFor(effort === 'full' ? 100_000 : 10_000)
     return [
       ...POINTS.flatMap((points) => ringRows(points, rings)),
-      row('busiest heir of a dead node, 1 point', heirs(1, rings), 1, 0),
+      row('busiest heir of a dead node, 1 point', sampleTakeoverShare(1, rings), 1, 0),
       // Published as "about a fifth", measured as 0.19.
-      row('busiest heir of a dead node, 100 points', heirs(100, rings), 0.19, 0.015),
+      row('busiest heir of a dead node, 100 points', sampleTakeoverShare(100, rings), 0.19, 0.015),
       moveRow('moved by modulo, 10 to 11 nodes', keys, modulo, 10 / 11),
       moveRow('moved by jump hash, 10 to 11 nodes', keys, jump, 1 / 11),
     ]
@@ -71,12 +71,12 @@ function ringRows(points: (typeof POINTS)[number], rings: number): TableRow[] {
  * Samples the largest fraction of a failed node's keys that one node takes over. With one token per node, it is always
  * 1.
  */
-function heirs(points: number, rings: number): Sample {
-  return overRings(rings, (salt) => heirOf(points, salt))
+function sampleTakeoverShare(points: number, rings: number): Sample {
+  return overRings(rings, (salt) => takeoverShareOf(points, salt))
 }
 
 /** The largest takeover fraction on one ring. Each arc of the failed node goes to the owner of the next token. */
-function heirOf(points: number, salt: number): number {
+function takeoverShareOf(points: number, salt: number): number {
   const before = ringWith(NODES, points, salt)
   const after = placeOnRing(before.members.slice(1), { ...DEFAULT_OPTIONS, ...before.options }, before)
   const [lost = 0, ...was] = ringShares(before)

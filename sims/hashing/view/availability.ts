@@ -1,7 +1,7 @@
 // Finds the keys that no request can read or write under the current faults.
 
-import { counted, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
-import { allOwners, copiesIn, keysOf, type Layout, needed, ownersOf, type View } from '../protocol/layout.ts'
+import { pluralize, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
+import { allOwners, copiesIn, keysOf, type Layout, quorumSizeOf, ownersOf, type View } from '../protocol/layout.ts'
 import { countReached, listEntryNodes } from '../reach.ts'
 import type { PictureView } from '../system.ts'
 
@@ -31,7 +31,7 @@ export function findOutage(view: PictureView, map: View): Outage | null {
 }
 
 export function quorumOf(layout: Layout): number {
-  return Math.max(needed(layout.reads, copiesIn(layout)), needed(layout.writes, copiesIn(layout)))
+  return Math.max(quorumSizeOf(layout.reads, copiesIn(layout)), quorumSizeOf(layout.writes, copiesIn(layout)))
 }
 
 function describeQuorum({ now, was }: View, keys: readonly string[]): string {
@@ -41,5 +41,5 @@ function describeQuorum({ now, was }: View, keys: readonly string[]): string {
       : keys.filter((key) => ownersOf(now, key).some((id) => !ownersOf(was, key).includes(id)))
   if (moving.length === keys.length) return ' (a moving key needs its old and new owners)'
   if (moving.length > 0) return ` (${moving.length} of them moving, which takes both old and new owners)`
-  return copiesIn(now) === 1 ? '' : ` (each needs ${quorumOf(now)} of ${counted(copiesIn(now), 'replica')})`
+  return copiesIn(now) === 1 ? '' : ` (each needs ${quorumOf(now)} of ${pluralize(copiesIn(now), 'replica')})`
 }

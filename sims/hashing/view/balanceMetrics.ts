@@ -4,10 +4,10 @@ import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
 import { listLostKeys } from '../observer/lostKeys.ts'
 import { totalOf } from '../observer/observer.ts'
 import { keysOf, type Layout, movesOfLayouts, ownersOf, type View } from '../protocol/layout.ts'
-import { servedLately } from '../protocol/pace.ts'
-import { type Evenness, evenness, heirsShare, leastMoved } from '../protocol/placement/measure.ts'
+import { recentlyServedCount } from '../protocol/pace.ts'
+import { type Evenness, evenness, maxTakeoverShare, leastMoved } from '../protocol/placement/measure.ts'
 import type { PictureView } from '../system.ts'
-import { isKeeper } from './picture.ts'
+import { isDataNode } from './picture.ts'
 
 /** The current layout, and the one before the latest change. `before` is null if there has been no change. */
 export interface Change {
@@ -20,7 +20,7 @@ export function balanceMetrics({ nodes, nowUs }: PictureView, change: Change): r
   const { before, now } = change
   const moved = before === null ? null : movesOfLayouts(before, now)
   const loads = now.members.map(({ id }) =>
-    servedLately(nodes.filter(isKeeper).find((node) => node.id === id)!.memory, nowUs),
+    recentlyServedCount(nodes.filter(isDataNode).find((node) => node.id === id)!.memory, nowUs),
   )
   const isIdle = loads.every((load) => load === 0)
   return [
@@ -34,7 +34,7 @@ export function balanceMetrics({ nodes, nowUs }: PictureView, change: Change): r
     },
     count('key skew (max/mean)', evennessOf(now).maxOverMean),
     count('load skew (max/mean)', isIdle ? null : evenness(loads, now.members).maxOverMean),
-    ...heirs(change),
+    ...takeoverMetrics(change),
   ]
 }
 
@@ -49,12 +49,12 @@ export function evennessOf(layout: Layout): Evenness {
 }
 
 /** The largest fraction of a departed node's keys that one node took over. Empty if no node left. */
-function heirs({ before, now }: Change): readonly Metric[] {
+function takeoverMetrics({ before, now }: Change): readonly Metric[] {
   const went = (before?.members ?? []).filter(({ id }) => now.members.every((member) => member.id !== id))
   if (before === null || went.length === 0) return []
   const moved = movesOfLayouts(before, now)
   return [
-    share('largest share taken over by one node', Math.max(...went.map(({ id }) => heirsShare(moved, id)))),
+    share('largest share taken over by one node', Math.max(...went.map(({ id }) => maxTakeoverShare(moved, id)))),
   ]
 }
 
@@ -67,7 +67,7 @@ export function spreadMetrics(layout: Layout): readonly Metric[] {
   ]
 }
 
-const DRAWN: ReadonlySet<Layout['scheme']> = new Set(['ring', 'modulo', 'rendezvous', 'jump', 'maglev'])
+const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set(['ring', 'modulo', 'rendezvous', 'jump', 'maglev'])
 
 /**
  * The expected stddev/mean of key counts. Beta(v, (n-1)v) ring shares contribute (n-1)/(nv+1) to its square, and
@@ -79,7 +79,7 @@ export function expectedSpread(
 ): number | null {
   const n = members.length
   const isEven = members.every(({ weight }) => weight === members[0]!.weight)
-  if (!isEven || partitionBy !== 'post' || !DRAWN.has(scheme)) return null
+  if (!isEven || partitionBy !== 'post' || !RANDOM_SCHEMES.has(scheme)) return null
   const points = Math.max(1, Math.round(tokens * members[0]!.weight))
   const square = scheme === 'ring' ? (n - 1) / (n * points + 1) : 0
   return Math.sqrt(square * (1 - 1 / keys) + (n - 1) / keys)

@@ -4,9 +4,9 @@
 import {
   type ArcsPicture,
   hueOf,
-  MAX,
-  type Placing,
-  type PlacingAsk,
+  MAX_PLACEMENT_QUERY,
+  type PlacementSimulator,
+  type PlacementQuery,
   type PlacingPicture,
   type RingNodePicture,
   type RingPicture,
@@ -16,7 +16,7 @@ import { keysOf, type Layout, optionsOf, placedText } from '../protocol/layout.t
 import { murmur3 } from '../protocol/placement/hash.ts'
 import { evenness, leastMoved } from '../protocol/placement/measure.ts'
 import type { Member, Placement, PlacementOptions, Scheme } from '../protocol/placement/placement.ts'
-import { placed, SCHEMES } from '../protocol/placement/schemes.ts'
+import { computePlacement, SCHEMES } from '../protocol/placement/schemes.ts'
 import type { PictureView } from '../system.ts'
 import { viewIn } from './picture.ts'
 import { arcsIn, changeText } from './ringLayouts.ts'
@@ -33,27 +33,27 @@ interface Clusters {
   readonly after: readonly Member[]
 }
 
-export const placing: Placing = (view, ask) => {
+export const placing: PlacementSimulator = (view, ask) => {
   const layout = viewIn(view)?.now ?? null
   const scheme = SCHEMES.find(({ id }) => id === ask.scheme)
   const clusters = layout === null ? null : clustersFor(view, layout, ask)
   if (layout === null || scheme === undefined || clusters === null) return null
   const keys = keysFor(layout, ask)
   const options = optionsFor(layout, ask, clusters, keys)
-  const before = placed(scheme, clusters.before, options)
-  const after = placed(scheme, clusters.after, options, before)
+  const before = computePlacement(scheme, clusters.before, options)
+  const after = computePlacement(scheme, clusters.after, options, before)
   return answer(scheme, options, before.placement, after.placement, keys)
 }
 
 /** Rounds down, and clamps to the range from 1 to `most`. */
-function within(asked: number, most: number): number {
+function clampCount(asked: number, most: number): number {
   return Math.max(1, Math.min(most, Math.floor(asked)))
 }
 
 // Inputs: keys and members.
 
-function clustersFor(view: PictureView, now: Layout, { nodes, change }: PlacingAsk): Clusters | null {
-  const members = nodes === null ? now.members : numbered(within(nodes, MAX.nodes))
+function clustersFor(view: PictureView, now: Layout, { nodes, change }: PlacementQuery): Clusters | null {
+  const members = nodes === null ? now.members : numbered(clampCount(nodes, MAX_PLACEMENT_QUERY.nodes))
   if (change === 'join') return { before: members, after: [...members, nextOf(members)] }
   if (change === 'leave') {
     const gone = members.length >> 1
@@ -90,22 +90,22 @@ function nextOf(members: readonly Member[]): Member {
  */
 function optionsFor(
   layout: Layout,
-  { tokens }: PlacingAsk,
+  { tokens }: PlacementQuery,
   { before, after }: Clusters,
   keys: ManyKeys,
 ): PlacementOptions {
   const most = Math.max(before.length, after.length)
-  const parts = Math.max(layout.parts, PARTS_A_NODE * most)
+  const parts = Math.max(layout.parts, PARTITIONS_PER_NODE * most)
   return {
     ...optionsOf(layout),
-    tokens: tokens === null ? layout.tokens : within(tokens, MAX.tokens),
+    tokens: tokens === null ? layout.tokens : clampCount(tokens, MAX_PLACEMENT_QUERY.tokens),
     parts,
     tableSize: most > FEW_NODES ? 65_537 : optionsOf(layout).tableSize,
     starts: startsOf(layout, keys, parts),
   }
 }
 
-const PARTS_A_NODE = 8
+const PARTITIONS_PER_NODE = 8
 const FEW_NODES = 20
 
 function startsOf(layout: Layout, { count, text }: ManyKeys, parts: number): readonly string[] {
@@ -116,9 +116,9 @@ function startsOf(layout: Layout, { count, text }: ManyKeys, parts: number): rea
 // Caches the most recently requested key hashes, because each scheme is run on the same keys.
 let latest: { readonly name: string; readonly keys: ManyKeys } | null = null
 
-function keysFor(layout: Layout, { keys: asked }: PlacingAsk): ManyKeys {
+function keysFor(layout: Layout, { keys: asked }: PlacementQuery): ManyKeys {
   if (asked === null) return keysOfRun(layout)
-  const count = within(asked, MAX.keys)
+  const count = clampCount(asked, MAX_PLACEMENT_QUERY.keys)
   const name = `${count} ${layout.salt}`
   if (latest?.name !== name) {
     const text = (i: number) => `key:${String(i).padStart(7, '0')}`
@@ -195,7 +195,7 @@ function answer(
     needless: sum(moves.filter(({ from, to }) => stays[from] && stays[to])) / keys.count,
     maxOverMeanBefore: evenness(loads(moved.keysBefore, moved.membersBefore), before.members).maxOverMean,
     ...evenness(loads(moved.keys, moved.members), after.members),
-    heir: heirOf(moved, stays),
+    heir: maxTakeoverShareOf(moved, stays),
     ring: {
       scheme: scheme.title,
       schemeBefore: scheme.title,
@@ -205,8 +205,8 @@ function answer(
       ),
       isMoving: false,
       nodes: ids.map((id, i) => nodePicture(id, i, after.members, moved)),
-      arcs: given(arcsIn(scheme.id, after, parts, index)),
-      arcsBefore: given(arcsIn(scheme.id, before, parts, index)),
+      arcs: copyArcs(arcsIn(scheme.id, after, parts, index)),
+      arcsBefore: copyArcs(arcsIn(scheme.id, before, parts, index)),
       ranges: null,
       keys: [],
       flights: [],
@@ -221,7 +221,7 @@ function answer(
 }
 
 /** Copies the arrays, because two placements may share them and the result is handed over to the caller. */
-function given(arcs: ArcsPicture | null): ArcsPicture | null {
+function copyArcs(arcs: ArcsPicture | null): ArcsPicture | null {
   return arcs && { ...arcs, until: Uint32Array.from(arcs.until), owner: Uint16Array.from(arcs.owner) }
 }
 
@@ -253,7 +253,7 @@ function idsOf(before: readonly Member[], after: readonly Member[]): readonly st
 }
 
 /** The largest fraction of the departed nodes' keys that any single node takes over. Null if they held none. */
-function heirOf({ moves, membersBefore, keysBefore }: Moved, stays: readonly boolean[]): number | null {
+function maxTakeoverShareOf({ moves, membersBefore, keysBefore }: Moved, stays: readonly boolean[]): number | null {
   const gone = membersBefore.filter((node) => !stays[node])
   const total = gone.reduce((sum, node) => sum + keysBefore[node]!, 0)
   if (total === 0) return null

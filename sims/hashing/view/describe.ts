@@ -1,6 +1,6 @@
 // How each message is drawn and described.
 
-import { counted, describeMessages, type NodeId } from '../../../src/kit/index.ts'
+import { pluralize, describeMessages, type NodeId } from '../../../src/kit/index.ts'
 import type { Store, StoreMessage } from '../protocol/messages.ts'
 
 type Batch = Extract<StoreMessage, { type: 'Digest' | 'Want' | 'Data' }>
@@ -70,7 +70,7 @@ export const { describe, look, arrival } = describeMessages<StoreMessage>(
     Scanned: {
       mark: 'reply',
       details: (m) => `#${m.n} count=${m.count}`,
-      caption: (m) => counted(m.count, 'post'),
+      caption: (m) => pluralize(m.count, 'post'),
     },
     Read: { mark: 'request', caption: readCaption },
     ReadReply: { mark: 'reply', caption: (m) => (m.value === null ? 'not found' : `value ${m.value}`) },
@@ -80,19 +80,19 @@ export const { describe, look, arrival } = describeMessages<StoreMessage>(
     Digest: {
       mark: 'granted',
       details: batchDetails,
-      caption: (m) => `list: ${counted(m.count, 'key')}`,
+      caption: (m) => `list: ${pluralize(m.count, 'key')}`,
       arrival: staleBatch,
     },
     Want: {
       mark: 'vote',
       details: batchDetails,
-      caption: (m) => `fetch ${counted(m.count, 'key')}`,
+      caption: (m) => `fetch ${pluralize(m.count, 'key')}`,
       fullCaption: (m) => `fetch ${nameKeys(m.keys)}`,
     },
     Data: {
       mark: 'granted',
       details: batchDetails,
-      caption: (m) => `move ${counted(m.count, 'key')}`,
+      caption: (m) => `move ${pluralize(m.count, 'key')}`,
       fullCaption: (m) => `move ${nameKeys(m.records.map(({ key }) => key))}`,
       arrival: staleBatch,
     },

@@ -1,6 +1,6 @@
 // "See as one node": a node's own card, from its own state and without the observer's verdicts.
 
-import { hueOf, type KnownNode, PLAIN } from '../../../src/kit/index.ts'
+import { hueOf, type KnownNode, PLAIN_NODE } from '../../../src/kit/index.ts'
 import type { Knowing, OwnPast } from '../system.ts'
 import { NO_VERDICTS } from './copies.ts'
 import {
@@ -8,7 +8,7 @@ import {
   drawCache,
   drawDatabase,
   drawDirectory,
-  isKeeper,
+  isDataNode,
   label,
   untilRetry,
 } from './picture.ts'
@@ -18,7 +18,7 @@ import { drawStore } from './storeCard.ts'
 export const knowing: Knowing = { self }
 
 function self({ self: node, nodes, settings, nowUs }: OwnPast): KnownNode {
-  const hue = hueOf(nodes.filter(isKeeper).findIndex(({ id }) => id === node.id) + 1)
+  const hue = hueOf(nodes.filter(isDataNode).findIndex(({ id }) => id === node.id) + 1)
   switch (node.process) {
     case 'store': {
       const keyLines = countKeyLines(node.disk.view?.now.keys, settings)
@@ -39,7 +39,7 @@ function self({ self: node, nodes, settings, nowUs }: OwnPast): KnownNode {
           ? `has map ${memory.view.epoch}`
           : 'client'
       return {
-        ...PLAIN,
+        ...PLAIN_NODE,
         glyph: 'client',
         letter: 'c',
         caption,

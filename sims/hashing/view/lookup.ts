@@ -1,6 +1,6 @@
 // Explains how a layout finds a key's node: in general, and for the request in progress.
 
-import { counted, type RingPicture } from '../../../src/kit/index.ts'
+import { pluralize, type RingPicture } from '../../../src/kit/index.ts'
 import { copiesIn, hashOf, type Layout, ownersOf, placementOf } from '../protocol/layout.ts'
 import { isRing } from '../protocol/placement/ring.ts'
 import { schemeOf } from '../protocol/placement/schemes.ts'
@@ -48,7 +48,7 @@ function describeReplicas(layout: Layout, noun: string): string | null {
   const count = copiesIn(layout) - 1
   if (count === 0) return null
   if (members.some(({ shard }) => shard !== undefined)) return 'the other nodes of its shard'
-  const next = `the next ${count === 1 ? noun : counted(count, noun)}`
+  const next = `the next ${count === 1 ? noun : pluralize(count, noun)}`
   return isSpread && members.some(({ id, domain }) => domain !== id)
     ? `${next}, one per ${apart} if possible`
     : next

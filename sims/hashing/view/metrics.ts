@@ -1,29 +1,29 @@
 // The store's metrics: balance, key movement, misses, query fan-out and latency.
 
 import {
-  type Answers,
-  answered,
-  answersTo,
+  type ResponseTimes,
+  answeredMetric,
+  responseTimesOf,
   count,
   harm,
   isDone,
   type Metric,
   type Operation,
   share,
-  within,
+  latencyPercentile,
 } from '../../../src/kit/index.ts'
 import { totalOf } from '../observer/observer.ts'
 import type { CacheMemory } from '../protocol/cache.ts'
-import { lately, perSecond } from '../protocol/pace.ts'
-import { halfDone } from '../protocol/pairs.ts'
+import { recentCountOf, perSecond } from '../protocol/pace.ts'
+import { listPartialWrites } from '../protocol/pairs.ts'
 import type { PictureView } from '../system.ts'
 import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './balanceMetrics.ts'
 import { viewIn } from './picture.ts'
-import { beforeOf } from './ringPicture.ts'
+import { previousLayoutOf } from './ringPicture.ts'
 
 /** The window for latency metrics. It is short, so that a spike is visible while it lasts. */
-const LATELY_US = 500_000
-const LATELY = 'last 500 ms'
+const LATENCY_WINDOW_US = 500_000
+const LATENCY_WINDOW_LABEL = 'last 500 ms'
 
 export function metrics(view: PictureView): readonly Metric[] {
   return [writesAnswered(view), ...pairs(view), ...hits(view), ...placementMetrics(view)]
@@ -31,7 +31,7 @@ export function metrics(view: PictureView): readonly Metric[] {
 
 function pairs({ nodes, history }: PictureView): readonly Metric[] {
   return history.some(({ f }) => f === 'both')
-    ? [harm('partial writes', halfDone(nodes, history).length)]
+    ? [harm('partial writes', listPartialWrites(nodes, history).length)]
     : []
 }
 
@@ -39,7 +39,7 @@ function pairs({ nodes, history }: PictureView): readonly Metric[] {
 function placementMetrics(all: PictureView): readonly Metric[] {
   const view = viewIn(all)
   if (view === null) return [...queries(all), ...latencies(all)]
-  const change = { before: beforeOf(all, view), now: view.now }
+  const change = { before: previousLayoutOf(all, view), now: view.now }
   return [
     ...balanceMetrics(all, change),
     ...queries(all),
@@ -54,7 +54,7 @@ function placementMetrics(all: PictureView): readonly Metric[] {
 /** Counts only single-key and two-key writes, not queries. */
 function writesAnswered({ history, nowUs }: PictureView): Metric {
   const writes = history.filter(({ f }) => f === 'write' || f === 'both')
-  return answered('writes answered', answersTo(writes, nowUs))
+  return answeredMetric('writes answered', responseTimesOf(writes, nowUs))
 }
 
 /** The overall and recent cache hit ratios, and the load on the database. */
@@ -71,8 +71,8 @@ function hits({ nodes, nowUs, truth }: PictureView): readonly Metric[] {
     share(
       'recent hit ratio',
       ratio(
-        sum(({ hitPace }) => lately(hitPace, nowUs)),
-        sum(({ readPace }) => lately(readPace, nowUs)),
+        sum(({ hitPace }) => recentCountOf(hitPace, nowUs)),
+        sum(({ readPace }) => recentCountOf(readPace, nowUs)),
       ),
     ),
     count('database load (req/s)', database === null ? null : perSecond(database.pace, nowUs)),
@@ -94,26 +94,26 @@ function queries(view: PictureView): readonly Metric[] {
   if (asked === 0) return []
   return [
     count('shards per query', asked),
-    within(
-      `query p99, ${LATELY}`,
+    latencyPercentile(
+      `query p99, ${LATENCY_WINDOW_LABEL}`,
       0.99,
-      answeredLately(view, ({ f }) => f === 'query'),
+      recentAnswers(view, ({ f }) => f === 'query'),
     ),
   ]
 }
 
 function latencies(view: PictureView): readonly Metric[] {
-  const answers = answeredLately(view, () => true)
-  return [within(`latency p50, ${LATELY}`, 0.5, answers), within(`latency p99, ${LATELY}`, 0.99, answers)]
+  const answers = recentAnswers(view, () => true)
+  return [latencyPercentile(`latency p50, ${LATENCY_WINDOW_LABEL}`, 0.5, answers), latencyPercentile(`latency p99, ${LATENCY_WINDOW_LABEL}`, 0.99, answers)]
 }
 
 /** Reply statistics for the matching operations that ended within the window or are still pending. */
-function answeredLately(
+function recentAnswers(
   { history, nowUs }: PictureView,
   isMeant: (operation: Operation) => boolean,
-): Answers {
-  const isLate = ({ completedUs }: Operation) => completedUs === null || completedUs > nowUs - LATELY_US
-  return answersTo(
+): ResponseTimes {
+  const isLate = ({ completedUs }: Operation) => completedUs === null || completedUs > nowUs - LATENCY_WINDOW_US
+  return responseTimesOf(
     history.filter((operation) => isMeant(operation) && isLate(operation)),
     nowUs,
   )

@@ -2,7 +2,7 @@
 
 import {
   CLIENT,
-  counted,
+  pluralize,
   counterPart,
   type DrawnNode,
   type Hue,
@@ -10,11 +10,11 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
-  PLAIN,
+  PLAIN_NODE,
   type TablePicture,
   type TableRowPicture,
-  told,
-  waiting,
+  lastResultCaption,
+  waitingCaption,
 } from '../../../src/kit/index.ts'
 import { namedKeys } from '../protocol/keys.ts'
 import { copiesIn, hashOf, type Layout, ownersOf, placedText, type View } from '../protocol/layout.ts'
@@ -43,11 +43,11 @@ export function viewIn({ nodes }: PictureView): View | null {
 
 /** A node has the same hue on its card and on the ring. */
 export function hueOfNode(view: PictureView, id: NodeId): Hue {
-  const nodes = view.nodes.filter(isKeeper)
+  const nodes = view.nodes.filter(isDataNode)
   return hueOf(nodes.findIndex((node) => node.id === id) + 1)
 }
 
-export function isKeeper<N extends { readonly process: string }>(
+export function isDataNode<N extends { readonly process: string }>(
   node: N,
 ): node is N & { readonly process: 'store' | 'cache' } {
   return node.process === 'store' || node.process === 'cache'
@@ -99,15 +99,15 @@ function countQueued({ inFlight, nowUs }: PictureView, id: NodeId): number {
 export function drawCache({ memory }: NodeView<'cache'>, hue: Hue): DrawnNode {
   const keys = Object.keys(memory?.entries ?? {}).length
   const pending = memory?.misses.length ?? 0
-  const status = pending > 0 ? `waits for the database: ${counted(pending, 'key')}` : null
+  const status = pending > 0 ? `waits for the database: ${pluralize(pending, 'key')}` : null
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'participant',
     letter: 'C',
     role: 'cache',
     hue,
     value: shortKeyCount(keys),
-    caption: memory === null ? 'crashed' : counted(keys, 'key'),
+    caption: memory === null ? 'crashed' : pluralize(keys, 'key'),
     detail: memory === null ? 'its cached values are gone' : status,
     headline: counterPart('misses', memory && memory.reads - memory.hits),
     parts: [counterPart('in memory', memory && keys), counterPart('hits', memory?.hits)],
@@ -118,7 +118,7 @@ export function drawDirectory(node: NodeView<'directory'>): DrawnNode {
   const { view } = node.disk
   const caption = view === null ? 'no map' : `map ${view.epoch}, ${view.now.members.length} members`
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'coordinator',
     letter: 'D',
     role: 'directory',
@@ -135,7 +135,7 @@ export function drawDirectory(node: NodeView<'directory'>): DrawnNode {
 
 export function drawDatabase({ memory }: NodeView<'database'>, queued: number): DrawnNode {
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'coordinator',
     letter: 'B',
     role: 'database',
@@ -150,8 +150,8 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView, latestEpo
   if (memory === null) return CLIENT
   const { task, finished } = memory
   const detail = describeClientStatus(memory, latestEpoch)
-  if (task !== null) return { ...CLIENT, caption: waiting(label(task), task.operation, 0, view), detail }
-  return { ...CLIENT, ...told(finished?.operation, view, label, answer), detail }
+  if (task !== null) return { ...CLIENT, caption: waitingCaption(label(task), task.operation, 0, view), detail }
+  return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer), detail }
 }
 
 /** "post:033=7", "read post:033", "count recent" */

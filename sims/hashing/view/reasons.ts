@@ -2,14 +2,14 @@
 
 import {
   canTalk,
-  counted,
+  pluralize,
   isCut,
   listNodes,
   milliseconds,
   type NodeId,
   nodesRunning,
 } from '../../../src/kit/index.ts'
-import { copiesIn, fence, isMember, type View } from '../protocol/layout.ts'
+import { copiesIn, fencingQuorumOf, isMember, type View } from '../protocol/layout.ts'
 import { listEntryNodes } from '../reach.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { quorumOf } from './availability.ts'
@@ -63,7 +63,7 @@ function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): 
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
   if (lastOutcome === 'ok' && !memory.task?.attempts) return undefined
   const { clientTimeoutUs, clientRetries } = view.settings
-  return `${id} waits ${milliseconds(clientTimeoutUs)} ms for each reply, and gives up after ${counted(clientRetries + 1, 'timeout')}`
+  return `${id} waits ${milliseconds(clientTimeoutUs)} ms for each reply, and gives up after ${pluralize(clientRetries + 1, 'timeout')}`
 }
 
 function explainDirectory(
@@ -120,7 +120,7 @@ function explainTransfer({ id, disk: { view }, memory }: NodeView<'store'>): str
   if (!pull || pull.isReady || pull.silences === 0 || !view?.was) return undefined
   const silent = listSilentSources(pull)
   const { length } = view.was.members
-  const needed = length - copiesIn(view.was) + fence(view.was)
+  const needed = length - copiesIn(view.was) + fencingQuorumOf(view.was)
   const need =
     silent.length <= length - needed
       ? `${id} asked for keys that have not arrived`

@@ -13,7 +13,7 @@ import {
   placedText,
   placementOf,
 } from '../protocol/layout.ts'
-import { lidsOf } from '../protocol/placement/bounded.ts'
+import { loadLimitsOf } from '../protocol/placement/bounded.ts'
 import {
   countsOf,
   evenness,
@@ -24,10 +24,10 @@ import {
 } from '../protocol/placement/measure.ts'
 import type { Placement, SchemeId } from '../protocol/placement/placement.ts'
 import { isRing } from '../protocol/placement/ring.ts'
-import { placed, SCHEMES, schemeOf } from '../protocol/placement/schemes.ts'
+import { computePlacement, SCHEMES, schemeOf } from '../protocol/placement/schemes.ts'
 
 /** The parts of the ring picture that depend only on the layouts. */
-export type Laid = Pick<
+export type RingLayoutParts = Pick<
   RingPicture,
   | 'scheme'
   | 'schemeBefore'
@@ -42,18 +42,18 @@ export type Laid = Pick<
 > & { readonly keys: readonly Omit<RingPicture['keys'][number], 'held'>[] }
 
 // Layouts are immutable, so the result is memoized for each pair.
-const LAID = new WeakMap<Layout, { readonly before: Layout | null; readonly laid: Laid }>()
+const LAYOUT_PARTS_CACHE = new WeakMap<Layout, { readonly before: Layout | null; readonly laid: RingLayoutParts }>()
 
 /** `ids` lists the nodes in the order in which the picture shows them. */
-export function laidOut(before: Layout | null, now: Layout, ids: readonly string[]): Laid {
-  const known = LAID.get(now)
+export function ringLayoutPartsOf(before: Layout | null, now: Layout, ids: readonly string[]): RingLayoutParts {
+  const known = LAYOUT_PARTS_CACHE.get(now)
   if (known !== undefined && known.before === before) return known.laid
   const laid = layOut(before, now, ids)
-  LAID.set(now, { before, laid })
+  LAYOUT_PARTS_CACHE.set(now, { before, laid })
   return laid
 }
 
-function layOut(before: Layout | null, now: Layout, ids: readonly string[]): Laid {
+function layOut(before: Layout | null, now: Layout, ids: readonly string[]): RingLayoutParts {
   const index = (id: string) => ids.indexOf(id)
   const indices = (layout: Layout, key: string) => ownersOf(layout, key).map(index)
   const keys = keysOf(now)
@@ -61,7 +61,7 @@ function layOut(before: Layout | null, now: Layout, ids: readonly string[]): Lai
   return {
     scheme: schemeOf(now.scheme).title,
     schemeBefore: before === null ? null : schemeOf(before.scheme).title,
-    change: before === null ? null : (changeText(before, now) ?? finerText(before, now)),
+    change: before === null ? null : (changeText(before, now) ?? settingChangeText(before, now)),
     arcs: arcsOf(now, index),
     arcsBefore: before === null ? null : arcsOf(before, index),
     ranges: rangesOf(now, index),
@@ -91,8 +91,8 @@ export function changeText(before: Change, now: Change): string | null {
     before.members.some((was) => was.id === id && was.weight !== weight),
   )
   const parts = [
-    ...(came.length === 0 ? [] : [verbed(came, 'joins', 'join')]),
-    ...(left.length === 0 ? [] : [verbed(left, 'leaves', 'leave')]),
+    ...(came.length === 0 ? [] : [withVerb(came, 'joins', 'join')]),
+    ...(left.length === 0 ? [] : [withVerb(left, 'leaves', 'leave')]),
     ...weighed.map(({ id, weight }) => `${id} has weight ${weight}`),
     ...(before.scheme === now.scheme
       ? []
@@ -109,7 +109,7 @@ const BY_TEXT: Readonly<Record<Layout['partitionBy'], string>> = {
 }
 
 /** Describes a change that leaves the members and the scheme the same. */
-function finerText(before: Layout, now: Layout): string {
+function settingChangeText(before: Layout, now: Layout): string {
   if (before.partitionBy !== now.partitionBy) return `${BY_TEXT[now.partitionBy]} is the shard key now`
   if (before.tokens !== now.tokens)
     return `a node has ${many(now.tokens, 'virtual node')}, not ${before.tokens}`
@@ -127,7 +127,7 @@ function uncapitalised(text: string): string {
   return text.slice(0, 1).toLowerCase() + text.slice(1)
 }
 
-function verbed(ids: readonly string[], one: string, many: string): string {
+function withVerb(ids: readonly string[], one: string, many: string): string {
   return ids.length === 1 ? `${ids[0]} ${one}` : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)} ${many}`
 }
 
@@ -157,10 +157,10 @@ export function arcsIn(
 }
 
 /** The maximum fraction of the ring that a member may own. Null unless the scheme is bounded loads. */
-export function lidOf({ scheme, members, parts, epsilon }: Layout, id: string): number | null {
+export function loadLimitShareOf({ scheme, members, parts, epsilon }: Layout, id: string): number | null {
   const member = members.findIndex((one) => one.id === id)
   if (scheme !== 'bounded' || member < 0) return null
-  return Math.min(1, lidsOf(members, parts, epsilon)[member]! / parts)
+  return Math.min(1, loadLimitsOf(members, parts, epsilon)[member]! / parts)
 }
 
 function rangesOf({ scheme, deal }: Layout, index: (id: string) => number): RingPicture['ranges'] {
@@ -179,8 +179,8 @@ function schemesOf(
   )
   const options = { ...optionsOf(now), starts: evenStarts(now.posts, now.partitionBy, now.parts, now.keys) }
   return SCHEMES.map((scheme): RingSchemePicture => {
-    const first = before === null ? null : placed(scheme, before.members, options)
-    const { placement } = placed(scheme, now.members, options, first)
+    const first = before === null ? null : computePlacement(scheme, before.members, options)
+    const { placement } = computePlacement(scheme, now.members, options, first)
     const loads = countsOf(ownersOfKeys(placement, hashed), now.members.length)
     return {
       id: scheme.id,

@@ -9,22 +9,22 @@ import type {
 } from '../../../src/kit/index.ts'
 import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
-import { servedLately } from '../protocol/pace.ts'
+import { recentlyServedCount } from '../protocol/pace.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { findOutage, type Outage } from './availability.ts'
 import { verdictsOf } from './copies.ts'
 import { describeLookup, describeRule } from './lookup.ts'
-import { hueOfNode, isKeeper } from './picture.ts'
-import { type Laid, laidOut, lidOf } from './ringLayouts.ts'
+import { hueOfNode, isDataNode } from './picture.ts'
+import { type RingLayoutParts, ringLayoutPartsOf, loadLimitShareOf } from './ringLayouts.ts'
 
-type Keeper = NodeView<'store' | 'cache'>
+type DataNode = NodeView<'store' | 'cache'>
 
 /** `view` is the latest cluster map. */
 export function ringOf(all: PictureView, view: View | null): RingPicture | null {
   if (view === null) return null
-  const keepers = all.nodes.filter(isKeeper)
-  const before = beforeOf(all, view)
-  const laid = laidOut(
+  const keepers = all.nodes.filter(isDataNode)
+  const before = previousLayoutOf(all, view)
+  const laid = ringLayoutPartsOf(
     before,
     view.now,
     keepers.map(({ id }) => id),
@@ -39,16 +39,16 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
     keys: locateKeys(all, keepers, outage, laid),
     ...(outage !== null && { outageReason: outage.reason }),
     flights: flightsOf(all, keepers, laid),
-    behind: behindOf(all, keepers, view, laid),
+    behind: listOutdatedViews(all, keepers, view, laid),
     keyBytes: keepers.every(({ process }) => process === 'cache') ? null : all.settings.recordBytes,
   }
 }
 
 function locateKeys(
   all: PictureView,
-  keepers: readonly Keeper[],
+  keepers: readonly DataNode[],
   outage: Outage | null,
-  { keys }: Laid,
+  { keys }: RingLayoutParts,
 ): RingPicture['keys'] {
   const { isLost } = verdictsOf(all)
   const contents = keepers.map((node) =>
@@ -66,7 +66,7 @@ function locateKeys(
  * The layout before the latest change. A cache tier's map has no previous layout, so the observer's latest layout is
  * used until the observer has seen this map.
  */
-export function beforeOf({ nodes, truth }: PictureView, view: View): Layout | null {
+export function previousLayoutOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was
   const { epoch, layout, before } = truth
   const isCache = nodes.some(({ process }) => process === 'cache')
@@ -75,10 +75,10 @@ export function beforeOf({ nodes, truth }: PictureView, view: View): Layout | nu
 
 function nodePicture(
   all: PictureView,
-  { id, up, process, disk, memory }: Keeper,
+  { id, up, process, disk, memory }: DataNode,
   index: number,
   now: Layout,
-  { keys, schemeBefore }: Laid,
+  { keys, schemeBefore }: RingLayoutParts,
 ): RingNodePicture {
   return {
     id,
@@ -86,24 +86,24 @@ function nodePicture(
     weight: now.members.find((member) => member.id === id)?.weight ?? 0,
     isMember: isMember(now, id),
     isUp: up,
-    lid: lidOf(now, id),
+    lid: loadLimitShareOf(now, id),
     keys: keys.filter(({ owners }) => owners[0] === index).length,
     keysBefore: schemeBefore === null ? null : keys.filter((key) => key.ownersBefore[0] === index).length,
     held: process === 'store' ? Object.keys(disk.data).length : 0,
-    load: servedLately(memory, all.nowUs),
+    load: recentlyServedCount(memory, all.nowUs),
   }
 }
 
 /** The clients and nodes whose outdated view routes at least one key differently. */
-function behindOf(
+function listOutdatedViews(
   { nodes }: PictureView,
-  keepers: readonly Keeper[],
+  keepers: readonly DataNode[],
   { epoch }: View,
-  { keys }: Laid,
+  { keys }: RingLayoutParts,
 ): readonly RingBehindPicture[] {
   return nodes.flatMap((node) => {
     const view = viewOf(node)
-    if (view === null || view.epoch === epoch || isBare(view.now)) return []
+    if (view === null || view.epoch === epoch || lacksPartitionTable(view.now)) return []
     const owners = keys.map(({ key }) => keepers.findIndex(({ id }) => id === ownersOf(view.now, key)[0]))
     const isOtherwise = keys.some((key, i) => key.owners[0] !== owners[i])
     return isOtherwise ? [{ who: node.id, says: `map ${view.epoch}`, owners }] : []
@@ -116,15 +116,15 @@ function viewOf({ process, disk, memory }: NodeView): View | null {
 }
 
 /** Whether this is a client's copy of a directory layout, which lacks the partition table and so locates no keys. */
-function isBare({ scheme, deal }: Layout): boolean {
+function lacksPartitionTable({ scheme, deal }: Layout): boolean {
   return scheme === 'directory' && deal?.owners.length === 0
 }
 
 /** The keys being transferred: in messages that are in flight or queued at the recipient. */
 function flightsOf(
   { inFlight }: PictureView,
-  keepers: readonly Keeper[],
-  { keys }: Laid,
+  keepers: readonly DataNode[],
+  { keys }: RingLayoutParts,
 ): readonly RingFlightPicture[] {
   const node = (id: string) => keepers.findIndex((keeper) => keeper.id === id)
   return inFlight.flatMap(({ from, to, message, sentUs, arrivesUs }) => {

@@ -1,6 +1,6 @@
 // The last line of each card: what the node is waiting for, or what is wrong with its data.
 
-import { counted, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { pluralize, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/clientState.ts'
 import { allOwners, isMember, type View } from '../protocol/layout.ts'
 import { targetOf } from '../protocol/routing.ts'
@@ -34,7 +34,7 @@ export function describeStoreStatus(
     describeReport(memory, isAwaited, retryInUs) ??
     describeAbsentKeys(copies) ??
     describeQueue(queued) ??
-    describeWish(id, disk.view, disk.hasLeft) ??
+    describeMembershipRequest(id, disk.view, disk.hasLeft) ??
     describeOldMap(disk.view, latestEpoch) ??
     describeHints(disk) ??
     describeQuorum(disk.view, memory) ??
@@ -49,8 +49,8 @@ function count(copies: readonly Copy[], state: CopyState): number {
 function describeCrashed({ data }: Disk, copies: readonly Copy[]): string | null {
   const [held, lost, incoming] = [Object.keys(data).length, count(copies, 'lost'), count(copies, 'incoming')]
   if (lost > 0) return describeAbsentKeys(copies)
-  if (held > 0) return `${counted(held, 'key')} on disk, unreachable`
-  return incoming > 0 ? `down before ${counted(incoming, 'key')} arrived` : null
+  if (held > 0) return `${pluralize(held, 'key')} on disk, unreachable`
+  return incoming > 0 ? `down before ${pluralize(incoming, 'key')} arrived` : null
 }
 
 export function listSilentSources({ sources }: Pull): NodeId[] {
@@ -79,15 +79,15 @@ function formatSeconds(us: number): string {
 
 function describeAbsentKeys(copies: readonly Copy[]): string | null {
   const [lost, missing] = [count(copies, 'lost'), count(copies, 'missing') + count(copies, 'incoming')]
-  if (lost > 0) return `${counted(lost, 'key')} lost: no copy is left`
-  return missing > 0 ? `${counted(missing, 'key')} missing from its disk` : null
+  if (lost > 0) return `${pluralize(lost, 'key')} lost: no copy is left`
+  return missing > 0 ? `${pluralize(missing, 'key')} missing from its disk` : null
 }
 
 export function describeQueue(queued: number): string | null {
   return queued > 1 ? `${queued} requests in its queue` : null
 }
 
-function describeWish(id: NodeId, { now }: View, hasLeft: boolean): string | null {
+function describeMembershipRequest(id: NodeId, { now }: View, hasLeft: boolean): string | null {
   if (hasLeft !== isMember(now, id)) return null
   return `asks the directory to ${hasLeft ? 'leave' : 'join'}`
 }
@@ -98,7 +98,7 @@ function describeOldMap({ epoch }: View, latestEpoch: number): string | null {
 
 function describeHints({ hints }: Disk): string | null {
   if (hints.length === 0) return null
-  return `holds ${counted(hints.length, 'hint')} for ${listFew([...new Set(hints.map(({ to }) => to))])}`
+  return `holds ${pluralize(hints.length, 'hint')} for ${listFew([...new Set(hints.map(({ to }) => to))])}`
 }
 
 function describeQuorum(view: View, { ops }: Memory): string | null {
@@ -110,8 +110,8 @@ function describeQuorum(view: View, { ops }: Memory): string | null {
 
 function describeHeldKeys(copies: readonly Copy[]): string | null {
   const [stale, leaving] = [count(copies, 'stale'), copies.filter(({ to }) => to !== undefined).length]
-  if (leaving > 0) return `keeps ${counted(leaving, 'key')} until the move ends`
-  return stale > 0 ? `lacks the latest write of ${counted(stale, 'key')}` : null
+  if (leaving > 0) return `keeps ${pluralize(leaving, 'key')} until the move ends`
+  return stale > 0 ? `lacks the latest write of ${pluralize(stale, 'key')}` : null
 }
 
 export function describeDirectoryStatus({ disk: { view }, memory }: NodeView<'directory'>): string | null {

@@ -1,13 +1,13 @@
 // A store's card: the keys on its disk and those that it lacks, by name or as counts.
 
 import {
-  counted,
+  pluralize,
   counterPart,
   type DrawnNode,
   type Hue,
   type NodeId,
   type PartValue,
-  PLAIN,
+  PLAIN_NODE,
   percent,
   queuePart,
 } from '../../../src/kit/index.ts'
@@ -40,13 +40,13 @@ export function drawStore(node: NodeView<'store'>, context: StoreContext): Drawn
   const role = describeRole(node, context.latestEpoch)
   const isSpare = role === 'spare' && copies.length === 0
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'participant',
     letter: 'S',
     hue: context.hue,
     role,
     value: shortKeyCount(held),
-    caption: node.memory === null ? 'crashed' : isSpare ? 'not a member' : counted(held, 'key'),
+    caption: node.memory === null ? 'crashed' : isSpare ? 'not a member' : pluralize(held, 'key'),
     detail: describeStoreStatus(node, copies, context) ?? describeWeight(node),
     isBroken: copies.some(({ state }) => state === 'lost'),
     ...(isSpare && { isOutside: true }),
@@ -56,7 +56,7 @@ export function drawStore(node: NodeView<'store'>, context: StoreContext): Drawn
 
 /** At most eight characters fit on a tiny card. */
 export function shortKeyCount(keys: number): string {
-  return keys < 1_000 ? counted(keys, 'key') : String(keys)
+  return keys < 1_000 ? pluralize(keys, 'key') : String(keys)
 }
 
 function drawKeys(

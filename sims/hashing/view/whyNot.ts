@@ -2,24 +2,24 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
-  listed,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
+  joinWithAnd,
   type Message,
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import { allOwners, isMember, needed, type View } from '../protocol/layout.ts'
+import { allOwners, isMember, quorumSizeOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
-import { slack } from '../protocol/transfer.ts'
+import { maxSilentSources } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
-import { isKeeper, viewIn } from './picture.ts'
+import { isDataNode, viewIn } from './picture.ts'
 
 type Answer = WhyNotQuestion['answer']
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
@@ -39,7 +39,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   const { memory } = nodeNamed(view, client, 'client')
   const task = memory?.task ?? null
   if (memory === null || task === null || task.operation !== id) {
-    const say = `${client} ${memory === null ? (haltOf(view, client) ?? 'is down') : 'has restarted'} and no longer waits`
+    const say = `${client} ${memory === null ? (haltText(view, client) ?? 'is down') : 'has restarted'} and no longer waits`
     return { say, facts: [{ holds: false, text: say }], rule: null }
   }
   if (memory.view === null)
@@ -61,16 +61,16 @@ function nodeFacts(view: PictureView, { view: known }: ClientMemory, task: Task)
     return silent.map((id) => nodeFact(view, id, task))
   }
   const latest = viewIn(view) ?? known!
-  const owners = keepersOf(latest, task)
+  const owners = replicasForTask(latest, task)
   const facts = owners.map((id) => nodeFact(view, id, task))
   const policy = task.step === 'put' ? latest.now.writes : latest.now.reads
   const copies = Math.min(owners.length, latest.now.copies)
   return copies > 1
-    ? [...facts, { holds: true, text: `${needed(policy, copies)} of ${copies} replicas must answer` }]
+    ? [...facts, { holds: true, text: `${quorumSizeOf(policy, copies)} of ${copies} replicas must answer` }]
     : facts
 }
 
-function keepersOf(latest: View, { names }: Task): readonly NodeId[] {
+function replicasForTask(latest: View, { names }: Task): readonly NodeId[] {
   const key = names[0]!
   // A client's copy of a directory layout lacks the partition table, so the owners are unknown.
   return latest.now.scheme === 'directory' && latest.now.deal?.owners.length === 0
@@ -80,11 +80,11 @@ function keepersOf(latest: View, { names }: Task): readonly NodeId[] {
 
 function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fact {
   const client = view.history[operation]!.client
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   if (halt !== null) return { holds: false, text: `${id}, which has ${names[0] ?? 'some of it'}, ${halt}` }
-  if (isApart(view, client, id)) return { holds: false, text: `${client} is cut off from ${id}` }
+  if (isDisconnected(view, client, id)) return { holds: false, text: `${client} is cut off from ${id}` }
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
-  if (isOnTheWay(view, id, client, isIts)) return { holds: true, text: `The reply from ${id} is in flight` }
+  if (isMessageInFlight(view, id, client, isIts)) return { holds: true, text: `The reply from ${id} is in flight` }
   const waiting = view.inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs).length
   if (waiting > 1) return { holds: false, text: `${waiting} messages are queued at ${id}` }
   return { holds: true, text: `${id} is up and can be reached` }
@@ -96,7 +96,7 @@ function isAbout(message: Message, key: string): boolean {
 }
 
 function retryFact(view: PictureView, client: NodeId, { attempts }: Task): readonly Fact[] {
-  const due = timerIn(view, client, 'retry')
+  const due = timeUntilTimerText(view, client, 'retry')
   if (due === null) return []
   const isLast = attempts >= view.settings.clientRetries
   return [{ holds: true, text: isLast ? `It gives up ${due}` : `It retries ${due}` }]
@@ -111,12 +111,12 @@ function moveQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const unready = now.members
     .map(({ id }) => nodeNamed(view, id, 'store'))
     .filter((node) => !isReady(node, epoch))
-  const silent = was.members.map(({ id }) => id).filter((id) => haltOf(view, id) !== null)
-  const facts: Fact[] = unready.map((node) => ({ holds: false, text: unreadySays(view, node, epoch) }))
-  if (silent.length > slack(was))
+  const silent = was.members.map(({ id }) => id).filter((id) => haltText(view, id) !== null)
+  const facts: Fact[] = unready.map((node) => ({ holds: false, text: unreadyText(view, node, epoch) }))
+  if (silent.length > maxSilentSources(was))
     facts.unshift({
       holds: false,
-      text: `${listed(silent)} cannot send their lists of keys, and some keys may be nowhere else`,
+      text: `${joinWithAnd(silent)} cannot send their lists of keys, and some keys may be nowhere else`,
     })
   if (facts.length === 0)
     facts.push({ holds: true, text: 'All members have their keys, and are telling the directory' })
@@ -135,14 +135,14 @@ function isReady({ memory }: Node<'store'>, epoch: number): boolean {
   return pull !== null && pull.epoch === epoch && pull.isReady
 }
 
-function unreadySays(view: PictureView, { id, disk, memory }: Node<'store'>, epoch: number): string {
-  const halt = haltOf(view, id)
+function unreadyText(view: PictureView, { id, disk, memory }: Node<'store'>, epoch: number): string {
+  const halt = haltText(view, id)
   if (halt !== null) return `${id} ${halt}, and should get keys`
   if ((disk.view?.epoch ?? 0) < epoch) return `${id} does not have cluster map ${epoch} yet`
   const sources = memory?.pull?.sources ?? {}
   const silent = Object.keys(sources).filter((source) => sources[source]!.items === null)
   return silent.length > 0
-    ? `${id} has no list of keys from ${listed(silent)} yet`
+    ? `${id} has no list of keys from ${joinWithAnd(silent)} yet`
     : `${id} is still receiving keys in batches`
 }
 
@@ -152,7 +152,7 @@ function memberQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)
   if (latest === null) return []
   return view.nodes
-    .filter((node) => isKeeper(node) && !isMember(latest.now, node.id) && !isUnusedSpare(view, node))
+    .filter((node) => isDataNode(node) && !isMember(latest.now, node.id) && !isUnusedSpare(view, node))
     .map(({ id }) => ({
       id: `member ${id}`,
       ask: `Why does ${id} have no keys?`,
@@ -167,11 +167,11 @@ function isUnusedSpare(view: PictureView, { id, process, disk }: Node<'store' | 
 }
 
 function isAsking(view: PictureView, id: NodeId): boolean {
-  return isOnTheWay(view, id, directoryIn(view), ({ type }) => type === 'Wish')
+  return isMessageInFlight(view, id, directoryIn(view), ({ type }) => type === 'Wish')
 }
 
 function notMember(view: PictureView, id: NodeId, { epoch, now }: View): Answer {
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   const members: Fact = {
     holds: false,
     text: `Cluster map ${epoch} has ${now.members.length} members, and ${id} is not one of them`,

@@ -16,7 +16,7 @@ export type Read = Range & {
 }
 export type Write = readonly [key: string, value: number | null, event: number]
 
-export interface Finished {
+export interface CommittedTransaction {
   readonly xid: number
   readonly level: Level
   /** The trace row of the commit. Each read and write records its own row too. */
@@ -35,7 +35,7 @@ export interface Finished {
 export interface Anomaly {
   readonly kind: AnomalyKind
   /** The other transactions on the cycle, starting with one whose write was missed. */
-  readonly others: readonly Finished[]
+  readonly others: readonly CommittedTransaction[]
   /** For a lost update, the key of the overwritten row. */
   readonly key?: string
 }
@@ -52,12 +52,12 @@ interface ChangedRead {
 /**
  * Whether `reader` missed a write of `writer`, and so must precede it in any serial order (a read-write dependency).
  */
-export function misses({ reads }: Pick<Finished, 'reads'>, writer: Finished): boolean {
+export function misses({ reads }: Pick<CommittedTransaction, 'reads'>, writer: CommittedTransaction): boolean {
   return reads.some((read) => read.asOf < writer.position && writer.writes.some(([key]) => covers(read, key)))
 }
 
 /** Whether `later` read or overwrote what `earlier` wrote. */
-export function buildsOn(later: Finished, earlier: Finished): boolean {
+export function buildsOn(later: CommittedTransaction, earlier: CommittedTransaction): boolean {
   return earlier.writes.some(
     ([key]) =>
       later.reads.some((read) => read.asOf >= earlier.position && covers(read, key)) ||
@@ -66,7 +66,7 @@ export function buildsOn(later: Finished, earlier: Finished): boolean {
 }
 
 /** Two SELECTs of one transaction that disagree about a key, because `writer` committed between them. */
-export function findChangedRead({ reads }: Finished, writer: Finished): ChangedRead | null {
+export function findChangedRead({ reads }: CommittedTransaction, writer: CommittedTransaction): ChangedRead | null {
   for (const [key] of writer.writes) {
     const selects = reads.filter((read) => read.rows !== null && covers(read, key))
     const first = selects.findLast(({ asOf }) => asOf < writer.position)
@@ -91,9 +91,9 @@ function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
 
 /** A cycle with one read-write dependency (G-single) is read skew or a special case of it. With more, it is write skew (G2). */
 export function findAnomaly(
-  last: Finished,
-  missed: readonly Finished[],
-  window: readonly Finished[],
+  last: CommittedTransaction,
+  missed: readonly CommittedTransaction[],
+  window: readonly CommittedTransaction[],
 ): Anomaly | null {
   if (missed.length === 0) return null
   const single = findPath(missed, last, window, (from, to) => buildsOn(to, from))
@@ -104,11 +104,11 @@ export function findAnomaly(
 
 /** A breadth-first search. The returned path excludes the target. */
 function findPath(
-  starts: readonly Finished[],
-  target: Finished,
-  window: readonly Finished[],
-  isEdge: (from: Finished, to: Finished) => boolean,
-): Finished[] | null {
+  starts: readonly CommittedTransaction[],
+  target: CommittedTransaction,
+  window: readonly CommittedTransaction[],
+  isEdge: (from: CommittedTransaction, to: CommittedTransaction) => boolean,
+): CommittedTransaction[] | null {
   const paths = starts.map((start) => [start])
   const unvisited = new Set(window)
   for (const start of starts) unvisited.delete(start)
@@ -121,7 +121,7 @@ function findPath(
 }
 
 /** Drops the commits that no future cycle can reach. Open transactions see at least the first `oldestAsOf` commits. */
-export function trimWindow(window: readonly Finished[], oldestAsOf: number): Finished[] {
+export function trimWindow(window: readonly CommittedTransaction[], oldestAsOf: number): CommittedTransaction[] {
   let horizon = oldestAsOf + 1
   let start = window.length
   for (; start > 0 && window[start - 1]!.position >= horizon; start--)

@@ -1,12 +1,12 @@
 // Explains how the transactions on a dependency cycle formed an anomaly, in terms of their reads and writes.
 
-import { counted } from '../../../src/kit/index.ts'
+import { pluralize } from '../../../src/kit/index.ts'
 import { covers, formatRange, nameRange } from '../protocol/sql.ts'
-import { type Anomaly, buildsOn, type Finished, findChangedRead, type Read, type Write } from './anomalies.ts'
+import { type Anomaly, buildsOn, type CommittedTransaction, findChangedRead, type Read, type Write } from './anomalies.ts'
 
 const MAX_EDGES = 3
 
-export function explainAnomaly(last: Finished, { kind, others }: Anomaly): string {
+export function explainAnomaly(last: CommittedTransaction, { kind, others }: Anomaly): string {
   const other = others[0]!
   if (kind === 'phantom read' || kind === 'non-repeatable read') return describeChangedRead(last, other)
   if (kind === 'lost update') return `T${last.xid} overwrote T${other.xid}’s update without having read it`
@@ -20,11 +20,11 @@ export function explainAnomaly(last: Finished, { kind, others }: Anomaly): strin
     const to = cycle[i + 1] ?? last
     return i > 0 && buildsOn(to, from) ? describeDependency(from, to) : describeMiss(from, to)
   })
-  const rest = cycle.length > MAX_EDGES ? `, in a cycle of ${counted(cycle.length, 'transaction')}` : ''
+  const rest = cycle.length > MAX_EDGES ? `, in a cycle of ${pluralize(cycle.length, 'transaction')}` : ''
   return `${edges.slice(0, -1).join(', ')}, and ${edges.at(-1)}${rest}`
 }
 
-function describeChangedRead(reader: Finished, writer: Finished): string {
+function describeChangedRead(reader: CommittedTransaction, writer: CommittedTransaction): string {
   const { key, second, before, after } = findChangedRead(reader, writer)!
   const [verb, seen] =
     before === undefined
@@ -35,18 +35,18 @@ function describeChangedRead(reader: Finished, writer: Finished): string {
   return `T${reader.xid} repeated SELECT ${formatRange(second)} after T${writer.xid} ${verb} ${key}, and ${seen}`
 }
 
-function describeMiss(reader: Finished, writer: Finished): string {
+function describeMiss(reader: CommittedTransaction, writer: CommittedTransaction): string {
   const { read, key } = findMissed(reader, writer)
   return `T${reader.xid} read ${nameRange(read)} without seeing T${writer.xid}’s write to ${key}`
 }
 
-function describeDependency(earlier: Finished, later: Finished): string {
+function describeDependency(earlier: CommittedTransaction, later: CommittedTransaction): string {
   const key = findDependency(earlier, later)
   return `T${later.xid} ${findWrite(later, key) ? 'overwrote' : 'saw'} T${earlier.xid}’s write to ${key}`
 }
 
 /** The trace rows of the reads, writes and commits that make the anomaly, apart from the last commit. */
-export function listEvents(last: Finished, { kind, others, key }: Anomaly): number[] {
+export function listEvents(last: CommittedTransaction, { kind, others, key }: Anomaly): number[] {
   const other = others[0]!
   const commits = others.map(({ event }) => event)
   if (kind === 'phantom read' || kind === 'non-repeatable read') {
@@ -75,17 +75,17 @@ export function listEvents(last: Finished, { kind, others, key }: Anomaly): numb
   return [...edges, ...commits]
 }
 
-function findWrite({ writes }: Finished, key: string): Write | undefined {
+function findWrite({ writes }: CommittedTransaction, key: string): Write | undefined {
   return writes.find((write) => write[0] === key)
 }
 
 /** The key of the first write that `later` read or overwrote. */
-function findDependency(earlier: Finished, later: Finished): string {
+function findDependency(earlier: CommittedTransaction, later: CommittedTransaction): string {
   return earlier.writes.find((write) => buildsOn(later, { ...earlier, writes: [write] }))![0]
 }
 
 /** The first read that missed a write, and the key of that write. */
-function findMissed({ reads }: Finished, { position, writes }: Finished): { read: Read; key: string } {
+function findMissed({ reads }: CommittedTransaction, { position, writes }: CommittedTransaction): { read: Read; key: string } {
   return reads
     .filter(({ asOf }) => asOf < position)
     .flatMap((read) => writes.flatMap(([key]) => (covers(read, key) ? [{ read, key }] : [])))[0]!

@@ -17,7 +17,7 @@ import type { NodeView, Report, System, WorldView } from '../system.ts'
 import {
   type Anomaly,
   type AnomalyKind,
-  type Finished,
+  type CommittedTransaction,
   findAnomaly,
   misses,
   type Read,
@@ -40,7 +40,7 @@ const UNCHECKED: Readonly<Record<Level, string | null>> = {
   serializable: null,
 }
 
-interface Open {
+interface ObservedTransaction {
   readonly xid: number
   readonly level: Level
   /** The number of commits and the table contents at the transaction's first statement. */
@@ -58,7 +58,7 @@ interface Open {
   readonly writeRequests: number[]
 }
 
-type Commit = Pick<Finished, 'xid' | 'writes'> & NonNullable<Open['commit']>
+type Commit = Pick<CommittedTransaction, 'xid' | 'writes'> & NonNullable<ObservedTransaction['commit']>
 
 export interface Truth {
   step: number
@@ -67,8 +67,8 @@ export interface Truth {
   /** The transactions that wrote, in commit order. */
   commits: Commit[]
   /** The open transactions. Those with a commit record come last, in log order. */
-  open: Open[]
-  window: Finished[]
+  open: ObservedTransaction[]
+  window: CommittedTransaction[]
   trimAtLength: number
   readonly anomalies: Record<AnomalyKind, Incidents>
   /** Commits that were lost in a crash. */
@@ -167,7 +167,7 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
 }
 
 /** Explains a wait, an abort or a read of an old version. Null for a routine effect. */
-function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: WorldView): string | null {
+function explainEffect(truth: Truth, open: ObservedTransaction, effect: Effect, { history }: WorldView): string | null {
   const { xid, waiting, level, start } = open
   const listCommits = () => truth.window.filter(({ position }) => position > start!.asOf)
   if (effect.kind === 'executed') {
@@ -189,26 +189,26 @@ function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: Wo
   })
 }
 
-function onAbort(truth: Truth, { xid, writeRequests }: Open): void {
+function onAbort(truth: Truth, { xid, writeRequests }: ObservedTransaction): void {
   truth.rolledBack = [...truth.rolledBack, ...writeRequests].slice(-MAX_APPLIED)
   for (const { waiting } of truth.open) if (waiting?.holder === xid) waiting.hasAborted = true
 }
 
-function explainResumed(xid: number, { holder, hasAborted }: NonNullable<Open['waiting']>): string {
+function explainResumed(xid: number, { holder, hasAborted }: NonNullable<ObservedTransaction['waiting']>): string {
   const ending = hasAborted
     ? `T${holder} later aborted, which undid its writes and released the lock, so T${xid} went ahead`
     : `T${holder} later committed and released the lock, so T${xid} went ahead with the latest committed version`
   return `T${xid} waited for T${holder}’s row lock. ${ending}.`
 }
 
-function stopWaiting(truth: Truth, open: Open, { nowUs }: WorldView): void {
+function stopWaiting(truth: Truth, open: ObservedTransaction, { nowUs }: WorldView): void {
   truth.endedLockWaitUs += nowUs - (open.waiting?.sinceUs ?? nowUs)
   open.waiting = null
 }
 
 function onStatement(
   truth: Truth,
-  open: Open,
+  open: ObservedTransaction,
   effect: Effect & { kind: 'executed' },
   event: number,
   report: Report,
@@ -237,7 +237,7 @@ function onStatement(
 }
 
 function checkRead(
-  open: Open,
+  open: ObservedTransaction,
   table: readonly Row[],
   effect: Effect & { kind: 'executed' },
   report: Report,
@@ -257,7 +257,7 @@ function findWriter({ commits }: Truth, key: string, asOf: number): number | nul
   return commits.slice(asOf).findLast(({ writes }) => writes.some((write) => write[0] === key))?.xid ?? null
 }
 
-function onCommit(truth: Truth, open: Open, world: WorldView, report: Report): void {
+function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, report: Report): void {
   const { xid, reads } = open
   const writes = open.writes ?? []
   if (open.writes !== null) {
@@ -300,8 +300,8 @@ function onCommit(truth: Truth, open: Open, world: WorldView, report: Report): v
  */
 function onAnomaly(
   truth: Truth,
-  { xid, commit, level }: Open,
-  finished: Finished,
+  { xid, commit, level }: ObservedTransaction,
+  finished: CommittedTransaction,
   anomaly: Anomaly,
   world: WorldView,
   report: Report,

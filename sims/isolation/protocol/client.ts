@@ -1,7 +1,7 @@
 // A session: it sends one statement at a time and queues the rest. Each statement is one operation in the history. A
 // statement outside a transaction is wrapped in BEGIN and COMMIT.
 
-import { type Operation, think } from '../../../src/kit/index.ts'
+import { type Operation, scheduleNextOperation } from '../../../src/kit/index.ts'
 import { orderProblem, parseOrder, type Task } from '../orders.ts'
 import type { Ctx, Process, Query, Result } from '../system.ts'
 import {
@@ -49,7 +49,7 @@ export const client: Process<object, ClientMemory> = {
   name: 'client',
   format: () => ({}),
   boot(_disk, ctx) {
-    think(ctx)
+    scheduleNextOperation(ctx)
     return { transaction: null, queue: [], query: null, retransmissions: 0, retries: 0 }
   },
   onOrder({ memory }, order, ctx) {
@@ -72,7 +72,7 @@ export const client: Process<object, ClientMemory> = {
     else {
       const tasks = drawTransaction(ctx)
       if (memory.transaction === null) memory.queue.push(BEGIN, ...tasks, COMMIT)
-      think(ctx)
+      scheduleNextOperation(ctx)
     }
     advance(memory, ctx)
   },

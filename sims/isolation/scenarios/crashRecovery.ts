@@ -1,6 +1,6 @@
 // The database crashes with one transaction committed and one open. Neither has reached the data file.
 
-import { clientRows, crash, duration, promisesHold, restart, tell } from '../../../src/kit/index.ts'
+import { clientRows, crash, duration, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   after,
@@ -140,7 +140,7 @@ export const crashRecovery: Scenario = {
   contrast: {
     say: 'Now with asynchronous commit: the database replies first and flushes the log later',
     change: { settings: { synchronousCommit: false } },
-    claims: [promisesHold, claim('Her acknowledged transfer is gone', vanished)],
+    claims: [guaranteesHold, claim('Her acknowledged transfer is gone', vanished)],
     tradeoff: {
       title: 'Durability costs one fsync. Without it, a crash loses recent commits.',
       sides: [
@@ -167,5 +167,5 @@ export const crashRecovery: Scenario = {
       ],
     },
   },
-  claims: [promisesHold, claim('Alice’s transfer survives, and Bob’s withdrawal does not', survived)],
+  claims: [guaranteesHold, claim('Alice’s transfer survives, and Bob’s withdrawal does not', survived)],
 }

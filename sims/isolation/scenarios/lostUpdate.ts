@@ -1,6 +1,6 @@
 // Two read-modify-write cycles on one row. The row lock orders the writes, but not the reads before them.
 
-import { count, promisesHold } from '../../../src/kit/index.ts'
+import { count, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import {
   abortsRow,
@@ -112,7 +112,7 @@ export const lostUpdate: Scenario = {
   contrast: {
     say: 'Now the same statements at snapshot isolation',
     change: { settings: { isolation: 'snapshot' } },
-    claims: [promisesHold, claim('Both likes count', retryCommits)],
+    claims: [guaranteesHold, claim('Both likes count', retryCommits)],
     tradeoff: {
       title: 'Read committed loses the update. Snapshot isolation costs a retry.',
       sides: [
@@ -134,5 +134,5 @@ export const lostUpdate: Scenario = {
       ],
     },
   },
-  claims: [promisesHold, claim('Both commit 11', bobCommits)],
+  claims: [guaranteesHold, claim('Both commit 11', bobCommits)],
 }

@@ -1,6 +1,6 @@
 // A transfer commits between the two reads of a report. Every value that the report reads is committed, yet the total is wrong.
 
-import { count, type Metric, promisesHold } from '../../../src/kit/index.ts'
+import { count, type Metric, guaranteesHold } from '../../../src/kit/index.ts'
 import { replyOf } from '../outcome.ts'
 import { isVisible } from '../protocol/store/mvcc.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -137,7 +137,7 @@ export const readSkew: Scenario = {
   contrast: {
     say: 'Now the same statements at snapshot isolation',
     change: { settings: { isolation: 'snapshot' } },
-    claims: [promisesHold, claim('She reports the correct total of 1,000', reports1000)],
+    claims: [guaranteesHold, claim('She reports the correct total of 1,000', reports1000)],
     tradeoff: {
       title: 'One snapshot gives a consistent total, but keeps old versions alive.',
       sides: [
@@ -156,5 +156,5 @@ export const readSkew: Scenario = {
       pictureAt: secondRead,
     },
   },
-  claims: [promisesHold, claim('Alice’s total is 900', reports900)],
+  claims: [guaranteesHold, claim('Alice’s total is 900', reports900)],
 }

@@ -1,6 +1,6 @@
 // Two clients check that a room is free and book it. They insert different rows, so only a lock on the range finds the conflict.
 
-import { count, promisesHold } from '../../../src/kit/index.ts'
+import { count, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import {
   abortsRow,
@@ -107,7 +107,7 @@ export const writeSkew: Scenario = {
   contrast: {
     say: 'Now the same statements with serializable snapshot isolation (SSI)',
     change: { settings: { isolation: 'serializable' } },
-    claims: [promisesHold, claim('The room is booked only once', bobGivesUp)],
+    claims: [guaranteesHold, claim('The room is booked only once', bobGivesUp)],
     tradeoff: {
       title: 'Snapshot isolation allows write skew. Serializable aborts one side.',
       sides: [
@@ -135,5 +135,5 @@ export const writeSkew: Scenario = {
       ],
     },
   },
-  claims: [promisesHold, claim('Both bookings commit', bobCommits)],
+  claims: [guaranteesHold, claim('Both bookings commit', bobCommits)],
 }

@@ -3,10 +3,10 @@
 import {
   CLIENT,
   hueOf,
-  type Knowing,
+  type LocalViewRenderer,
   type KnownNode,
-  type OwnPast,
-  PLAIN,
+  type LocalHistory,
+  PLAIN_NODE,
   queuePart,
   type RowPicture,
   tablePart,
@@ -17,9 +17,9 @@ import { describeOperation } from './picture.ts'
 
 const ROW_LINES = 3
 
-export const knowing: Knowing = { self }
+export const knowing: LocalViewRenderer = { self }
 
-function self({ self: node, operations }: OwnPast<System>): KnownNode {
+function self({ self: node, operations }: LocalHistory<System>): KnownNode {
   if (node.process === 'database') return databaseCard(node.memory!.store)
   const last = operations.at(-1)
   const shown = last && describeOperation(last)
@@ -30,7 +30,7 @@ function databaseCard(store: Store): KnownNode {
   const rows = store.rows.flatMap((row) => drawRow(row, store))
   const [waiter] = store.waiters
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'follower',
     letter: 'D',
     role: 'database',

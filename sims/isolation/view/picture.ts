@@ -6,7 +6,7 @@ import {
   type DrawnNode,
   hueOf,
   type Operation,
-  PLAIN,
+  PLAIN_NODE,
   type Sim,
   type StatementPicture,
   type VersionedRowPicture,
@@ -101,7 +101,7 @@ function drawNode(
   { level, sessions, statements }: DatabasePicture,
 ): DrawnNode {
   if (process === 'database')
-    return { ...PLAIN, glyph: 'follower', letter: 'D', role: 'database', caption: up ? level : 'crashed' }
+    return { ...PLAIN_NODE, glyph: 'follower', letter: 'D', role: 'database', caption: up ? level : 'crashed' }
   const last = statements.findLast(({ node }) => node === id)
   const { status } = sessions.find(({ node }) => node === id)!
   return up ? { ...CLIENT, caption: status, detail: last?.state === 'blocked' ? last.reply : null } : CLIENT

@@ -1,7 +1,7 @@
 // Explains a statement's result, and keeps explaining lost commits and anomalies after their statements have scrolled
 // out of view.
 
-import { counted, type Operation } from '../../../src/kit/index.ts'
+import { pluralize, type Operation } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
 import { replyOf } from '../outcome.ts'
 import type { PictureView } from '../system.ts'
@@ -30,7 +30,7 @@ function explainError(operation: Operation, view: PictureView): string | null {
     return `T${xid} is no longer open: a restart or a session timeout ended it.${doubt}`
   if (error !== 'timeout') return null
   const { clientTimeoutUs, clientRetries } = view.settings
-  return `The session gave up after ${counted(clientRetries + 1, 'attempt')} of ${clientTimeoutUs / 1e6} s without a reply.${doubt}`
+  return `The session gave up after ${pluralize(clientRetries + 1, 'attempt')} of ${clientTimeoutUs / 1e6} s without a reply.${doubt}`
 }
 
 export function explainWait(holder: number, key: string, view: PictureView): string {
@@ -44,7 +44,7 @@ export function explainDamage({ truth: { lost, wrong }, history }: PictureView):
     const cause = loss.isOnLostDisk
       ? 'The disk lost its data, and the database has no replica.'
       : 'Asynchronous commit replies before the WAL is flushed, and the crash came first.'
-    return `${counted(lost.length, 'acknowledged commit')} lost, most recently T${loss.xid}. ${cause}`
+    return `${pluralize(lost.length, 'acknowledged commit')} lost, most recently T${loss.xid}. ${cause}`
   }
   const anomaly = wrong.at(-1)
   if (anomaly === undefined || history.length - anomaly.operation <= VISIBLE_STATEMENTS) return null

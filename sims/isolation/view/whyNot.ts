@@ -1,9 +1,9 @@
 // Why a statement has no reply yet: a row lock, the fsync of a commit, or a fault.
 
 import {
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type Message,
   noAnswerQuestions,
   type Operation,
@@ -27,12 +27,12 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const holder = findBlocker(server.memory?.store, operation)
   if (holder !== undefined)
     return [`T${holder} holds the row lock on ${key} until it commits or aborts`, false]
-  if (isOnTheWay(view, server.id, client, isIts)) return [`The reply from ${server.id} is in flight`, true]
-  const halted = [server.id, client].find((node) => haltOf(view, node) !== null)
-  if (halted !== undefined) return [`${halted} ${haltOf(view, halted)}`, false]
+  if (isMessageInFlight(view, server.id, client, isIts)) return [`The reply from ${server.id} is in flight`, true]
+  const halted = [server.id, client].find((node) => haltText(view, node) !== null)
+  if (halted !== undefined) return [`${halted} ${haltText(view, halted)}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
     return [`${server.id} replies when the commit record is on disk`, true]
-  if (isApart(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
-  if (isOnTheWay(view, client, server.id, isIts)) return [`The statement is on its way to ${server.id}`, true]
+  if (isDisconnected(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
+  if (isMessageInFlight(view, client, server.id, isIts)) return [`The statement is on its way to ${server.id}`, true]
   return ['The statement or its reply was lost, so the client will retransmit it', false]
 }

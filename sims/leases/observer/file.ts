@@ -1,7 +1,7 @@
 // Checks the file: each write must be based on the version it replaces and come from the newest holder, and
 // acknowledged writes must survive.
 
-import { type Entry, fileIn } from '../protocol/storage.ts'
+import { type Entry, fileValueOf } from '../protocol/storage.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { grantOf, type Truth } from './truth.ts'
 
@@ -21,7 +21,7 @@ export function watchFile(truth: Truth, world: WorldView, node: NodeView<'storag
   for (let at = Math.min(truth.written, log.length); at < log.length; at++)
     onEntry(truth, world, log, at, report)
   truth.written = log.length
-  const value = fileIn(disk)
+  const value = fileValueOf(disk)
   if (value !== truth.value) report.note('truth', value)
   truth.value = value
 }

@@ -1,12 +1,12 @@
 // The liveness check: after a long enough period without faults, a departed holder must not block workers that want the
 // lock. The check is skipped during a fault and for a while afterwards.
 
-import { atFarthest } from '../../../src/kit/index.ts'
+import { withMaxLatency } from '../../../src/kit/index.ts'
 import type { LeaseSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { Truth } from './truth.ts'
 
-const LOOK_EVERY_US = 50_000
+const CHECK_INTERVAL_US = 50_000
 const SLACK_US = 1_000_000
 const MAX_WRITES = 3
 
@@ -14,7 +14,7 @@ const MAX_WRITES = 3
  * The longest acceptable wait for a grant: twice a lease, the lock-delay and a whole job, plus message delays and
  * slack.
  */
-export function calmUs(settings: LeaseSettings): number {
+export function maxGrantWaitUs(settings: LeaseSettings): number {
   const { ttlUs, lockDelayUs, askEveryUs, workUs, gapUs, retryUs, diskSyncUs } = settings
   const messageUs = Math.max(settings.latencyMinUs, settings.latencyMaxUs) + diskSyncUs
   const jobUs = MAX_WRITES * (workUs + gapUs + retryUs)
@@ -23,9 +23,9 @@ export function calmUs(settings: LeaseSettings): number {
 
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
-  truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const { settings } = atFarthest(world)
-  const sinceUs = world.nowUs - calmUs(settings)
+  truth.nextLookUs = world.nowUs + CHECK_INTERVAL_US
+  const { settings } = withMaxLatency(world)
+  const sinceUs = world.nowUs - maxGrantWaitUs(settings)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   if (truth.grantedUs > sinceUs) return
   for (const [i, memo] of truth.workers.entries()) {

@@ -6,7 +6,7 @@ import { emptyLedger, updateLedger } from './ledger.ts'
 import { checkLiveness } from './liveness.ts'
 import { watchServer } from './server.ts'
 import { grantOf, type Truth, type WorkerMemo } from './truth.ts'
-import { checkCount, watchBelief, watchWorker } from './workers.ts'
+import { checkLeaseExpiry, watchBelief, watchWorker } from './workers.ts'
 
 const MAX_JOBS = 400
 
@@ -76,7 +76,7 @@ function onWorker(
   const { token: before } = memo
   watchWorker(truth, world, view, memo)
   if (memory === null) return
-  checkCount(truth, view.id, memory, report)
+  checkLeaseExpiry(truth, view.id, memory, report)
   truth.toldVersion = Math.max(truth.toldVersion, memory.version)
   // A worker in the 'works' phase has read the file, so the storage has accepted its token.
   if (memory.phase === 'works') truth.toldToken = Math.max(truth.toldToken, memory.held?.token ?? 0)

@@ -1,9 +1,9 @@
 // Checks the lock server's actions. The observer keeps its own list of valid leases, built from those actions and the
 // server's clock, and checks each new grant or renewal against it.
 
-import type { LockDisk, Said } from '../protocol/lockServer.ts'
+import type { LockDisk, ServerAction } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { begin, end, granted, grantOf, type Truth } from './truth.ts'
+import { openSpan, closeSpans, recordGrant, grantOf, type Truth } from './truth.ts'
 
 export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock'>, report: Report): void {
   const { memory } = node
@@ -13,15 +13,15 @@ export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock
   }
   const fresh = memory.saidCount - Math.max(0, truth.heard)
   truth.heard = memory.saidCount
-  for (const said of fresh > 0 ? memory.said.slice(-fresh) : []) hear(truth, world, node, said, report)
+  for (const said of fresh > 0 ? memory.said.slice(-fresh) : []) onServerAction(truth, world, node, said, report)
 }
 
-function hear(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said, report: Report): void {
+function onServerAction(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
   switch (said.what) {
     case 'starts':
       return onStart(truth, node.disk, said)
     case 'opens':
-      return over(truth, world.nowUs, said.atUs)
+      return dropExpiredLeases(truth, world.nowUs, said.atUs)
     case 'granted':
       return onGrant(truth, world, node, said, report)
     case 'renewed':
@@ -32,7 +32,7 @@ function hear(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said
 }
 
 /** No earlier lease stays valid for more than one TTL after a restart, whatever the clock showed before. */
-function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: Said): void {
+function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: ServerAction): void {
   truth.expiredToken = 0
   for (const lease of truth.inForce) {
     if (ttlUs === 0 && lease.untilUs > atUs) truth.forgotten[lease.worker] = lease.token
@@ -41,46 +41,46 @@ function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: Said): void {
 }
 
 /** Drops the leases that have expired on the server's clock. */
-function over(truth: Truth, nowUs: number, clockUs: number): void {
+function dropExpiredLeases(truth: Truth, nowUs: number, clockUs: number): void {
   for (const { token, untilUs } of truth.inForce) if (untilUs <= clockUs) close(truth, token, nowUs, 'ranOut')
 }
 
-function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said, report: Report): void {
+function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
   const { worker, token } = said
-  over(truth, world.nowUs, said.atUs)
+  dropExpiredLeases(truth, world.nowUs, said.atUs)
   if (token <= truth.newestToken) {
     report.violate('tokensGrow', worker, token, truth.newestToken)
     truth.reissuedToken = token
   }
-  judge(truth, said, report)
+  checkSingleLease(truth, said, report)
   truth.newestToken = Math.max(truth.newestToken, token)
   truth.grantedUs = world.nowUs
   delete truth.forgotten[worker]
   if (truth.idle.sinceUs >= 0) truth.idle.us += world.nowUs - truth.idle.sinceUs
   truth.idle.sinceUs = -1
-  granted(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })
+  recordGrant(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })
   // With a slow disk, the lease may expire before its grant is sent, even if the clock has since been set back.
   if (said.untilUs <= said.atUs || token <= truth.expiredToken) return
   truth.inForce.push({ worker, token, untilUs: said.untilUs })
-  begin(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
+  openSpan(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
 }
 
 /** After a restart, the newest lease can be restored even if it had expired. */
-function onRenewal(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said, report: Report): void {
+function onRenewal(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
   const { worker, token, untilUs } = said
-  over(truth, world.nowUs, said.atUs)
-  judge(truth, said, report)
+  dropExpiredLeases(truth, world.nowUs, said.atUs)
+  checkSingleLease(truth, said, report)
   const lease = truth.inForce.find((one) => one.token === token)
   const grant = grantOf(truth, token)
   if (grant !== undefined) grant.untilUs = untilUs
   if (lease !== undefined) lease.untilUs = untilUs
   else if (grant !== undefined) {
     truth.inForce.push({ worker, token, untilUs })
-    begin(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
+    openSpan(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
   }
 }
 
-function judge({ inForce }: Truth, { worker, token, atUs }: Said, report: Report): void {
+function checkSingleLease({ inForce }: Truth, { worker, token, atUs }: ServerAction, report: Report): void {
   const other = inForce.find(
     (lease) => lease.untilUs > atUs && (lease.token !== token || lease.worker !== worker),
   )
@@ -91,14 +91,14 @@ function judge({ inForce }: Truth, { worker, token, atUs }: Said, report: Report
  * Ends the lease with this token. If a different worker released the lock, the holder's lease stays valid, because the
  * holder was never told.
  */
-function onEnd(truth: Truth, world: WorldView, { what, token }: Said): void {
+function onEnd(truth: Truth, world: WorldView, { what, token }: ServerAction): void {
   if (what === 'ranOut') truth.expiredToken = token
   close(truth, token, world.nowUs, what === 'released' ? 'letGo' : 'ranOut')
 }
 
 function close(truth: Truth, token: number, nowUs: number, how: 'letGo' | 'ranOut'): void {
   truth.inForce = truth.inForce.filter((lease) => lease.token !== token)
-  end(truth, nowUs, (span) => span.kind === 'given' && span.token === token)
+  closeSpans(truth, nowUs, (span) => span.kind === 'given' && span.token === token)
   const grant = grantOf(truth, token)
   if (grant !== undefined) grant.end ??= how
 }

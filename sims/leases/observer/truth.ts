@@ -7,7 +7,7 @@ import type { Phase } from '../protocol/worker.ts'
 import type { Ledger } from './ledger.ts'
 
 /** A lease that is valid according to the lock server and its clock. */
-export interface InForce {
+export interface ValidLease {
   readonly worker: NodeId
   readonly token: number
   untilUs: number
@@ -65,7 +65,7 @@ export interface Truth {
   workers: (WorkerMemo | null)[]
   /** Whether any clock has jumped or drifted. From then on, clocks are not expected to agree. */
   areClocksApart: boolean
-  inForce: InForce[]
+  inForce: ValidLease[]
   /** By worker: the token of a lease that the server restarted without waiting out. */
   forgotten: Record<NodeId, number>
   /** How many of the lock server's actions have been checked, or -1 while it is down. */
@@ -123,12 +123,12 @@ const MAX_PAST = 300
 const MAX_WAITS = 1_000
 const MAX_GRANTS = 400
 
-export function begin(truth: Truth, span: Omit<Span, 'untilUs'>): void {
+export function openSpan(truth: Truth, span: Omit<Span, 'untilUs'>): void {
   truth.open.push({ ...span, untilUs: -1 })
 }
 
 /** Closes all open spans that match. */
-export function end(truth: Truth, nowUs: number, isMeant: (span: Span) => boolean): void {
+export function closeSpans(truth: Truth, nowUs: number, isMeant: (span: Span) => boolean): void {
   const over = truth.open.filter(isMeant)
   if (over.length === 0) return
   truth.open = truth.open.filter((span) => !over.includes(span))
@@ -136,12 +136,12 @@ export function end(truth: Truth, nowUs: number, isMeant: (span: Span) => boolea
   if (truth.past.length > MAX_PAST) truth.past.splice(0, truth.past.length - MAX_PAST)
 }
 
-export function waited(truth: Truth, us: number): void {
+export function recordWait(truth: Truth, us: number): void {
   truth.waits.push(us)
   if (truth.waits.length > MAX_WAITS) truth.waits.shift()
 }
 
-export function granted(truth: Truth, grant: Pick<Grant, 'worker' | 'token' | 'atUs' | 'untilUs'>): void {
+export function recordGrant(truth: Truth, grant: Pick<Grant, 'worker' | 'token' | 'atUs' | 'untilUs'>): void {
   truth.grants.push({ ...grant, writes: 0, lost: 0, refused: 0, end: null, isLetGo: false })
   if (truth.grants.length > MAX_GRANTS) truth.grants.shift()
 }
@@ -152,6 +152,6 @@ export function grantOf(truth: Truth, token: number): Grant | undefined {
 }
 
 /** The total duration, including the period that is still open, if any. */
-export function soFar({ us, sinceUs }: { us: number; sinceUs: number }, nowUs: number): number {
+export function totalDurationUs({ us, sinceUs }: { us: number; sinceUs: number }, nowUs: number): number {
   return us + (sinceUs < 0 ? 0 : nowUs - sinceUs)
 }

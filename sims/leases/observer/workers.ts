@@ -3,7 +3,7 @@
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { begin, end, grantOf, type Truth, type WorkerMemo, waited } from './truth.ts'
+import { openSpan, closeSpans, grantOf, type Truth, type WorkerMemo, recordWait } from './truth.ts'
 
 export function watchWorker(
   truth: Truth,
@@ -17,7 +17,7 @@ export function watchWorker(
   if (memory === null && memo.token > 0) onDeath(truth, memo.token, world.nowUs)
   if (phase !== memo.phase) watchAsking(truth, world.nowUs, node.id, memo, phase)
   if (token !== memo.token) {
-    noteLetGo(truth, memo.token, memory)
+    recordRelease(truth, memo.token, memory)
     watchHolding(truth, world.nowUs, node.id, memo, token)
   }
   memo.phase = phase
@@ -34,25 +34,25 @@ function watchAsking(
 ): void {
   if (phase === 'asks') {
     memo.asksSinceUs = nowUs
-    begin(truth, { node, kind: 'asks', token: 0, fromUs: nowUs })
+    openSpan(truth, { node, kind: 'asks', token: 0, fromUs: nowUs })
   } else if (memo.phase === 'asks') {
-    if (phase === 'reads') waited(truth, nowUs - memo.asksSinceUs)
+    if (phase === 'reads') recordWait(truth, nowUs - memo.asksSinceUs)
     memo.asksSinceUs = -1
-    end(truth, nowUs, (span) => span.node === node && span.kind === 'asks')
+    closeSpans(truth, nowUs, (span) => span.node === node && span.kind === 'asks')
   }
 }
 
 function watchHolding(truth: Truth, nowUs: number, node: string, memo: WorkerMemo, token: number): void {
   if (memo.token > 0)
-    end(truth, nowUs, (span) => span.node === node && (span.kind === 'holds' || span.kind === 'believes'))
-  if (token > 0) begin(truth, { node, kind: 'holds', token, fromUs: nowUs })
+    closeSpans(truth, nowUs, (span) => span.node === node && (span.kind === 'holds' || span.kind === 'believes'))
+  if (token > 0) openSpan(truth, { node, kind: 'holds', token, fromUs: nowUs })
 }
 
 /**
  * Records whether the worker released a valid lease. It sends a Release both when it finishes and when the storage
  * refuses its token.
  */
-function noteLetGo(truth: Truth, token: number, memory: WorkerMemory | null): void {
+function recordRelease(truth: Truth, token: number, memory: WorkerMemory | null): void {
   const grant = grantOf(truth, token)
   if (grant === undefined || memory === null) return
   const isInForce = truth.inForce.some((lease) => lease.token === token)
@@ -60,7 +60,7 @@ function noteLetGo(truth: Truth, token: number, memory: WorkerMemory | null): vo
 }
 
 /** Checks that the worker's estimate of its lease's expiry is not later than the lock server's. */
-export function checkCount(
+export function checkLeaseExpiry(
   truth: Truth,
   node: string,
   { held }: Pick<WorkerMemory, 'held'>,
@@ -95,6 +95,6 @@ export function watchBelief(truth: Truth, nowUs: number): void {
   for (const { node, kind, token } of truth.open.filter((span) => span.kind === 'holds')) {
     const isSo = truth.inForce.some((lease) => lease.token === token && lease.worker === node)
     const isKnown = truth.open.some((span) => span.kind === 'believes' && span.node === node)
-    if (kind === 'holds' && !isSo && !isKnown) begin(truth, { node, kind: 'believes', token, fromUs: nowUs })
+    if (kind === 'holds' && !isSo && !isKnown) openSpan(truth, { node, kind: 'believes', token, fromUs: nowUs })
   }
 }

@@ -42,11 +42,11 @@ export const client = retryingClient<LeasesSystem, number>({
 })
 
 function workerFor(ctx: Ctx<ClientDisk>): NodeId {
-  return shared(ctx.group('client'), ctx.nearest('worker'), ctx.id)
+  return assignWorker(ctx.group('client'), ctx.nearest('worker'), ctx.id)
 }
 
 /** Assigns clients to workers round robin. */
-function shared(clients: readonly NodeId[], workers: readonly NodeId[], client: NodeId): NodeId {
+function assignWorker(clients: readonly NodeId[], workers: readonly NodeId[], client: NodeId): NodeId {
   return workers[clients.indexOf(client) % workers.length]!
 }
 
@@ -56,5 +56,5 @@ export function workerOf(
   client: NodeId,
 ): NodeId {
   const idsOf = (process: string) => nodes.filter((node) => node.process === process).map(({ id }) => id)
-  return shared(idsOf('client'), idsOf('worker'), client)
+  return assignWorker(idsOf('client'), idsOf('worker'), client)
 }

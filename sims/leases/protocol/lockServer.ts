@@ -36,7 +36,7 @@ export interface Lease {
  * An action of the lock server, recorded for the observer, which cannot read the server's clock. Times are on that
  * clock.
  */
-export interface Said {
+export interface ServerAction {
   readonly what: 'starts' | 'granted' | 'renewed' | 'released' | 'ranOut' | 'opens'
   readonly worker: NodeId
   readonly token: number
@@ -52,7 +52,7 @@ export interface LockMemory {
    * Why the lock is withheld: a lease from before a restart may still be valid, or the lock-delay follows an expiry.
    */
   closedFor: 'restart' | 'delay' | null
-  said: Said[]
+  said: ServerAction[]
   /** The total number of entries added to `said` since boot. */
   saidCount: number
   /** Grants whose replies are held until their tokens are on disk. */
@@ -70,7 +70,7 @@ export const lock: Process<LockDisk, LockMemory> = {
   boot(disk, ctx) {
     const fresh = { said: [], saidCount: 0, pending: [] }
     const memory: LockMemory = { lease: null, closedUntilUs: 0, closedFor: null, ...fresh }
-    say(memory, 'starts', null, ctx)
+    recordAction(memory, 'starts', null, ctx)
     if (disk.ttlUs === 0) return memory
     if (ctx.broken.forgetsLeases === true) ctx.note('startsFree', disk.token)
     else {
@@ -82,7 +82,7 @@ export const lock: Process<LockDisk, LockMemory> = {
 
   onMessage(state, from, message, ctx) {
     state.memory.said = []
-    lookAtClock(state, ctx)
+    checkExpiry(state, ctx)
     if (message.type === 'Ask') onAsk(state, from, message, ctx)
     if (message.type === 'Renew') onRenew(state, from, message, ctx)
     if (message.type === 'Release') onRelease(state, from, message, ctx)
@@ -90,13 +90,13 @@ export const lock: Process<LockDisk, LockMemory> = {
 
   onTimer(state, _timer, ctx) {
     state.memory.said = []
-    lookAtClock(state, ctx)
+    checkExpiry(state, ctx)
   },
 
   onSynced({ memory }, ctx) {
     memory.said = []
     if (!ctx.isSynced) return
-    for (const lease of memory.pending) say(memory, 'granted', lease, ctx)
+    for (const lease of memory.pending) recordAction(memory, 'granted', lease, ctx)
     memory.pending = []
   },
 }
@@ -105,13 +105,13 @@ export const lock: Process<LockDisk, LockMemory> = {
  * Ends the lease or the waiting period if it has expired on the server's clock, and sets the timer for the next
  * deadline.
  */
-function lookAtClock({ memory }: LockState, ctx: LockCtx): void {
+function checkExpiry({ memory }: LockState, ctx: LockCtx): void {
   const nowUs = clockUs(ctx)
   const { lease } = memory
   if (lease !== null && lease.untilUs <= nowUs && ctx.broken.noTtl !== true) {
     ctx.note('runsOut', lease.worker, lease.token)
     memory.lease = null
-    say(memory, 'ranOut', lease, ctx)
+    recordAction(memory, 'ranOut', lease, ctx)
     const { lockDelayUs } = ctx.settings
     if (lockDelayUs > 0) close(memory, 'delay', lockDelayUs, ctx)
   }
@@ -130,10 +130,10 @@ function open(memory: LockMemory, ctx: LockCtx): void {
   ctx.note('opens', memory.closedFor)
   memory.closedFor = null
   memory.closedUntilUs = 0
-  say(memory, 'opens', null, ctx)
+  recordAction(memory, 'opens', null, ctx)
 }
 
-function say(memory: LockMemory, what: Said['what'], lease: Lease | null, ctx: LockCtx): void {
+function recordAction(memory: LockMemory, what: ServerAction['what'], lease: Lease | null, ctx: LockCtx): void {
   const { worker, token, untilUs } = lease ?? { worker: '', token: 0, untilUs: 0 }
   memory.said.push({ what, worker, token, untilUs, atUs: clockUs(ctx) })
   memory.saidCount++
@@ -163,7 +163,7 @@ function grant({ disk, memory }: LockState, worker: NodeId, { n, atUs }: Ask, ct
   const lease = { worker, n, token, ttlUs, untilUs: clockUs(ctx) + ttlUs }
   memory.lease = lease
   ctx.note('grants', worker, token, ttlUs)
-  if (ctx.broken.tokenNotForced === true) say(memory, 'granted', lease, ctx)
+  if (ctx.broken.tokenNotForced === true) recordAction(memory, 'granted', lease, ctx)
   else {
     ctx.sync()
     memory.pending.push(lease)
@@ -180,14 +180,14 @@ function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: Lock
   memory.lease = longer
   memory.pending = memory.pending.map((one) => (one.token === token ? longer : one))
   ctx.note('grantsAgain', worker, token)
-  say(memory, 'renewed', longer, ctx)
+  recordAction(memory, 'renewed', longer, ctx)
   ctx.send(worker, { type: 'Granted', n, token, ttlUs, atUs })
 }
 
 /** A renewal uses the lease's original TTL, because that is how long the server would wait after a restart. */
 function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: LockCtx): void {
   const { memory } = state
-  const lease = memory.lease ?? broughtBack(state, from, token, ctx)
+  const lease = memory.lease ?? restoreLease(state, from, token, ctx)
   const isIts = lease !== null && (lease.token === token || ctx.broken.renewsAnothers === true)
   if (!isIts) {
     ctx.note('renewsNot', from, token)
@@ -196,7 +196,7 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
   const { ttlUs } = lease
   memory.lease = { ...lease, untilUs: clockUs(ctx) + ttlUs }
   ctx.note('renews', from, token, ttlUs)
-  say(memory, 'renewed', { ...memory.lease, worker: from, token }, ctx)
+  recordAction(memory, 'renewed', { ...memory.lease, worker: from, token }, ctx)
   ctx.send(from, { type: 'Renewed', token, ttlUs, atUs })
 }
 
@@ -204,7 +204,7 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
  * Restores a lease that was lost in a crash, or returns null. A worker that presents the newest token was the last
  * holder, and the lock has not been granted during the wait after the restart.
  */
-function broughtBack({ disk, memory }: LockState, worker: NodeId, token: number, ctx: LockCtx): Lease | null {
+function restoreLease({ disk, memory }: LockState, worker: NodeId, token: number, ctx: LockCtx): Lease | null {
   if (memory.closedFor !== 'restart' || token !== disk.token) return null
   ctx.note('knowsAgain', worker, token)
   const untilUs = memory.closedUntilUs
@@ -216,12 +216,12 @@ function broughtBack({ disk, memory }: LockState, worker: NodeId, token: number,
 /** Only the holder can release the lock. It is identified by its token, not its id. */
 function onRelease(state: LockState, from: NodeId, { token }: Release, ctx: LockCtx): void {
   const { memory } = state
-  const lease = memory.lease ?? broughtBack(state, from, token, ctx)
+  const lease = memory.lease ?? restoreLease(state, from, token, ctx)
   if (lease === null) return ctx.note('wasFree', from, token)
   if (lease.token !== token && ctx.broken.releasesAnothers !== true)
     return ctx.note('notYours', from, token, lease.token, lease.worker)
   memory.lease = null
   if (lease.token === token) ctx.note('isLetGo', from, token)
   else ctx.note('deletes', from, token, lease.token, lease.worker)
-  say(memory, 'released', { ...lease, token }, ctx)
+  recordAction(memory, 'released', { ...lease, token }, ctx)
 }

@@ -45,7 +45,7 @@ export const storage: Process<StorageDisk, StorageMemory> = {
 
   boot(disk, ctx) {
     const token = ctx.broken.forgetsToken === true ? 0 : disk.token
-    if (ctx.now() > 0) ctx.note('storageStarts', fileIn(disk), token)
+    if (ctx.now() > 0) ctx.note('storageStarts', fileValueOf(disk), token)
     return { token }
   },
 
@@ -58,27 +58,27 @@ export const storage: Process<StorageDisk, StorageMemory> = {
 }
 
 /** The current value of the file. */
-export function fileIn({ log }: Pick<StorageDisk, 'log'>): number {
+export function fileValueOf({ log }: Pick<StorageDisk, 'log'>): number {
   return log.at(-1)?.value ?? 0
 }
 
 function onRead(state: State, from: NodeId, { token }: Read, ctx: StorageCtx): void {
   const { disk, memory } = state
-  if (isOld(memory, token, ctx)) return refuse(from, 'read', 'token', token, memory.token, ctx)
-  ctx.note('reads', from, fileIn(disk), token)
-  if (ctx.broken.readsUnfenced !== true) remember(state, token, ctx)
+  if (isStaleToken(memory, token, ctx)) return refuse(from, 'read', 'token', token, memory.token, ctx)
+  ctx.note('reads', from, fileValueOf(disk), token)
+  if (ctx.broken.readsUnfenced !== true) recordToken(state, token, ctx)
   ctx.sync()
-  ctx.send(from, { type: 'Value', token, value: fileIn(disk), version: disk.log.length })
+  ctx.send(from, { type: 'Value', token, value: fileValueOf(disk), version: disk.log.length })
 }
 
 function onWrite(state: State, from: NodeId, m: Write, ctx: StorageCtx): void {
   const { disk, memory } = state
   const { storage: compares } = ctx.settings
-  if (isDone(disk, m) && ctx.broken.noDedup !== true) {
+  if (isDuplicateWrite(disk, m) && ctx.broken.noDedup !== true) {
     ctx.note('isDoneAlready', from, m.client, m.n, m.k + 1)
-    return answer(state, from, m, ctx)
+    return acknowledgeWrite(state, from, m, ctx)
   }
-  if (isOld(memory, m.token, ctx) && ctx.broken.noFencing !== true) {
+  if (isStaleToken(memory, m.token, ctx) && ctx.broken.noFencing !== true) {
     ctx.note('refusesToken', from, m.token, memory.token)
     return refuse(from, 'write', 'token', m.token, memory.token, ctx)
   }
@@ -90,20 +90,20 @@ function onWrite(state: State, from: NodeId, m: Write, ctx: StorageCtx): void {
   ctx.note('stores', from, value, token, base)
   ctx.append('log', { token, worker: from, client, n, k, base, value })
   ctx.write('last', { ...disk.last, [client]: { n, k } })
-  remember(state, token, ctx)
-  answer(state, from, m, ctx)
+  recordToken(state, token, ctx)
+  acknowledgeWrite(state, from, m, ctx)
 }
 
-function isOld({ token }: StorageMemory, brought: number, ctx: StorageCtx): boolean {
+function isStaleToken({ token }: StorageMemory, brought: number, ctx: StorageCtx): boolean {
   return ctx.settings.storage === 'tokens' && brought < token
 }
 
-function isDone({ last }: StorageDisk, { client, n, k }: Write): boolean {
+function isDuplicateWrite({ last }: StorageDisk, { client, n, k }: Write): boolean {
   const done = last[client]
   return done !== undefined && (n < done.n || (n === done.n && k <= done.k))
 }
 
-function remember({ memory }: State, token: number, ctx: StorageCtx): void {
+function recordToken({ memory }: State, token: number, ctx: StorageCtx): void {
   if (token <= memory.token) return
   memory.token = token
   ctx.write('token', token)
@@ -113,9 +113,9 @@ function remember({ memory }: State, token: number, ctx: StorageCtx): void {
  * Acknowledges a write once it is on disk. The reply carries the current value and version, because newer writes may
  * have followed the original of a duplicate.
  */
-function answer({ disk }: State, to: NodeId, { token, k }: Write, ctx: StorageCtx): void {
+function acknowledgeWrite({ disk }: State, to: NodeId, { token, k }: Write, ctx: StorageCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
-  ctx.send(to, { type: 'Written', token, k, value: fileIn(disk), version: disk.log.length })
+  ctx.send(to, { type: 'Written', token, k, value: fileValueOf(disk), version: disk.log.length })
   ctx.sync()
 }
 

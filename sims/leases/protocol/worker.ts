@@ -16,7 +16,7 @@ import type { Granted, Held, Job, LeaseMessage, Lost, Refused, Renewed, Value, W
 export type Phase = 'idle' | 'asks' | 'reads' | 'works' | 'poised' | 'writes'
 
 /** The lease that the worker believes it holds. */
-export interface Holding {
+export interface HeldLease {
   readonly token: number
   /** The expiry time, on the worker's own clock. */
   readonly untilUs: number
@@ -30,7 +30,7 @@ export interface WorkerMemory {
   queue: Job[]
   /** The sequence number of the current lock request. */
   n: number
-  held: Holding | null
+  held: HeldLease | null
   /** The file's value as last seen by this worker. */
   value: number
   version: number
@@ -81,11 +81,11 @@ export const worker: Process<object, WorkerMemory> = {
 
   onTimer(state, timer, ctx) {
     if (timer === 'next') next(state, ctx)
-    if (timer === 'ask') ask(state, ctx)
+    if (timer === 'ask') requestLock(state, ctx)
     if (timer === 'renew') renew(state, ctx)
-    if (timer === 'work') look(state, ctx)
+    if (timer === 'work') checkLease(state, ctx)
     if (timer === 'send') write(state, ctx)
-    if (timer === 'retry') again(state, ctx)
+    if (timer === 'retry') retryStorageRequest(state, ctx)
   },
 }
 
@@ -121,19 +121,19 @@ function next(state: State, ctx: WorkerCtx): void {
   if (job === undefined || memory.phase !== 'idle') return
   memory.job = job
   memory.k = 0
-  wantLock(state, ctx)
+  startAcquiring(state, ctx)
 }
 
 // The lock.
 
-function wantLock(state: State, ctx: WorkerCtx): void {
+function startAcquiring(state: State, ctx: WorkerCtx): void {
   state.memory.phase = 'asks'
   state.memory.n++
   ctx.note('asks')
-  ask(state, ctx)
+  requestLock(state, ctx)
 }
 
-function ask({ memory }: State, ctx: WorkerCtx): void {
+function requestLock({ memory }: State, ctx: WorkerCtx): void {
   const { askEveryUs } = ctx.settings
   toLock(ctx, { type: 'Ask', n: memory.n, atUs: clockUs(ctx) })
   ctx.setTimer(
@@ -150,12 +150,12 @@ function onHeld({ memory }: State, m: Held, ctx: WorkerCtx): void {
 
 /** A grant that is no longer needed is released at once, so that other workers need not wait for it to expire. */
 function onGranted({ memory }: State, m: Granted, ctx: WorkerCtx): void {
-  if (memory.held?.token === m.token) return lengthen(memory, memory.held, m, ctx)
+  if (memory.held?.token === m.token) return extendLease(memory, memory.held, m, ctx)
   if (memory.phase !== 'asks' || m.n !== memory.n) {
     ctx.note('wantsNot', m.token)
     return toLock(ctx, { type: 'Release', token: m.token })
   }
-  memory.held = { token: m.token, untilUs: endOf(m, ctx) }
+  memory.held = { token: m.token, untilUs: leaseExpiryUs(m, ctx) }
   memory.phase = 'reads'
   ctx.note('holds', m.token)
   ctx.clearTimer('ask')
@@ -172,24 +172,24 @@ function renew({ memory }: State, ctx: WorkerCtx): void {
 function onRenewed({ memory }: State, m: Renewed, ctx: WorkerCtx): void {
   if (memory.held?.token !== m.token) return ctx.note('ignores', 'Renewed')
   ctx.note('isRenewed', m.token)
-  lengthen(memory, memory.held, m, ctx)
+  extendLease(memory, memory.held, m, ctx)
 }
 
 /** Never shortens the lease, because replies can arrive out of order. */
-function lengthen(
+function extendLease(
   memory: WorkerMemory,
-  { token, untilUs }: Holding,
+  { token, untilUs }: HeldLease,
   m: Granted | Renewed,
   ctx: WorkerCtx,
 ): void {
-  memory.held = { token, untilUs: Math.max(untilUs, endOf(m, ctx)) }
+  memory.held = { token, untilUs: Math.max(untilUs, leaseExpiryUs(m, ctx)) }
 }
 
 /**
  * The lease's expiry time on the worker's clock. It counts from when the request was sent, because the reply's delay is
  * unknown.
  */
-function endOf({ atUs, ttlUs }: Granted | Renewed, ctx: WorkerCtx): number {
+function leaseExpiryUs({ atUs, ttlUs }: Granted | Renewed, ctx: WorkerCtx): number {
   return ttlUs + (ctx.broken.countsFromAnswer === true ? clockUs(ctx) : atUs)
 }
 
@@ -203,10 +203,10 @@ function onLost(state: State, m: Lost, ctx: WorkerCtx): void {
 function startOver(state: State, ctx: WorkerCtx): void {
   for (const timer of TIMERS) ctx.clearTimer(timer)
   state.memory.held = null
-  wantLock(state, ctx)
+  startAcquiring(state, ctx)
 }
 
-function letGo({ memory }: State, ctx: WorkerCtx): void {
+function releaseLock({ memory }: State, ctx: WorkerCtx): void {
   if (memory.held !== null) toLock(ctx, { type: 'Release', token: memory.held.token })
 }
 
@@ -232,14 +232,14 @@ function work(memory: WorkerMemory, ctx: WorkerCtx): void {
 }
 
 /** Checks the lease and schedules the write. These are separate events, so a pause can fall between them. */
-function look(state: State, ctx: WorkerCtx): void {
+function checkLease(state: State, ctx: WorkerCtx): void {
   const { memory } = state
   const { checksClock, gapUs } = ctx.settings
   const { token, untilUs } = memory.held!
   const leftUs = untilUs - clockUs(ctx)
   if (checksClock && leftUs <= 0) {
     ctx.note('leaseOut', token)
-    letGo(state, ctx)
+    releaseLock(state, ctx)
     return startOver(state, ctx)
   }
   if (checksClock) ctx.note('looks', token, leftUs)
@@ -259,7 +259,7 @@ function sendWrite({ job, k, held, value, version }: WorkerMemory, ctx: WorkerCt
   ctx.setTimer('retry', ctx.settings.retryUs)
 }
 
-function again({ memory }: State, ctx: WorkerCtx): void {
+function retryStorageRequest({ memory }: State, ctx: WorkerCtx): void {
   ctx.note('retries', memory.phase === 'reads' ? 'Read' : 'Write')
   if (memory.phase === 'reads') readFile(memory, ctx)
   else sendWrite(memory, ctx)
@@ -286,7 +286,7 @@ function finish(state: State, ctx: WorkerCtx): void {
   ctx.note('finishes', client, memory.value, memory.held!.token)
   memory.done[client] = { n, value: memory.value }
   ctx.send(client, { type: 'Done', n, value: memory.value })
-  letGo(state, ctx)
+  releaseLock(state, ctx)
   for (const timer of TIMERS) ctx.clearTimer(timer)
   memory.held = null
   memory.job = null
@@ -300,6 +300,6 @@ function onRefused(state: State, { why, token, newest }: Refused, ctx: WorkerCtx
   if (why === 'token') ctx.note('isFenced', token, newest)
   else ctx.note('isBehind', memory.version, newest)
   memory.refusal = { why, token, newest }
-  letGo(state, ctx)
+  releaseLock(state, ctx)
   startOver(state, ctx)
 }

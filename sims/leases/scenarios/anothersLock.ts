@@ -4,24 +4,24 @@
 import type { Scenario, Story } from '../system.ts'
 import {
   add,
-  believes,
+  believesItHoldsLock,
   bothCounted,
   breaks,
-  inForce,
-  isAsked,
+  enforceRule,
+  incrementRequestBeat,
   MS,
-  of,
-  on,
-  onHolder,
-  promisesHold,
-  STEADY,
+  noteAbout,
+  nodeCommand,
+  faultOnHolder,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
 } from './cluster.ts'
 import { increments, occurrences, wastedWork } from './tradeoffs.ts'
 
 const RESUME_MS = 600
 
-const deleted = (story: Story) => story.count('deletes')
+const countWrongReleases = (story: Story) => story.count('deletes')
 
 export const anothersLock: Scenario = {
   id: 'leases/anothers-lock',
@@ -35,29 +35,29 @@ export const anothersLock: Scenario = {
   after: 'leases/fencing-token',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, checksClock: false, workUs: 200 * MS },
+  settings: { ...STEADY_LATENCY, renews: false, checksClock: false, workUs: 200 * MS },
   rules: ['releasesAnothers'],
   interventions: [
     add('add1', 50, 'c1'),
-    on('pause', 130, 'pause', 'w1'),
+    nodeCommand('pause', 130, 'pause', 'w1'),
     add('add2', 200, 'c2'),
-    on('resume', RESUME_MS, 'resume', 'w1'),
+    nodeCommand('resume', RESUME_MS, 'resume', 'w1'),
   ],
   durationUs: 1_600 * MS,
   opensAt: (story) => story.intervention('add1'),
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    isAsked,
+    incrementRequestBeat,
     {
-      at: (story) => onHolder(story, 'pause', 'w1'),
+      at: (story) => faultOnHolder(story, 'pause', 'w1'),
       say: '{node} holds the lock with token {token}, and is paused.',
     },
     {
-      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believes(story, 'w1', row)),
+      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
       say: 'w1’s lease has expired. {node} acquires the lock with token {token}, and starts working.',
     },
     {
-      at: (story) => of(story, 'isFenced', 'w1'),
+      at: (story) => noteAbout(story, 'isFenced', 'w1'),
       say: '{node} resumes, but the storage has seen token {newest} and rejects its write. {node} then releases the lock.',
     },
     {
@@ -66,16 +66,16 @@ export const anothersLock: Scenario = {
     },
     {
       at: (story) =>
-        story.first('holds', ({ node, row }) => node === 'w1' && believes(story, 'w2', row), RESUME_MS * MS),
+        story.first('holds', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row), RESUME_MS * MS),
       say: '{node} acquires the lock with token {token}, while w2 is still working. Both believe that they hold it.',
     },
     {
-      at: (story) => of(story, 'isFenced', 'w2'),
+      at: (story) => noteAbout(story, 'isFenced', 'w2'),
       say: '{node} is rejected because of token {newest}, although it was never paused. Its work is wasted.',
     },
   ],
   predict: {
-    at: (story) => of(story, 'isFenced', 'w1'),
+    at: (story) => noteAbout(story, 'isFenced', 'w1'),
     question: 'w1 sends a release, but w2 holds the lock now. What does the lock server do?',
     options: [
       {
@@ -87,17 +87,17 @@ export const anothersLock: Scenario = {
         feedback: 'This server does not check tokens, so any release frees the lock.',
       },
     ],
-    answer: (story) => (deleted(story) > 0 ? 1 : null),
+    answer: (story) => (countWrongReleases(story) > 0 ? 1 : null),
   },
   contrast: {
     say: 'Now the lock server checks the token on every release',
-    change: { add: [inForce('releasesAnothers')] },
+    change: { add: [enforceRule('releasesAnothers')] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { ...bothCounted, text: 'w2 was not interrupted, and the counter reaches 2' },
       {
         text: 'w1’s token is out of date, so its release is ignored and w2 keeps the lock',
-        holds: (story) => story.count('notYours') > 0 && of(story, 'isFenced', 'w2') === null,
+        holds: (story) => story.count('notYours') > 0 && noteAbout(story, 'isFenced', 'w2') === null,
       },
     ],
     tradeoff: {
@@ -110,11 +110,11 @@ export const anothersLock: Scenario = {
     breaks('oneLease', 'w1 acquires the lock while w2’s lease is valid'),
     {
       text: 'w2 is rejected although it was never paused',
-      holds: (story) => of(story, 'isFenced', 'w2') !== null,
+      holds: (story) => noteAbout(story, 'isFenced', 'w2') !== null,
     },
     {
       text: 'They take the lock from each other more than once',
-      holds: (story) => deleted(story) > 1,
+      holds: (story) => countWrongReleases(story) > 1,
     },
     {
       text: 'Thanks to the tokens nothing is lost all the same',

@@ -1,34 +1,34 @@
 // Two lessons on why clocks cannot make a lock safe: a process can pause between checking its lease and writing, and a
 // clock jump can expire a lease that its holder still considers valid.
 
-import { type ToldMoment, withFields } from '../../../src/kit/index.ts'
+import { type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   add,
-  believes,
+  believesItHoldsLock,
   bothCounted,
   breaks,
-  fileAt,
-  isAsked,
+  finalFileValue,
+  incrementRequestBeat,
   lostUpdate,
   MS,
-  of,
-  on,
-  onHolder,
-  promisesHold,
-  STEADY,
+  noteAbout,
+  nodeCommand,
+  faultOnHolder,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
   waitUs,
 } from './cluster.ts'
 import { doubleHolders, increments, occurrences, wastedWork } from './tradeoffs.ts'
 
 /** Falls between w1's lease check and its write, for every seed. */
-const AFTER_LOOK_MS = 163
-const BEFORE_LOOK_MS = 130
+const AFTER_CHECK_MS = 163
+const BEFORE_CHECK_MS = 130
 const RESUME_MS = 900
 
 /** True if the intervention happens after w1 has checked its lease and before it writes. */
-function isBetween(story: Story, intervention: string): boolean {
+function isBetweenCheckAndWrite(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
   return row !== null && story.node('w1', row - 1, 'worker').memory?.phase === 'poised'
 }
@@ -45,13 +45,13 @@ export const lookAtTheClock: Scenario = {
   after: 'leases/two-holders',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, checksClock: true, gapUs: 20 * MS },
+  settings: { ...STEADY_LATENCY, renews: false, checksClock: true, gapUs: 20 * MS },
   rules: ['noFencing'],
   interventions: [
     add('add1', 50, 'c1'),
-    on('pause', AFTER_LOOK_MS, 'pause', 'w1'),
+    nodeCommand('pause', AFTER_CHECK_MS, 'pause', 'w1'),
     add('add2', 200, 'c2'),
-    on('resume', RESUME_MS, 'resume', 'w1'),
+    nodeCommand('resume', RESUME_MS, 'resume', 'w1'),
   ],
   durationUs: 1_400 * MS,
   opensAt: (story) => story.intervention('add1'),
@@ -61,25 +61,25 @@ export const lookAtTheClock: Scenario = {
     when: (story) => story.settings.checksClock === true,
   },
   beats: [
-    isAsked,
+    incrementRequestBeat,
     {
-      at: (story) => of(story, 'looks', 'w1'),
+      at: (story) => noteAbout(story, 'looks', 'w1'),
       say: '{node} checks its lease. Token {token} is valid for another {leftUs:ms}, so it decides to write.',
     },
     {
-      at: (story) => (isBetween(story, 'pause') ? story.intervention('pause') : null),
+      at: (story) => (isBetweenCheckAndWrite(story, 'pause') ? story.intervention('pause') : null),
       say: 'Before it can write, w1 is paused.',
     },
     {
-      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believes(story, 'w1', row)),
+      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
       say: 'w1’s lease has expired, and {node} acquires the lock with token {token}.',
     },
     {
-      at: (story) => (of(story, 'looks', 'w2') === null ? null : of(story, 'stores', 'w2')),
+      at: (story) => (noteAbout(story, 'looks', 'w2') === null ? null : noteAbout(story, 'stores', 'w2')),
       say: '{worker} checks its lease and writes {value}.',
     },
     {
-      at: (story) => (isBetween(story, 'resume') ? of(story, 'writes', 'w1', RESUME_MS * MS) : null),
+      at: (story) => (isBetweenCheckAndWrite(story, 'resume') ? noteAbout(story, 'writes', 'w1', RESUME_MS * MS) : null),
       say: '{node} resumes after its check, and writes {value} with token {token}.',
     },
     {
@@ -89,7 +89,7 @@ export const lookAtTheClock: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isBetween(story, 'resume') ? story.intervention('resume') : null),
+    at: (story) => (isBetweenCheckAndWrite(story, 'resume') ? story.intervention('resume') : null),
     question: 'w1 resumes. It checked its clock before the pause, and its lease was valid. Does it write?',
     options: [
       {
@@ -102,17 +102,17 @@ export const lookAtTheClock: Scenario = {
           'It has checked, and writing is its next step. Nothing tells it how long ago the check was.',
       },
     ],
-    answer: (story) => (of(story, 'writes', 'w1', RESUME_MS * MS) === null ? null : 1),
+    answer: (story) => (noteAbout(story, 'writes', 'w1', RESUME_MS * MS) === null ? null : 1),
   },
   contrast: {
     say: 'Now the pause starts slightly earlier, before w1 checks its lease',
-    change: { without: ['pause'], add: [on('earlier', BEFORE_LOOK_MS, 'pause', 'w1')] },
+    change: { without: ['pause'], add: [nodeCommand('earlier', BEFORE_CHECK_MS, 'pause', 'w1')] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { ...bothCounted, text: 'Both increments survive, but only because the pause came before the check' },
       {
         text: 'w1 resumes, sees that its lease has expired, and does not write',
-        holds: (story) => of(story, 'leaseOut', 'w1')?.fields.token === 33,
+        holds: (story) => noteAbout(story, 'leaseOut', 'w1')?.fields.token === 33,
       },
     ],
     tradeoff: {
@@ -125,11 +125,11 @@ export const lookAtTheClock: Scenario = {
     breaks('noLostUpdate', 'w2’s update is lost'),
     {
       text: 'w1 had looked, and its lock was good for more than 200 ms',
-      holds: (story) => Number(of(story, 'looks', 'w1')?.fields.leftUs) > 200 * MS,
+      holds: (story) => Number(noteAbout(story, 'looks', 'w1')?.fields.leftUs) > 200 * MS,
     },
     {
       text: 'w2 looked as well, and the file counts one',
-      holds: (story) => of(story, 'looks', 'w2') !== null && fileAt(story) === 1,
+      holds: (story) => noteAbout(story, 'looks', 'w2') !== null && finalFileValue(story) === 1,
     },
   ],
 }
@@ -140,16 +140,16 @@ const SET_MS = 115
  * The moment at which w1's lease expires on the server before its TTL has elapsed, with the actual duration and the
  * TTL. Null if the lease does not expire early.
  */
-function ranOutEarly(story: Story): ToldMoment | null {
-  const over = of(story, 'runsOut', 'w1')
-  const granted = of(story, 'grants', 'w1')
+function earlyExpiry(story: Story): NarratedMoment | null {
+  const over = noteAbout(story, 'runsOut', 'w1')
+  const granted = noteAbout(story, 'grants', 'w1')
   if (over === null || granted === null) return null
   const lastedUs = over.atUs - granted.atUs
   const ttlUs = granted.fields.ttlUs
   return lastedUs < ttlUs ? withFields({ row: over.row }, { worker: 'w1', lastedUs, ttlUs }) : null
 }
 
-const leftAtLook = (story: Story) => Number(of(story, 'looks', 'w1')?.fields.leftUs)
+const leaseLeftAtCheckUs = (story: Story) => Number(noteAbout(story, 'looks', 'w1')?.fields.leftUs)
 
 export const clockIsSet: Scenario = {
   id: 'leases/clock-is-set',
@@ -162,7 +162,7 @@ export const clockIsSet: Scenario = {
   after: 'leases/look-at-the-clock',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, clock: 'wall', workUs: 200 * MS },
+  settings: { ...STEADY_LATENCY, renews: false, clock: 'wall', workUs: 200 * MS },
   rules: [],
   interventions: [
     add('add1', 50, 'c1'),
@@ -177,17 +177,17 @@ export const clockIsSet: Scenario = {
   opensAt: (story) => story.intervention('add1'),
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    isAsked,
+    incrementRequestBeat,
     {
-      at: (story) => onHolder(story, 'set', 'w1'),
+      at: (story) => faultOnHolder(story, 'set', 'w1'),
       say: 'While {node} holds token {token}, the lock server’s clock jumps forward one second.',
     },
     {
-      at: ranOutEarly,
+      at: earlyExpiry,
       say: 'The lock server expires {worker}’s lease after {lastedUs:ms} instead of {ttlUs:ms}.',
     },
     {
-      at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believes(story, 'w2', row)),
+      at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
       say: '{node} checks its own clock: its lease is valid for {leftUs:ms} more. But w2 holds the lock by now.',
     },
     {
@@ -200,7 +200,7 @@ export const clockIsSet: Scenario = {
     },
   ],
   predict: {
-    at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believes(story, 'w2', row)),
+    at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
     question: 'w1 has checked its clock, and writes with token {token}. What does the storage do?',
     options: [
       {
@@ -209,13 +209,13 @@ export const clockIsSet: Scenario = {
       },
       { text: 'It rejects the write', feedback: 'The storage uses no clock. It has seen a newer token.' },
     ],
-    answer: (story) => (of(story, 'refusesToken', 'w1') === null ? null : 1),
+    answer: (story) => (noteAbout(story, 'refusesToken', 'w1') === null ? null : 1),
   },
   contrast: {
     say: 'Now leases use a monotonic clock, which never jumps',
     change: { settings: { clock: 'monotonic' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { ...bothCounted, text: 'The workers took turns, so the counter reaches 2' },
       {
         text: 'The lease survives the clock change, so w2 gets the lock only after w1 releases it',
@@ -229,9 +229,9 @@ export const clockIsSet: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     bothCounted,
-    { text: 'w1 found its lock good for more than 100 ms', holds: (story) => leftAtLook(story) > 100 * MS },
-    { text: 'and was rejected', holds: (story) => of(story, 'isFenced', 'w1')?.fields.token === 33 },
+    { text: 'w1 found its lock good for more than 100 ms', holds: (story) => leaseLeftAtCheckUs(story) > 100 * MS },
+    { text: 'and was rejected', holds: (story) => noteAbout(story, 'isFenced', 'w1')?.fields.token === 33 },
   ],
 }

@@ -8,23 +8,23 @@ import {
   numberedNodes,
   type Row,
   type ScenarioNode,
-  type ToldMoment,
+  type NarratedMoment,
   tell,
   withFields,
 } from '../../../src/kit/index.ts'
 import type { LockDisk } from '../protocol/lockServer.ts'
-import { fileIn } from '../protocol/storage.ts'
+import { fileValueOf } from '../protocol/storage.ts'
 import type { Beat, LeasesSystem, NoteCode, Story, StoryNote } from '../system.ts'
 
-export { breaks, isOk, MS, nodeNamed, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+export { breaks, isOk, MS, nodeNamed, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 
 /** The lock server's initial disk. The next tokens are 33 and 34, as in Kleppmann's fencing diagram. */
-const BEFORE: LockDisk = { token: 32, ttlUs: 0 }
+const INITIAL_LOCK_DISK: LockDisk = { token: 32, ttlUs: 0 }
 
 /** One lock server, one storage node, and one client per worker. */
 export function topology(workers: number): ScenarioNode[] {
   return [
-    { id: 'lock', process: 'lock', disk: { ...BEFORE } },
+    { id: 'lock', process: 'lock', disk: { ...INITIAL_LOCK_DISK } },
     ...numberedNodes('w', workers, 'worker'),
     { id: 'file', process: 'storage' },
     ...numberedNodes('c', workers, 'client'),
@@ -35,7 +35,7 @@ export function add(id: string, atMs: number, node: string, count = 1): Interven
   return tell(id, atMs, node, { name: 'add', count })
 }
 
-export function on(
+export function nodeCommand(
   id: string,
   atMs: number,
   kind: 'pause' | 'resume' | 'crash' | 'restart',
@@ -45,18 +45,18 @@ export function on(
 }
 
 /** An intervention that re-enables, from time 0, a rule that the scenario disables. */
-export function inForce(rule: LeasesSystem['rule']): Intervention {
+export function enforceRule(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
 
 // Story queries.
 
-export function fileAt(story: Story): number {
-  return fileIn(nodeNamed(story, 'file', 'storage').disk)
+export function finalFileValue(story: Story): number {
+  return fileValueOf(nodeNamed(story, 'file', 'storage').disk)
 }
 
 /** True if the worker believes that it holds the lock just after the given row. */
-export function believes(story: Story, worker: string, row: Row): boolean {
+export function believesItHoldsLock(story: Story, worker: string, row: Row): boolean {
   return story.node(worker, row, 'worker').memory?.held != null
 }
 
@@ -64,7 +64,7 @@ export function believes(story: Story, worker: string, row: Row): boolean {
  * The moment of a fault on a worker, with the worker's token. Null unless the worker believes that it holds the lock at
  * that time.
  */
-export function onHolder(story: Story, intervention: string, worker: string): ToldMoment | null {
+export function faultOnHolder(story: Story, intervention: string, worker: string): NarratedMoment | null {
   const row = story.intervention(intervention)
   const held = row === null ? null : story.node(worker, row - 1, 'worker').memory?.held
   return row === null || held == null ? null : withFields({ row, node: worker }, { token: held.token })
@@ -77,13 +77,13 @@ export function lostUpdate(story: Story, worker: string): StoryNote<'stores'> | 
 }
 
 /** The usual opening step: a client requests an increment of the counter in the file. */
-export const isAsked: Beat = {
-  at: (story) => of(story, 'wants', 'c1'),
+export const incrementRequestBeat: Beat = {
+  at: (story) => noteAbout(story, 'wants', 'c1'),
   say: '{node} asks worker {worker} to add {count} to a counter in a shared file. {worker} needs the lock first.',
 }
 
 /** The first note with this code that the node emitted or that names it as `worker`. */
-export function of<Code extends NoteCode>(
+export function noteAbout<Code extends NoteCode>(
   story: Story,
   code: Code,
   who: string,
@@ -96,12 +96,12 @@ export function of<Code extends NoteCode>(
 
 /** The time from the worker's first lock request until it first acquires the lock, or null if it never does. */
 export function waitUs(story: Story, worker: string): number | null {
-  const asked = of(story, 'asks', worker)
-  const had = of(story, 'holds', worker)
+  const asked = noteAbout(story, 'asks', worker)
+  const had = noteAbout(story, 'holds', worker)
   return asked === null || had === null ? null : had.atUs - asked.atUs
 }
 
 export const bothCounted = {
   text: 'Both requests succeed, and no increment is lost',
-  holds: (story: Story) => isOk(story, 'c1') && isOk(story, 'c2') && fileAt(story) === 2,
+  holds: (story: Story) => isOk(story, 'c1') && isOk(story, 'c2') && finalFileValue(story) === 2,
 }

@@ -5,14 +5,14 @@ import { by, count, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
   add,
-  isAsked,
+  incrementRequestBeat,
   isOk,
   MS,
-  of,
-  on,
-  onHolder,
-  promisesHold,
-  STEADY,
+  noteAbout,
+  nodeCommand,
+  faultOnHolder,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
   waitUs,
 } from './cluster.ts'
@@ -22,9 +22,9 @@ const CRASH_MS = 130
 const SLOW_MS = 1_500
 const CALM_MS = 2_000
 
-const waitedOfw2 = (story: Story) => waitUs(story, 'w2') ?? 0
+const w2WaitUs = (story: Story) => waitUs(story, 'w2') ?? 0
 const leasesLost = (story: Story) => story.count('leaseOut', by('w2')) + story.count('hearsLost', by('w2'))
-const isTakenForDead = (story: Story) => leasesLost(story) > 0
+const hasLostLease = (story: Story) => leasesLost(story) > 0
 
 /** The first time the server refuses w2's request because w1, which is down, holds the lock. */
 function firstRefusal(story: Story): StoryNote<'isHeld'> | null {
@@ -46,13 +46,13 @@ export const holderDies: Scenario = {
   after: 'leases/fencing-token',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, ttlUs: 1_000 * MS, clientTimeoutUs: 2_500 * MS },
+  settings: { ...STEADY_LATENCY, ttlUs: 1_000 * MS, clientTimeoutUs: 2_500 * MS },
   rules: [],
   interventions: [
     add('add1', 50, 'c1'),
-    on('crash', CRASH_MS, 'crash', 'w1'),
+    nodeCommand('crash', CRASH_MS, 'crash', 'w1'),
     add('add2', 150, 'c2'),
-    on('restart', 1_250, 'restart', 'w1'),
+    nodeCommand('restart', 1_250, 'restart', 'w1'),
     {
       id: 'slow',
       atUs: SLOW_MS * MS,
@@ -65,9 +65,9 @@ export const holderDies: Scenario = {
   opensAt: (story) => story.intervention('add1'),
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    isAsked,
+    incrementRequestBeat,
     {
-      at: (story) => onHolder(story, 'crash', 'w1'),
+      at: (story) => faultOnHolder(story, 'crash', 'w1'),
       say: '{node} crashes while it holds the lock. It can no longer release it.',
     },
     {
@@ -75,7 +75,7 @@ export const holderDies: Scenario = {
       say: '{worker} requests the lock and is told that {holder} holds it. A crashed holder looks like a slow one.',
     },
     {
-      at: (story) => (onHolder(story, 'crash', 'w1') === null ? null : of(story, 'runsOut', 'w1')),
+      at: (story) => (faultOnHolder(story, 'crash', 'w1') === null ? null : noteAbout(story, 'runsOut', 'w1')),
       say: '{worker}’s lease expires, and the lock is free. No crash detection was needed.',
     },
     {
@@ -92,7 +92,7 @@ export const holderDies: Scenario = {
     },
     {
       at: (story) =>
-        isTakenForDead(story) ? null : story.first('isDone', ({ node }) => node === 'c2', SLOW_MS * MS),
+        hasLostLease(story) ? null : story.first('isDone', ({ node }) => node === 'c2', SLOW_MS * MS),
       say: '{worker} keeps its lease despite the slow network, because the TTL is long enough.',
     },
   ],
@@ -114,8 +114,8 @@ export const holderDies: Scenario = {
       },
     ],
     answer: (story) => {
-      const over = of(story, 'runsOut', 'w1')
-      const given = of(story, 'holds', 'w2')
+      const over = noteAbout(story, 'runsOut', 'w1')
+      const given = noteAbout(story, 'holds', 'w2')
       return over !== null && given !== null && given.atUs > over.atUs ? 1 : null
     },
   },
@@ -123,11 +123,11 @@ export const holderDies: Scenario = {
     say: 'Now the lease lasts 100 ms instead of 1 second',
     change: { settings: { ttlUs: 100 * MS } },
     claims: [
-      promisesHold,
+      guaranteesHold,
 
       {
         text: 'The short TTL made failover fast, but now w2 loses its lease although it is healthy',
-        holds: (story) => (waitUs(story, 'w2') ?? Infinity) < 200 * MS && isTakenForDead(story),
+        holds: (story) => (waitUs(story, 'w2') ?? Infinity) < 200 * MS && hasLostLease(story),
       },
     ],
     tradeoff: {
@@ -148,12 +148,12 @@ export const holderDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'w2 waits for the dead for more than 800 ms',
-      holds: (story) => waitedOfw2(story) > 800 * MS,
+      holds: (story) => w2WaitUs(story) > 800 * MS,
     },
-    { text: 'In the slow network nobody loses the lock', holds: (story) => !isTakenForDead(story) },
+    { text: 'In the slow network nobody loses the lock', holds: (story) => !hasLostLease(story) },
     { text: 'c1 is answered too, once it has asked again', holds: (story) => isOk(story, 'c1') },
   ],
 }

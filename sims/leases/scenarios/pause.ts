@@ -5,20 +5,20 @@ import { withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
 import {
   add,
-  believes,
+  believesItHoldsLock,
   bothCounted,
   breaks,
-  fileAt,
-  inForce,
-  isAsked,
+  finalFileValue,
+  enforceRule,
+  incrementRequestBeat,
   isOk,
   lostUpdate,
   MS,
-  of,
-  on,
-  onHolder,
-  promisesHold,
-  STEADY,
+  noteAbout,
+  nodeCommand,
+  faultOnHolder,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
 } from './cluster.ts'
 import { doubleHolders, fencedWrites, increments, occurrences } from './tradeoffs.ts'
@@ -34,33 +34,33 @@ const COMMON: Pick<
   sim: 'leases',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, checksClock: false },
+  settings: { ...STEADY_LATENCY, renews: false, checksClock: false },
   interventions: [
     add('add1', 50, 'c1'),
-    on('pause', PAUSE_MS, 'pause', 'w1'),
+    nodeCommand('pause', PAUSE_MS, 'pause', 'w1'),
     add('add2', 200, 'c2'),
-    on('resume', RESUME_MS, 'resume', 'w1'),
+    nodeCommand('resume', RESUME_MS, 'resume', 'w1'),
   ],
   durationUs: 1_300 * MS,
   opensAt: (story) => story.intervention('add1'),
 }
 
-const lateWrite = (story: Story) => of(story, 'writes', 'w1', RESUME_MS * MS)
+const lateWrite = (story: Story) => noteAbout(story, 'writes', 'w1', RESUME_MS * MS)
 
 /** Claim: w1 and w2 both believed that they held the lock when w2 acquired it. */
-const believedBoth = {
+const doubleHolderClaim = {
   text: 'w1 still believes it holds the lock, and sends its write',
   holds: (story: Story) => {
-    const second = of(story, 'holds', 'w2')
-    return second !== null && of(story, 'holds', 'w1') !== null && second.atUs < (lateWrite(story)?.atUs ?? 0)
+    const second = noteAbout(story, 'holds', 'w2')
+    return second !== null && noteAbout(story, 'holds', 'w1') !== null && second.atUs < (lateWrite(story)?.atUs ?? 0)
   },
 }
 
-const untilLate: readonly Beat[] = [
-  isAsked,
+const beatsBeforeLateWrite: readonly Beat[] = [
+  incrementRequestBeat,
   {
     at: (story) => {
-      const known = of(story, 'knows', 'w1')
+      const known = noteAbout(story, 'knows', 'w1')
       const token = known === null ? null : story.node('w1', known.row, 'worker').memory?.held?.token
       if (known === null || token == null || known.atUs > PAUSE_MS * MS) return null
       const { value } = known.fields
@@ -69,7 +69,7 @@ const untilLate: readonly Beat[] = [
     say: '{node} holds the lock with token {token}. It has read {value} from the file and is about to write {next}.',
   },
   {
-    at: (story) => onHolder(story, 'pause', 'w1'),
+    at: (story) => faultOnHolder(story, 'pause', 'w1'),
     say: '{node} freezes in a long garbage collection pause.',
   },
   {
@@ -78,15 +78,15 @@ const untilLate: readonly Beat[] = [
     say: '{worker}’s lease expires. The lock server cannot tell a pause from a crash, so it frees the lock.',
   },
   {
-    at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believes(story, 'w1', row)),
+    at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
     say: '{node} acquires the lock with token {token}. Now two workers believe that they hold it.',
   },
   {
-    at: (story) => of(story, 'stores', 'w2'),
+    at: (story) => noteAbout(story, 'stores', 'w2'),
     say: '{worker} reads the file and writes {value}.',
   },
   {
-    at: (story) => onHolder(story, 'resume', 'w1'),
+    at: (story) => faultOnHolder(story, 'resume', 'w1'),
     say: '{node} resumes, unaware that any time has passed.',
   },
 ]
@@ -103,14 +103,14 @@ export const twoHolders: Scenario = {
   rules: ['noFencing'],
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    ...untilLate,
+    ...beatsBeforeLateWrite,
     {
       at: (story) => lostUpdate(story, 'w1'),
       say: '{worker} writes {value}, overwriting w2’s result. The storage does not check tokens, so w2’s update is lost.',
     },
   ],
   predict: {
-    at: (story) => onHolder(story, 'resume', 'w1'),
+    at: (story) => faultOnHolder(story, 'resume', 'w1'),
     question: 'w2 has written 1, and now w1 sends its write. What will the file contain?',
     options: [
       {
@@ -130,7 +130,7 @@ export const twoHolders: Scenario = {
   },
   contrast: {
     say: 'Now the storage checks fencing tokens: it rejects any token older than the newest it has seen',
-    change: { add: [inForce('noFencing')] },
+    change: { add: [enforceRule('noFencing')] },
     claims: [
       {
         text: 'w1 writes with token 33, but the storage has already seen 34 and rejects the write',
@@ -139,10 +139,10 @@ export const twoHolders: Scenario = {
       },
       {
         text: 'w1 acquires the lock again and rereads the file',
-        holds: (story) => of(story, 'knows', 'w1', RESUME_MS * MS) !== null,
+        holds: (story) => noteAbout(story, 'knows', 'w1', RESUME_MS * MS) !== null,
       },
-      promisesHold,
-      believedBoth,
+      guaranteesHold,
+      doubleHolderClaim,
       { ...bothCounted, text: 'w1’s retry succeeds, so fencing has preserved both increments' },
     ],
     tradeoff: {
@@ -155,10 +155,10 @@ export const twoHolders: Scenario = {
   claims: [
     breaks('noStaleWrite', 'the holder of 33 writes after the holder of 34'),
     breaks('noLostUpdate', 'w2’s update is lost'),
-    believedBoth,
+    doubleHolderClaim,
     {
       text: 'Both clients are told that it is done, and the file counts one',
-      holds: (story) => isOk(story, 'c1') && isOk(story, 'c2') && fileAt(story) === 1,
+      holds: (story) => isOk(story, 'c1') && isOk(story, 'c2') && finalFileValue(story) === 1,
     },
   ],
 }
@@ -176,13 +176,13 @@ export const fencingToken: Scenario = {
   rules: [],
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    ...untilLate,
+    ...beatsBeforeLateWrite,
     {
-      at: (story) => of(story, 'refusesToken', 'w1'),
+      at: (story) => noteAbout(story, 'refusesToken', 'w1'),
       say: '{worker} writes with token {token}. The storage has already seen token {newest}, so it rejects the write.',
     },
     {
-      at: (story) => of(story, 'holds', 'w1', RESUME_MS * MS),
+      at: (story) => noteAbout(story, 'holds', 'w1', RESUME_MS * MS),
       say: '{node} requests the lock again, and acquires it with token {token}.',
     },
     {
@@ -191,7 +191,7 @@ export const fencingToken: Scenario = {
     },
   ],
   predict: {
-    at: (story) => onHolder(story, 'resume', 'w1'),
+    at: (story) => faultOnHolder(story, 'resume', 'w1'),
     question: 'w1 sends its write with token {token}. What does the storage do?',
     options: [
       {
@@ -209,13 +209,13 @@ export const fencingToken: Scenario = {
         feedback: 'It did, but w2 has since acquired the lock and written with a newer token.',
       },
     ],
-    answer: (story) => (of(story, 'refusesToken', 'w1') === null ? null : 1),
+    answer: (story) => (noteAbout(story, 'refusesToken', 'w1') === null ? null : 1),
   },
   contrast: {
     say: 'Now the storage uses compare-and-set: it accepts a write only if the file is unchanged since it was read',
     change: { settings: { storage: 'versions' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { ...bothCounted, text: 'The conditional write cost w1 one retry' },
       {
         text: 'The file has changed since w1 read it, so the write is rejected',
@@ -242,8 +242,8 @@ export const fencingToken: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    believedBoth,
+    guaranteesHold,
+    doubleHolderClaim,
     bothCounted,
     {
       text: 'Token 33 is rejected because of token 34',

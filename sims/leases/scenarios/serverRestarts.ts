@@ -7,12 +7,12 @@ import {
   add,
   bothCounted,
   breaks,
-  isAsked,
+  incrementRequestBeat,
   MS,
-  of,
-  on,
-  promisesHold,
-  STEADY,
+  noteAbout,
+  nodeCommand,
+  guaranteesHold,
+  STEADY_LATENCY,
   topology,
   waitUs,
 } from './cluster.ts'
@@ -21,7 +21,7 @@ import { doubleHolders, lockWait, wastedWork } from './tradeoffs.ts'
 const CRASH_MS = 120
 const BACK_MS = 160
 
-const letGoUs = (story: Story) => of(story, 'isLetGo', 'w1')?.atUs ?? 0
+const releaseTimeUs = (story: Story) => noteAbout(story, 'isLetGo', 'w1')?.atUs ?? 0
 
 /** The row of the lock server's crash, or null unless the server has a lease for w1 at that time. */
 function serverCrash(story: Story): Row | null {
@@ -41,21 +41,21 @@ export const serverRestarts: Scenario = {
   after: 'leases/fencing-token',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, workUs: 200 * MS, askEveryUs: 20 * MS },
+  settings: { ...STEADY_LATENCY, renews: false, workUs: 200 * MS, askEveryUs: 20 * MS },
   rules: [],
   interventions: [
     add('add1', 50, 'c1'),
-    on('crash', CRASH_MS, 'crash', 'lock'),
+    nodeCommand('crash', CRASH_MS, 'crash', 'lock'),
     add('add2', 130, 'c2'),
-    on('back', BACK_MS, 'restart', 'lock'),
+    nodeCommand('back', BACK_MS, 'restart', 'lock'),
   ],
   durationUs: 1_200 * MS,
   opensAt: (story) => story.intervention('add1'),
   press: { label: 'Increment the counter', does: 'next' },
   beats: [
-    isAsked,
+    incrementRequestBeat,
     {
-      at: (story) => of(story, 'grants', 'w1'),
+      at: (story) => noteAbout(story, 'grants', 'w1'),
       say: 'The lock server grants the lock to {worker}. It saves only the token, {token}, and the TTL to disk.',
     },
     {
@@ -67,18 +67,18 @@ export const serverRestarts: Scenario = {
       say: 'The server restarts. Token {token} had a TTL of {ttlUs:ms}, so its holder may be active for that long.',
     },
     {
-      at: (story) => of(story, 'isClosed', 'w2'),
+      at: (story) => noteAbout(story, 'isClosed', 'w2'),
       say: '{worker} requests the lock, and has to wait up to {leftUs:ms}.',
     },
     {
-      at: (story) => (story.first('waitsOut') === null ? null : of(story, 'isLetGo', 'w1')),
+      at: (story) => (story.first('waitsOut') === null ? null : noteAbout(story, 'isLetGo', 'w1')),
       say: '{worker} finishes and releases token {token}, so the server knows that the lock is free.',
     },
     {
       at: (story) =>
-        story.first('waitsOut') === null || of(story, 'isLetGo', 'w1') === null
+        story.first('waitsOut') === null || noteAbout(story, 'isLetGo', 'w1') === null
           ? null
-          : of(story, 'holds', 'w2'),
+          : noteAbout(story, 'holds', 'w2'),
       say: '{node} acquires the lock with token {token}.',
     },
   ],
@@ -96,7 +96,7 @@ export const serverRestarts: Scenario = {
           'A holder was promised one TTL at most. After that, or when it releases the lock, the lock is free.',
       },
     ],
-    answer: (story) => (of(story, 'isClosed', 'w2') === null ? null : 1),
+    answer: (story) => (noteAbout(story, 'isClosed', 'w2') === null ? null : 1),
   },
   contrast: {
     say: 'Now the lock server grants the lock immediately after restarting',
@@ -105,7 +105,7 @@ export const serverRestarts: Scenario = {
       breaks('oneLease', 'w2 acquires the lock while w1 holds it'),
       {
         text: 'The storage rejects w1’s write, so w1 must redo its work',
-        holds: (story) => (waitUs(story, 'w2') ?? 0) < 100 * MS && of(story, 'isFenced', 'w1') !== null,
+        holds: (story) => (waitUs(story, 'w2') ?? 0) < 100 * MS && noteAbout(story, 'isFenced', 'w1') !== null,
       },
     ],
     tradeoff: {
@@ -115,19 +115,19 @@ export const serverRestarts: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     bothCounted,
     {
       text: 'w1 is not disturbed',
-      holds: (story) => of(story, 'isFenced', 'w1') === null && of(story, 'hearsLost', 'w1') === null,
+      holds: (story) => noteAbout(story, 'isFenced', 'w1') === null && noteAbout(story, 'hearsLost', 'w1') === null,
     },
     {
       text: 'w2 acquires the lock only after w1 has released it',
-      holds: (story) => letGoUs(story) > 0 && (of(story, 'holds', 'w2')?.atUs ?? 0) > letGoUs(story),
+      holds: (story) => releaseTimeUs(story) > 0 && (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) > releaseTimeUs(story),
     },
     {
       text: 'That is sooner than a whole TTL after the restart',
-      holds: (story) => (of(story, 'holds', 'w2')?.atUs ?? 0) < (BACK_MS + 400) * MS,
+      holds: (story) => (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) < (BACK_MS + 400) * MS,
     },
   ],
 }

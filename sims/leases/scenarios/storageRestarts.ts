@@ -2,7 +2,7 @@
 // on disk, like the file itself.
 
 import type { Scenario, Story } from '../system.ts'
-import { add, bothCounted, breaks, MS, of, on, onHolder, promisesHold, STEADY, topology } from './cluster.ts'
+import { add, bothCounted, breaks, MS, noteAbout, nodeCommand, faultOnHolder, guaranteesHold, STEADY_LATENCY, topology } from './cluster.ts'
 import { fencedWrites, increments } from './tradeoffs.ts'
 
 const RESUME_MS = 900
@@ -23,30 +23,30 @@ export const storageRestarts: Scenario = {
   after: 'leases/fencing-token',
   seed: '1',
   topology: topology(2),
-  settings: { ...STEADY, renews: false, checksClock: false },
+  settings: { ...STEADY_LATENCY, renews: false, checksClock: false },
   rules: [],
   interventions: [
     add('add1', 50, 'c1'),
-    on('pause', 130, 'pause', 'w1'),
+    nodeCommand('pause', 130, 'pause', 'w1'),
     add('add2', 200, 'c2'),
-    on('crash', 750, 'crash', 'file'),
-    on('back', 800, 'restart', 'file'),
-    on('resume', RESUME_MS, 'resume', 'w1'),
+    nodeCommand('crash', 750, 'crash', 'file'),
+    nodeCommand('back', 800, 'restart', 'file'),
+    nodeCommand('resume', RESUME_MS, 'resume', 'w1'),
   ],
   durationUs: 1_300 * MS,
   opensAt: (story) => story.intervention('pause'),
   press: {
     label: 'Continue while w1 is paused',
     does: 'next',
-    when: (story) => onHolder(story, 'pause', 'w1') !== null,
+    when: (story) => faultOnHolder(story, 'pause', 'w1') !== null,
   },
   beats: [
     {
-      at: (story) => onHolder(story, 'pause', 'w1'),
+      at: (story) => faultOnHolder(story, 'pause', 'w1'),
       say: '{node} holds the lock with token {token}, and is paused.',
     },
     {
-      at: (story) => of(story, 'stores', 'w2'),
+      at: (story) => noteAbout(story, 'stores', 'w2'),
       say: 'w1’s lease has expired. {worker} has read the file with token {token}, and writes {value}.',
     },
     {
@@ -59,13 +59,13 @@ export const storageRestarts: Scenario = {
     },
     {
       at: (story) =>
-        (of(story, 'stores', 'w2')?.atUs ?? RESUME_MS * MS) < RESUME_MS * MS
-          ? onHolder(story, 'resume', 'w1')
+        (noteAbout(story, 'stores', 'w2')?.atUs ?? RESUME_MS * MS) < RESUME_MS * MS
+          ? faultOnHolder(story, 'resume', 'w1')
           : null,
       say: '{node} resumes, with a value it computed before w2’s write.',
     },
     {
-      at: (story) => of(story, 'refusesToken', 'w1'),
+      at: (story) => noteAbout(story, 'refusesToken', 'w1'),
       say: '{worker} writes with token {token}. The storage still knows token {newest}, and rejects the write.',
     },
     {
@@ -74,7 +74,7 @@ export const storageRestarts: Scenario = {
     },
   ],
   predict: {
-    at: (story) => onHolder(story, 'resume', 'w1'),
+    at: (story) => faultOnHolder(story, 'resume', 'w1'),
     question: 'The storage has restarted, and no worker has used it since. Does it accept w1’s write?',
     options: [
       {
@@ -86,7 +86,7 @@ export const storageRestarts: Scenario = {
         feedback: 'The token was on disk before w2 got a response, both for its read and for its write.',
       },
     ],
-    answer: (story) => (of(story, 'refusesToken', 'w1') === null ? null : 1),
+    answer: (story) => (noteAbout(story, 'refusesToken', 'w1') === null ? null : 1),
   },
   contrast: {
     say: 'Now the storage keeps the newest token only in memory',
@@ -102,7 +102,7 @@ export const storageRestarts: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     bothCounted,
     {
       text: 'w1 is rejected by a storage that has seen nobody since its crash',

@@ -2,7 +2,7 @@
 
 import { count, duration, type TradeoffRow } from '../../../src/kit/index.ts'
 import type { NoteCode, Story } from '../system.ts'
-import { fileAt, waitUs } from './cluster.ts'
+import { finalFileValue, waitUs } from './cluster.ts'
 
 type Row = TradeoffRow<Story>
 
@@ -11,7 +11,7 @@ export function occurrences(title: string, code: NoteCode, better: Row['better']
 }
 
 export const increments: Row = {
-  measure: (story) => count('Increments in the file', fileAt(story), story.history.length),
+  measure: (story) => count('Increments in the file', finalFileValue(story), story.history.length),
   better: 'higher',
 }
 export const doubleHolders: Row = {

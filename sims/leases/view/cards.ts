@@ -1,18 +1,18 @@
 // The cards of the lock server, the workers and the storage. Each shows the lease as that node sees it, on its own clock.
 
 import {
-  counted,
+  pluralize,
   counterPart,
   type DrawnNode,
   hueOf,
   type NodePart,
-  PLAIN,
+  PLAIN_NODE,
   type RowPicture,
   timerPart,
 } from '../../../src/kit/index.ts'
 import { isSameWrite } from '../observer/file.ts'
 import type { Truth } from '../observer/truth.ts'
-import { fileIn } from '../protocol/storage.ts'
+import { fileValueOf } from '../protocol/storage.ts'
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { PictureView } from '../system.ts'
 
@@ -56,7 +56,7 @@ function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
   const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'wait'
   const waitUs = closedFor === 'delay' ? scene.settings.lockDelayUs : disk.ttlUs
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'coordinator',
     letter: 'K',
     hue,
@@ -87,7 +87,7 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
   const isOutdated =
     copy !== null && copy.version < (truth?.written ?? 0) && (isStale || copy.phase !== 'writes')
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: held ? 'leader' : memory?.phase === 'asks' ? 'candidate' : 'follower',
     letter: 'W',
     hue,
@@ -144,13 +144,13 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
     letter: 'S',
     hue: hueOf(disk.log.at(-1)?.token ?? 0),
     role: 'storage',
-    value: String(fileIn(disk)),
-    caption: memory === null ? 'crashed' : `file=${fileIn(disk)}`,
-    headline: counterPart('file', fileIn(disk)),
+    value: String(fileValueOf(disk)),
+    caption: memory === null ? 'crashed' : `file=${fileValueOf(disk)}`,
+    headline: counterPart('file', fileValueOf(disk)),
     parts: [counterPart('highest token', token, { hue: hueOf(token) }), drawWrites(node)],
     detail:
       lost > 0
-        ? `${counted(lost, 'update')} lost${checks === 'nothing' ? ': no fencing' : ''}`
+        ? `${pluralize(lost, 'update')} lost${checks === 'nothing' ? ': no fencing' : ''}`
         : memory && rule,
     isBroken: lost > 0,
   }

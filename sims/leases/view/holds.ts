@@ -12,7 +12,7 @@ const STYLES: Readonly<Record<SpanKind, HoldPicture['style']>> = {
   believes: 'doubts',
 }
 
-const SAID: Readonly<Record<SpanKind, string>> = {
+const SPAN_LABELS: Readonly<Record<SpanKind, string>> = {
   asks: 'requests the lock',
   given: 'has granted the lock',
   holds: 'holds the lock',
@@ -27,6 +27,6 @@ export function holdsOf({ truth }: PictureView): readonly HoldPicture[] {
 function hold({ node, kind, token, fromUs, untilUs }: Span): HoldPicture {
   return {
     ...{ node, of: kind === 'asks' ? 'no token yet' : `token ${token}`, fromUs },
-    ...{ untilUs: untilUs < 0 ? null : untilUs, style: STYLES[kind], hue: hueOf(token), text: SAID[kind] },
+    ...{ untilUs: untilUs < 0 ? null : untilUs, style: STYLES[kind], hue: hueOf(token), text: SPAN_LABELS[kind] },
   }
 }

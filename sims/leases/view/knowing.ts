@@ -1,10 +1,10 @@
 // A node's view of itself: its own card, without the marks that depend on the state of other nodes.
 
-import type { Knowing } from '../../../src/kit/index.ts'
+import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { LeasesSystem } from '../system.ts'
 import { drawServer } from './cards.ts'
 
-export const knowing: Knowing<LeasesSystem> = {
+export const knowing: LocalViewRenderer<LeasesSystem> = {
   self: ({ self, nowUs, settings, broken }) =>
     self.process === 'client' ? undefined : drawServer(self, { nowUs, settings, broken }),
 }

@@ -1,8 +1,8 @@
 // Metrics of the lock: time with two holders, lost updates, lock wait times, and how long the lock goes unused after
 // its holder crashes.
 
-import { type Answers, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
-import { soFar, type Truth } from '../observer/truth.ts'
+import { type ResponseTimes, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
+import { totalDurationUs, type Truth } from '../observer/truth.ts'
 import { outcome } from '../outcome.ts'
 import type { PictureView } from '../system.ts'
 
@@ -13,17 +13,17 @@ export function metrics(view: PictureView): readonly Metric[] {
   return [
     { ...count('double holders', overlap.count), insteadOf: 'stale reads' },
     { ...harm('updates lost', outcome(view).lostWrites!.count), insteadOf: 'acknowledged writes lost' },
-    lasting('time with double holders', overlap.count, overlap, nowUs),
+    totalDurationMetric('time with double holders', overlap.count, overlap, nowUs),
     count('stale requests rejected', refused),
-    { ...within('lock wait p50', 0.5, waits), insteadOf: 'slowest write' },
-    within('lock wait p99', 0.99, waits),
-    lasting('lock unused after a holder’s crash', idle.deaths, idle, nowUs),
+    { ...latencyPercentile('lock wait p50', 0.5, waits), insteadOf: 'slowest write' },
+    latencyPercentile('lock wait p99', 0.99, waits),
+    totalDurationMetric('lock unused after a holder’s crash', idle.deaths, idle, nowUs),
   ]
 }
 
 /** The total duration of `times` periods. The last one may still be in progress. */
-function lasting(title: string, times: number, stretch: Truth['overlap' | 'idle'], nowUs: number): Metric {
-  const metric = duration(title, times === 0 ? null : soFar(stretch, nowUs))
+function totalDurationMetric(title: string, times: number, stretch: Truth['overlap' | 'idle'], nowUs: number): Metric {
+  const metric = duration(title, times === 0 ? null : totalDurationUs(stretch, nowUs))
   return stretch.sinceUs < 0 ? metric : { ...metric, isSoFar: true }
 }
 
@@ -31,7 +31,7 @@ function lasting(title: string, times: number, stretch: Truth['overlap' | 'idle'
  * Completed lock waits, and the waits of workers that are still requesting the lock. A worker that crashed while
  * waiting is not counted.
  */
-function waitsIn({ waits, open }: Truth, nowUs: number): Answers {
+function waitsIn({ waits, open }: Truth, nowUs: number): ResponseTimes {
   const asking = open.filter(({ kind }) => kind === 'asks').map(({ fromUs }) => nowUs - fromUs)
   const inOrder = (times: readonly number[]) => [...times].sort((a, b) => a - b)
   return { tookUs: inOrder(waits), waitingUs: inOrder(asking), failedUs: [] }

@@ -1,7 +1,7 @@
 // The picture of the lock system: a card for each server, the clients with their pending requests, and the token
 // history.
 
-import { CLIENT, type DrawnNode, waiting } from '../../../src/kit/index.ts'
+import { CLIENT, type DrawnNode, waitingCaption } from '../../../src/kit/index.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { drawServer } from './cards.ts'
 import { holdsOf } from './holds.ts'
@@ -23,5 +23,5 @@ export function picture(view: PictureView) {
 function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation } = memory
-  return { ...CLIENT, caption: task === null ? 'client' : waiting(`+${task}`, operation, 0, view) }
+  return { ...CLIENT, caption: task === null ? 'client' : waitingCaption(`+${task}`, operation, 0, view) }
 }

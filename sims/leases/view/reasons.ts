@@ -1,6 +1,6 @@
 // Explains each unusual state of the lock server, a worker or the storage for as long as that state lasts.
 
-import { canTalk, counted, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, pluralize, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
 import type { PictureView } from '../system.ts'
 
@@ -55,7 +55,7 @@ function explainUnusedLeases(view: PictureView): string | null {
   const lastUsed = grants.findLastIndex(({ writes, refused }) => writes + refused > 0)
   const unused = grants.slice(lastUsed + 1).filter(({ end }) => end !== null).length
   if (unused === 0) return null
-  return `${counted(unused, 'lease')} ended without a write. A worker counts the ${milliseconds(ttlUs)} ms from its request, and must get the grant and read the file${renews ? ', or renew,' : ''} in that time`
+  return `${pluralize(unused, 'lease')} ended without a write. A worker counts the ${milliseconds(ttlUs)} ms from its request, and must get the grant and read the file${renews ? ', or renew,' : ''} in that time`
 }
 
 function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
@@ -93,10 +93,10 @@ function explainStorage({ id }: Node<'storage'>, { truth, nowUs }: PictureView):
   const { lastOverwrite, lostByDisk, lastFenced } = truth
   if (lastOverwrite !== null) {
     const { worker, token, value, count } = lastOverwrite
-    return `${id} accepted ${worker}’s write of ${value} (token ${token}), based on an old read. It overwrote ${counted(count, 'newer update')}`
+    return `${id} accepted ${worker}’s write of ${value} (token ${token}), based on an old read. It overwrote ${pluralize(count, 'newer update')}`
   }
   if (lostByDisk > 0)
-    return `${id}’s disk lost ${counted(lostByDisk, 'acknowledged write')}. It has no replica, and a lock does not protect against that`
+    return `${id}’s disk lost ${pluralize(lostByDisk, 'acknowledged write')}. It has no replica, and a lock does not protect against that`
   if (lastFenced === null || nowUs - lastFenced.atUs > INCIDENT_SHOWN_US) return null
   const { worker, token, newest, atUs } = lastFenced
   return `At ${(atUs / 1e6).toFixed(1)} s, ${id} rejected ${worker}’s token ${token} because it had seen token ${newest}: fencing keeps lower tokens from overwriting newer data`

@@ -16,7 +16,7 @@ export interface Move {
   readonly label: string | null
 }
 
-const HEARS = 'learns that it lost the lock'
+const LOCK_LOST_LABEL = 'learns that it lost the lock'
 
 export const MOVES: readonly Move[] = [
   { from: 'idle', to: 'asks', event: 'JOB', label: 'has a job' },
@@ -28,8 +28,8 @@ export const MOVES: readonly Move[] = [
   { from: 'writes', to: 'idle', event: 'DONE', label: 'is done, releases the lock' },
   { from: 'writes', to: 'asks', event: 'LOST', label: 'is rejected' },
   { from: 'works', to: 'asks', event: 'LOST', label: 'sees that its lease expired' },
-  { from: 'reads', to: 'asks', event: 'LOST', label: HEARS },
-  { from: 'poised', to: 'asks', event: 'LOST', label: HEARS },
+  { from: 'reads', to: 'asks', event: 'LOST', label: LOCK_LOST_LABEL },
+  { from: 'poised', to: 'asks', event: 'LOST', label: LOCK_LOST_LABEL },
   { from: 'down', to: 'idle', event: 'START', label: 'starts up' },
   ...(['idle', 'asks', 'reads', 'works', 'poised', 'writes'] as const).map(
     (from): Move => ({ from, to: 'down', event: 'CRASH', label: null }),

@@ -2,7 +2,7 @@
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Grant, Truth } from '../observer/truth.ts'
-import { fileIn } from '../protocol/storage.ts'
+import { fileValueOf } from '../protocol/storage.ts'
 import type { PictureView } from '../system.ts'
 import { roleOf, TITLES } from './roleChart.ts'
 
@@ -61,6 +61,6 @@ function cellOf(text: string, { token, worker, lost }: Grant, node: Node, truth:
 
 function endOf(node: Node): string {
   if (node.process === 'lock') return String(node.disk.token)
-  if (node.process === 'storage') return `file=${fileIn(node.disk)}`
+  if (node.process === 'storage') return `file=${fileValueOf(node.disk)}`
   return node.process === 'worker' ? TITLES[roleOf(node)].toLowerCase() : ''
 }

@@ -2,14 +2,14 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
   nodesRunning,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { workerOf } from '../protocol/client.ts'
@@ -32,7 +32,7 @@ function idOf(view: PictureView, process: string): NodeId {
   return view.nodes.find((node) => node.process === process)!.id
 }
 
-function one(say: string, holds = false, rule: string | null = null): Answer {
+function singleFactAnswer(say: string, holds = false, rule: string | null = null): Answer {
   return { say, facts: [{ holds, text: say }], rule }
 }
 
@@ -75,7 +75,7 @@ function olderToken(view: PictureView, file: NodeId, token: number, newest: numb
 }
 
 function olderVersion(file: NodeId, newest: number): Answer {
-  return one(
+  return singleFactAnswer(
     `Another worker has written since it read the file: ${file} is at version ${newest}`,
     false,
     'compare and set',
@@ -93,26 +93,26 @@ function lockQuestion(view: PictureView, id: NodeId, { phase }: WorkerMemory): r
 /** Explains why the worker does not get the lock, checking the simplest causes first. */
 function lockAnswer(view: PictureView, id: NodeId): Answer {
   const server = idOf(view, 'lock')
-  const own = haltOf(view, id)
-  if (own !== null) return one(`${id} ${own}, and gets no messages`)
-  const halt = haltOf(view, server)
-  if (halt !== null) return one(`${server} ${halt}, and only it can grant the lock`)
-  if (isApart(view, id, server)) return one(`${id} is cut off from ${server}`)
+  const own = haltText(view, id)
+  if (own !== null) return singleFactAnswer(`${id} ${own}, and gets no messages`)
+  const halt = haltText(view, server)
+  if (halt !== null) return singleFactAnswer(`${server} ${halt}, and only it can grant the lock`)
+  if (isDisconnected(view, id, server)) return singleFactAnswer(`${id} is cut off from ${server}`)
   const isGrant = (message: { readonly type: string }) => (message as LeaseMessage).type === 'Granted'
-  if (isOnTheWay(view, server, id, isGrant))
-    return one(`${server} has granted it the lock, and the message is in flight`, true)
-  const again = timerIn(view, id, 'ask')
+  if (isMessageInFlight(view, server, id, isGrant))
+    return singleFactAnswer(`${server} has granted it the lock, and the message is in flight`, true)
+  const again = timeUntilTimerText(view, id, 'ask')
   const facts: Fact[] = again === null ? [] : [{ holds: true, text: `${id} asks again ${again}` }]
   return { ...heldAnswer(view, server, id, facts) }
 }
 
 function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readonly Fact[]): Answer {
   const { lease, closedFor } = nodeNamed(view, server, 'lock').memory!
-  const left = timerIn(view, server, 'expiry')
+  const left = timeUntilTimerText(view, server, 'expiry')
   const runsOut: Fact[] =
     left === null ? [] : [{ holds: true, text: `That ends ${left}, on ${server}’s clock` }]
   if (lease !== null) {
-    const halt = haltOf(view, lease.worker)
+    const halt = haltText(view, lease.worker)
     const who = lease.worker === id ? `${id} itself, before it restarted or gave up` : lease.worker
     const say = `The lock is held by ${who}, with token ${lease.token}`
     const state =
@@ -124,7 +124,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     }
   }
   if (closedFor === null)
-    return { ...one('The lock is free, and its request is in flight or was lost', true), facts: again }
+    return { ...singleFactAnswer('The lock is free, and its request is in flight or was lost', true), facts: again }
   const say =
     closedFor === 'restart'
       ? `${server} was down and has forgotten the holder, so it waits for a whole TTL`
@@ -140,22 +140,22 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
 
 function clientAnswer(view: PictureView, client: NodeId): Answer {
   const id = workerOf(view.nodes, client)
-  const halt = haltOf(view, id)
-  if (halt !== null) return one(`${id}, which it has asked, ${halt}`)
+  const halt = haltText(view, id)
+  if (halt !== null) return singleFactAnswer(`${id}, which it has asked, ${halt}`)
   const memory = nodeNamed(view, id, 'worker').memory!
-  if (isApart(view, client, id)) return one(`${client} is cut off from ${id}`)
+  if (isDisconnected(view, client, id)) return singleFactAnswer(`${client} is cut off from ${id}`)
   if (memory.job?.client !== client) {
     if (memory.queue.some((job) => job.client === client))
-      return one(`${id} has another job to do first`, true)
-    return one(`The request or its response is in flight or was lost`, true)
+      return singleFactAnswer(`${id} has another job to do first`, true)
+    return singleFactAnswer(`The request or its response is in flight or was lost`, true)
   }
   if (memory.phase === 'asks') return lockAnswer(view, id)
   const file = idOf(view, 'storage')
   const isWaiting = memory.phase === 'reads' || memory.phase === 'writes'
   if (!isWaiting)
-    return one(`${id} is working on it: ${memory.k} of ${memory.job.count} writes are done`, true)
-  const fileHalt = haltOf(view, file)
-  if (fileHalt !== null) return one(`${id} waits for ${file}, which ${fileHalt}`)
-  if (isApart(view, id, file)) return one(`${id} is cut off from ${file}`)
-  return one(`${id} waits for ${file}’s response`, true)
+    return singleFactAnswer(`${id} is working on it: ${memory.k} of ${memory.job.count} writes are done`, true)
+  const fileHalt = haltText(view, file)
+  if (fileHalt !== null) return singleFactAnswer(`${id} waits for ${file}, which ${fileHalt}`)
+  if (isDisconnected(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)
+  return singleFactAnswer(`${id} waits for ${file}’s response`, true)
 }

@@ -4,7 +4,7 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import { type ComponentLoad, type LoadPoint, MAX_ERROR_RATE } from '../../../src/kit/index.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
-import { boxBetween, placesOf } from '../view/gauges.ts'
+import { boxBetween, gaugeOffsetsOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'
 import { findImbalance } from './imbalance.ts'
 import type { Measurement } from './measurement.ts'
@@ -26,7 +26,7 @@ const OPTIONAL_WEIGHT = 0.6
 export function growingBacklog(measured: Measurement, usage: readonly Usage[]): LoadPoint['backlog'] {
   const { nodes, before, after, seconds } = measured
   const required = requiredBy(nodes, usersOf(nodes))
-  const growing = placesOf(nodes).boxes.flatMap(({ node, at }) => {
+  const growing = gaugeOffsetsOf(nodes).boxes.flatMap(({ node, at }) => {
     const { box } = boxPlan(nodes[node]!)
     const { came, served, waiting } = boxBetween(before, after, at)
     const holdsJobs = isQueue(nodes[node]!)

@@ -3,7 +3,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { LoadRun } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
-import { inside } from '../parts/jobs.ts'
+import { activeJobCount } from '../parts/jobs.ts'
 import { isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
 import { gauges } from '../view/gauges.ts'
@@ -99,7 +99,7 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
       server: node.id,
       resource: 'threads',
       size: threads,
-      inUse: () => inside(node.memory!.jobs),
+      inUse: () => activeJobCount(node.memory!.jobs),
     })
   for (const call of node.memory!.calls) {
     const { pool: size, to } = calls[call.box]!

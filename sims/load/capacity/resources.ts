@@ -3,7 +3,7 @@
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { ComponentLoad } from '../../../src/kit/index.ts'
 import { isQueue } from '../parts/roles.ts'
-import { boxBetween, placesOf } from '../view/gauges.ts'
+import { boxBetween, gaugeOffsetsOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'
 import type { Measurement, Occupancy } from './measurement.ts'
 
@@ -23,7 +23,7 @@ const MAX_SLOT_PRESSURE = 0.93
 
 export function usageOf(measured: Measurement): readonly Usage[] {
   const { nodes, before, after, seconds, occupancy } = measured
-  const servers = placesOf(nodes).boxes.flatMap(({ node, at }) => {
+  const servers = gaugeOffsetsOf(nodes).boxes.flatMap(({ node, at }) => {
     const { came, busyUs } = boxBetween(before, after, at)
     return [
       workerUsage(measured, node, came, busyUs / 1_000_000 / seconds),

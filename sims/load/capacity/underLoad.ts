@@ -1,15 +1,15 @@
 // Measures a design's steady state at a given request rate.
 
-import type { ComponentLoad, LoadPoint, ScenarioNode, UnderLoad } from '../../../src/kit/index.ts'
+import type { ComponentLoad, LoadPoint, ScenarioNode, CapacityModel } from '../../../src/kit/index.ts'
 import { noLatencies, percentileUs } from '../parts/latency.ts'
-import { wishFor } from '../protocol/scaler/wish.ts'
-import { placesOf, usersBetween } from '../view/gauges.ts'
+import { recommendCount } from '../protocol/scaler/wish.ts'
+import { gaugeOffsetsOf, usersBetween } from '../view/gauges.ts'
 import { growingBacklog, rankComponents } from './bottleneck.ts'
 import { type Measurement, measureWindow } from './measurement.ts'
 import { usageOf } from './resources.ts'
 import { loadOf, scaleOut, scalersOf, timingOf, withLoad } from './setup.ts'
 
-export const underLoad: UnderLoad = {
+export const underLoad: CapacityModel = {
   loadOf,
 
   scaleOutOf: (nodes) => Math.max(1, ...scalersOf(nodes).map(({ to, min }) => to.length / min)),
@@ -30,7 +30,7 @@ export const underLoad: UnderLoad = {
 type Traffic = Pick<LoadPoint, 'offered' | 'inTime' | 'errorRate' | 'p99Us'>
 
 function trafficOf({ nodes, before, after, seconds }: Measurement): Traffic {
-  const all = placesOf(nodes).users.map(({ at }) => usersBetween(before, after, at))
+  const all = gaugeOffsetsOf(nodes).users.map(({ at }) => usersBetween(before, after, at))
   const sum = (of: (one: (typeof all)[number]) => number) => all.reduce((total, one) => total + of(one), 0)
   const succeeded = sum(({ inTime }) => inTime)
   const failed = sum((one) => one.failed)
@@ -47,6 +47,6 @@ function withAutoscaling(component: ComponentLoad, nodes: readonly ScenarioNode[
   const { id } = nodes.find(({ plan }) => plan?.box === component.box)!
   const scaler = scalersOf(nodes).find(({ to }) => to.includes(id))
   if (scaler === undefined) return component
-  const isAboveTarget = wishFor(1, { busy: [component.busy], starting: 0, missing: 0 }, scaler.target) > 1
+  const isAboveTarget = recommendCount(1, { busy: [component.busy], starting: 0, missing: 0 }, scaler.target) > 1
   return { ...component, autoscaling: { servers: scaler.to.length, isAboveTarget } }
 }

@@ -6,7 +6,7 @@ import {
   type Condition,
   canTalk,
   describeAbsent,
-  haltedAs,
+  haltedStatusOf,
   safe,
   stuck,
 } from '../../../src/kit/index.ts'
@@ -48,7 +48,7 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
       topic,
       `The failover of ${name} [waits|waited] for a node that may hold the only copy of a write`,
     )
-  const isVacant = leader === null || haltedAs(view, leader.id) !== null
+  const isVacant = leader === null || haltedStatusOf(view, leader.id) !== null
   if (settings.failover === 'byHand' && isVacant)
     return stuck(topic, `Writes to ${name} [wait|waited] for you to promote a replica`)
   if (connected === members.length) return null

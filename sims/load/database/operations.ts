@@ -4,11 +4,11 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import type { HostedReply, HostedRequest, NodeState } from '../../../src/kit/index.ts'
 import { isWrite } from '../parts/about.ts'
 import type { Job } from '../parts/jobs.ts'
-import type { Why } from '../parts/messages.ts'
+import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt } from '../parts/receipts.ts'
 import type { LoadCtx } from '../protocol/call/known.ts'
-import { answer } from '../protocol/components/service.ts'
-import { countRequest, nameOf, passesFence } from '../protocol/components/store.ts'
+import { finishRequest } from '../protocol/components/service.ts'
+import { countRequest, keyField, passesFence } from '../protocol/components/store.ts'
 import type { Scope } from './scope.ts'
 import type { DatabaseMemory } from './server.ts'
 import { versionAt } from './versions.ts'
@@ -33,17 +33,17 @@ const READER = 'reader'
 export function startOperation(host: Host, at: number): void {
   const { memory, scope, ctx } = host
   const job = memory.jobs.list[at]!
-  if (job.why !== '' || countRequest(memory, job, ctx)) return answer(memory, at, ctx)
+  if (job.why !== '' || countRequest(memory, job, ctx)) return finishRequest(memory, at, ctx)
   if (memory.term === 0 && needsLeader(job, scope)) return fail(host, at, 'moved')
   if (memory.operations.length >= MAX_OPERATIONS) return fail(host, at, 'full')
   ctx.note('submits', job.n)
   const swap = job.about?.tags?.swap
   if (swap !== undefined && scope.protocol.latest(host.state, swap.name) === swap.expected)
     writeToLog(host, at, swap.name, swap.next)
-  else if (!isWrite(job.about)) read(host, at, swap?.name ?? nameOf(job.about?.key ?? 0), false)
-  else if (scope.protocol.log === undefined) read(host, at, nameOf(writtenKey(job)), true)
-  else if (checkFence(host, job)) writeToLog(host, at, nameOf(writtenKey(job)), null)
-  else answer(memory, at, ctx)
+  else if (!isWrite(job.about)) read(host, at, swap?.name ?? keyField(job.about?.key ?? 0), false)
+  else if (scope.protocol.log === undefined) read(host, at, keyField(writtenKey(job)), true)
+  else if (checkFence(host, job)) writeToLog(host, at, keyField(writtenKey(job)), null)
+  else finishRequest(memory, at, ctx)
 }
 
 export function needsLeader({ about }: Pick<Job, 'about'>, { protocol, settings }: Scope): boolean {
@@ -154,7 +154,7 @@ function succeed(host: Host, operation: Operation, found: number): void {
     }
   }
   if (isWrite(about)) ctx.note('commits', n)
-  answer(memory, operation.job, ctx)
+  finishRequest(memory, operation.job, ctx)
 }
 
 /**
@@ -173,10 +173,10 @@ function versionOf(
     const { index } = protocol.log!.session(state.memory, session)!
     return versionAt(protocol.log!.termAt(state.disk, index), index)
   }
-  return Math.max(value === null ? found : protocol.latest(state, nameOf(key!)), versionAt(memory.term, 0))
+  return Math.max(value === null ? found : protocol.latest(state, keyField(key!)), versionAt(memory.term, 0))
 }
 
-export function fail({ memory, ctx }: Host, at: number, why: Why): void {
+export function fail({ memory, ctx }: Host, at: number, why: FailureReason): void {
   memory.jobs.list[at]!.why = why
-  answer(memory, at, ctx)
+  finishRequest(memory, at, ctx)
 }

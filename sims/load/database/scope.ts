@@ -5,7 +5,7 @@ import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { Ctx, Json, Message, NodeId, Plan, Scalar, Settings } from '../../../src/kit/index.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
 
-const NOTHING = Object.freeze({})
+const EMPTY_OBJECT = Object.freeze({})
 const settingsByPlan = new WeakMap<ShardPlan, Settings>()
 
 export function settingsOfShard(shard: ShardPlan): Settings {
@@ -40,8 +40,8 @@ const NOTES = new Map(Object.values(PROTOCOLS).map((protocol) => [protocol, list
 export class Scope implements Ctx {
   readonly id: NodeId
   readonly settings: Settings
-  readonly plan: Plan = NOTHING
-  readonly broken = NOTHING
+  readonly plan: Plan = EMPTY_OBJECT
+  readonly broken = EMPTY_OBJECT
   readonly shard: ShardPlan
   readonly protocol: Protocol
   readonly replies: { readonly session: string; readonly message: Message }[] = []

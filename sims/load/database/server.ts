@@ -2,11 +2,11 @@
 // Behind that it runs the unmodified process of a replication protocol, which owns the disk.
 
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
-import { answerProbe, type Leadership, noLeadership, setTerm, turnAway } from '../parts/leadership.ts'
+import { answerProbe, type Leadership, noLeadership, setTerm, redirectCaller } from '../parts/leadership.ts'
 import { type DataReceipt, noReceipts, type Proposal, type Receipts } from '../parts/receipts.ts'
-import { goOn } from '../protocol/call/call.ts'
+import { advanceJob } from '../protocol/call/call.ts'
 import type { LoadCtx, Versions } from '../protocol/call/known.ts'
-import { type ServiceMemory, serving } from '../protocol/components/service.ts'
+import { type ServiceMemory, defineService } from '../protocol/components/service.ts'
 import type { DatabaseName, Process } from '../system.ts'
 import { fail, type Host, needsLeader, type Operation, onReply, startOperation } from './operations.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
@@ -31,9 +31,9 @@ function host(
   process: AnyProcess,
 ): Process<Versions, DatabaseMemory> {
   const done = (memory: DatabaseMemory, at: number): void => void memory.processed.push(at)
-  const base = serving<DatabaseMemory>(
+  const base = defineService<DatabaseMemory>(
     name,
-    { begin: (memory, at, ctx) => goOn(memory, at, ctx, done), done },
+    { begin: (memory, at, ctx) => advanceJob(memory, at, ctx, done), done },
     (disk, ctx) => ({
       protocol: process.boot(disk, new Scope(ctx as Ctx)),
       ...noLeadership(),
@@ -60,7 +60,7 @@ function host(
         updateTerm(event)
         if (m.type === 'Probe') answerProbe(state.memory, from, ctx)
         else if (m.type === 'Ask' && state.memory.term === 0 && needsLeader({ about: m }, event.scope))
-          turnAway(state.memory, from, m, ctx)
+          redirectCaller(state.memory, from, m, ctx)
         else base.onMessage(state, from, m, ctx)
       }
       finish(event)

@@ -107,7 +107,7 @@ const CLAIMS = (
 /** Names such as "failover manager" describe what the component does to others, so they are not checked. */
 const AGENT = /-(?:manager|controller|monitor|coordinator|agent|operator)s?$/
 
-export function findEmptyClaims(component: Component, wires: readonly Wire[]): string[] {
+export function findMisleadingNames(component: Component, wires: readonly Wire[]): string[] {
   const words = wordsOf(component.name).join('-')
   if (component.kind === 'users' || AGENT.test(words)) return []
   const found = CLAIMS.flatMap(({ pattern, check }) => {

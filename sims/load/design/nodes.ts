@@ -14,7 +14,7 @@ import {
 } from '../../../src/design/index.ts'
 import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../../../src/design/legacy/grammar1/options.ts'
 import { SCALING_DEFAULTS, withScaler } from '../../../src/design/legacy/grammar1/scaling.ts'
-import { merged } from '../../../src/design/mergeRecords.ts'
+import { mergeWithSharedShape } from '../../../src/design/mergeRecords.ts'
 import type { CallPlan, GroupPlan, ShardPlan } from '../../../src/design/plan.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
 import { buildShard, countUnits, type DesignNode, isReplicated, listNodes, routingOf } from './databases.ts'
@@ -75,7 +75,7 @@ function hostNode(component: Component, index: number, isManager: boolean, plan:
   const own = isManager
     ? { box: component.name, ...planTemplateOf('balancer'), calls: {} }
     : shareWorkers(plan, shard)
-  return { process, plan: merged(own, { shard }) as unknown as Plan }
+  return { process, plan: mergeWithSharedShape(own, { shard }) as unknown as Plan }
 }
 
 /** In a quorum, N nodes work on each request. Only the coordinator's share is simulated, so it gets 1/N of the capacity. */
@@ -177,7 +177,7 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     { ...CALL_DEFAULTS },
     { ...routingDefaults(wire, design), ...own, ...options[0], ...(role === 'balanced' && { share: 1 }) },
   )
-  return merged(configured, {
+  return mergeWithSharedShape(configured, {
     ownsKeys,
     to: servers.map(({ id }) => id),
     step,

@@ -1,6 +1,6 @@
 // The description of a problem that keeps a design from running.
 
-import { type Design, grouped } from '../../../src/design/index.ts'
+import { type Design, formatThousands } from '../../../src/design/index.ts'
 
 export interface Problem {
   readonly error: string
@@ -10,5 +10,5 @@ export interface Problem {
 }
 
 export function formatRate(perS: number): string {
-  return `${grouped(perS >= 100 ? Math.round(perS) : Number(perS.toPrecision(2)))} req/s`
+  return `${formatThousands(perS >= 100 ? Math.round(perS) : Number(perS.toPrecision(2)))} req/s`
 }

@@ -6,10 +6,10 @@ import {
   connect,
   type Design,
   disconnect,
-  type Edited,
+  type DesignEditResult,
   findFreeName,
   formatOption,
-  grouped,
+  formatThousands,
   isElected,
   isQueueKind,
   MAX_RATE,
@@ -33,7 +33,7 @@ import {
   wiresTo,
 } from './wiring.ts'
 
-const fixOf = (edited: Edited): Design | undefined => (edited.ok ? edited.value : undefined)
+const fixOf = (edited: DesignEditResult): Design | undefined => (edited.ok ? edited.value : undefined)
 
 export function findStructuralProblem(wired: Wired): Problem | null {
   if (wired.design.components.length === 0)
@@ -167,7 +167,7 @@ export function findSizeProblem({ design }: Wired, sliced: Design, estimates: Es
   const fix = resize(design, factor, estimates)
   if (overloaded === undefined)
     return {
-      error: `This design has ${grouped(nodes)} nodes; the limit is ${MAX_NODES}, users included. ${advice}`,
+      error: `This design has ${formatThousands(nodes)} nodes; the limit is ${MAX_NODES}, users included. ${advice}`,
       fix,
     }
   return {

@@ -5,7 +5,7 @@ import {
   type Component,
   componentOptions,
   type Design,
-  grouped,
+  formatThousands,
   isElected,
   type OptionValue,
 } from '../../../src/design/index.ts'
@@ -121,5 +121,5 @@ export function describeSlice({ slice, components }: Design, estimates: Estimate
     (sum, each) => sum + (each.kind === 'users' ? totalOf(estimates.demandOf(each)) : 0),
     0,
   )
-  return `1:${grouped(slice)} slice: simulating ${formatRate(perS / slice).replace(' req/s', '')} of ${formatRate(perS)}`
+  return `1:${formatThousands(slice)} slice: simulating ${formatRate(perS / slice).replace(' req/s', '')} of ${formatRate(perS)}`
 }

@@ -16,7 +16,7 @@ import { exp, S } from '../../../src/kit/index.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
-import { findEmptyClaims } from './names.ts'
+import { findMisleadingNames } from './names.ts'
 import { formatRate } from './problem.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
 import { downstreamOf, type Wire, wiresFrom } from './wiring.ts'
@@ -246,7 +246,7 @@ const checkReplication: Rule = ({ component, name, estimates, wired: { design } 
 }
 
 const checkName: Rule = ({ component, incoming, outgoing }) =>
-  findEmptyClaims(component, [...incoming, ...outgoing])
+  findMisleadingNames(component, [...incoming, ...outgoing])
 
 export function findWarnings(wired: Wired, estimates: Estimates): Notice[] {
   const rules = [

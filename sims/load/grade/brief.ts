@@ -8,14 +8,14 @@ import {
   formatOption,
   type Kind,
 } from '../../../src/design/index.ts'
-import { grouped, listed, type Scenario } from '../../../src/kit/index.ts'
+import { formatThousands, joinWithAnd, type Scenario } from '../../../src/kit/index.ts'
 import { optionsInEffect } from '../design/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'
 import { serverOptionsOf } from './conditions.ts'
 import { UNIT_COSTS } from './cost.ts'
 import { DEFAULT_DEADLINE_S } from './drill.ts'
 import { METRICS } from './metrics.ts'
-import { parseOwn } from './roles.ts'
+import { parseChallengeDesign } from './roles.ts'
 
 const PREPOSITIONS: Partial<Record<Metric, string>> = {
   degraded: 'without',
@@ -46,7 +46,7 @@ export function formatMeasured(limit: Limit, value: number): string {
 }
 
 export function describeRequirement({ id, title, goal, limits }: Requirement) {
-  return { id, title, text: `${goal}: ${listed(limits.map((limit) => describeLimit(limit).text))}.` }
+  return { id, title, text: `${goal}: ${joinWithAnd(limits.map((limit) => describeLimit(limit).text))}.` }
 }
 
 export function describeJob({ job }: Challenge) {
@@ -59,7 +59,7 @@ export function describeBudget({ budget }: Challenge) {
 
 export function writeBrief(challenge: Challenge, { id, title, line }: Scenario): ChallengeBrief {
   const { task, requirements, slice, givens = [], hints, notSimulated, answers, mistakes } = challenge
-  const groups = parseOwn(challenge.workload).components
+  const groups = parseChallengeDesign(challenge.workload).components
   const rate = groups.reduce((sum, { count, options }) => sum + count * Number(options.rate), 0)
   return {
     id,
@@ -74,7 +74,7 @@ export function writeBrief(challenge: Challenge, { id, title, line }: Scenario):
     slice:
       slice === undefined
         ? null
-        : `1:${grouped(slice)} slice: simulating ${grouped(rate)} of ${grouped(rate * slice)} req/s. Size the design and its cost for the slice.`,
+        : `1:${formatThousands(slice)} slice: simulating ${formatThousands(rate)} of ${formatThousands(rate * slice)} req/s. Size the design and its cost for the slice.`,
     givens: [
       describeServer(challenge, 'service'),
       describeServer(challenge, 'store'),
@@ -115,7 +115,7 @@ function describeServer(challenge: Challenge, kind: Kind & keyof typeof UNIT_COS
     placement: [],
     options: serverOptionsOf(challenge, kind),
   }
-  const { workers, serviceUs, capacity } = optionsInEffect(server, { design: parseOwn('users'), wires: [] })
+  const { workers, serviceUs, capacity } = optionsInEffect(server, { design: parseChallengeDesign('users'), wires: [] })
   const options = { ...server.options, workers: workers!, serviceUs: serviceUs! }
-  return `${UNIT_COSTS[kind].title}: ${describeOptions({ ...server, options })} (${grouped(Math.round(Number(capacity)))} req/s)`
+  return `${UNIT_COSTS[kind].title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
 }

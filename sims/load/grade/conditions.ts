@@ -13,7 +13,7 @@ import {
   type Result,
   USERS_OPTIONS,
 } from '../../../src/design/index.ts'
-import { isSameJson, listed } from '../../../src/kit/index.ts'
+import { isSameJson, joinWithAnd } from '../../../src/kit/index.ts'
 import { distanceUs, optionsInEffect, type Wired } from '../design/defaults.ts'
 import { sliceDesign } from '../design/slice.ts'
 import { wireDesign } from '../design/wiring.ts'
@@ -25,7 +25,7 @@ import {
   hasRole,
   isSameName,
   listUsers,
-  parseOwn,
+  parseChallengeDesign,
 } from './roles.ts'
 
 /** Hardware options, which the challenge fixes and a design cannot choose. */
@@ -39,7 +39,7 @@ export interface Conditioned {
 
 export function applyConditions(challenge: Challenge, written: Wired): Result<Conditioned> {
   const overrides: string[] = []
-  const workload = parseOwn(challenge.workload)
+  const workload = parseChallengeDesign(challenge.workload)
   const matched = matchUsers(challenge, resolveSlice(challenge, written, overrides), workload, overrides)
   if (!matched.ok) return matched
   const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
@@ -50,7 +50,7 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
   for (const { between, us } of before.design.distances)
     if (us !== distanceUs(design, ...between))
       overrides.push(
-        `The latency between ${listed(between)} is fixed at ${distanceUs(design, ...between) / 1000}ms.`,
+        `The latency between ${joinWithAnd(between)} is fixed at ${distanceUs(design, ...between) / 1000}ms.`,
       )
   return { ok: true, value: { design, overrides } }
 }
@@ -86,7 +86,7 @@ function matchUsers(
   if (isTaken || matched.includes(undefined) || needed.some((group) => !matched.includes(group)))
     return {
       ok: false,
-      error: `The traffic of this challenge comes from ${listed(groups)}, but in the design it comes from ${listed(own)}. Declare exactly: ${challenge.workload}`,
+      error: `The traffic of this challenge comes from ${joinWithAnd(groups)}, but in the design it comes from ${joinWithAnd(own)}. Declare exactly: ${challenge.workload}`,
     }
   const rename = (name: string) => (own.includes(name) ? groupOf(name)! : name)
   for (const name of own) if (rename(name) !== name) overrides.push(`${name} runs as ${rename(name)}.`)
@@ -121,7 +121,7 @@ export function serverOptionsOf({ servers = {} }: Challenge, kind: Kind): Option
     : kind === 'service' || kind === 'store'
       ? servers[kind]
       : undefined
-  return text === undefined ? {} : parseOwn(`x:${kind} (${text})`).components[0]!.options
+  return text === undefined ? {} : parseChallengeDesign(`x:${kind} (${text})`).components[0]!.options
 }
 
 function fixComponent(component: Component, graded: GradedDesign, workload: Design): Component {
@@ -178,7 +178,7 @@ function describeValues(component: Component, wired: Wired): Map<string, string>
   const regions = component.placement.map(({ region }) => region)
   return new Map([
     ['count', `x${component.count}`],
-    ['placement', regions.length === 0 ? 'no region' : `region ${listed(regions)}`],
+    ['placement', regions.length === 0 ? 'no region' : `region ${joinWithAnd(regions)}`],
     // The capacity follows from the workers and the service time.
     ...componentOptions(component)
       .filter(({ key }) => key in values && key !== 'capacity')

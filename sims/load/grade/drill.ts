@@ -4,7 +4,7 @@ import { type Command, createWorld, type Link, S, type World } from '../../../sr
 import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
 import type { Drill } from './challenge.ts'
-import { findTarget, planStrike, type Strike } from './faults.ts'
+import { findTarget, planFaultInjection, type InjectedFault } from './faults.ts'
 import { type GradedDesign, selectComponents } from './roles.ts'
 import { Run } from './run.ts'
 
@@ -16,16 +16,16 @@ const LOG_STARTUP_S = 6
 /** Enough for a disk sync. */
 const COMMIT_US = 20_000
 
-export interface Drilled {
+export interface DrillRun {
   readonly graded: GradedDesign
   /** The run's samples cover the duration of the drill. */
   readonly run: Run
-  readonly strikes: readonly Strike[]
+  readonly strikes: readonly InjectedFault[]
   readonly deadlineUs: number
 }
 
 /** `turn` selects which of the matching components a fault targets. */
-export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): Drilled {
+export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): DrillRun {
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
   const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
   const run = new Run(world)
@@ -33,7 +33,7 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
   if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
   const startUs = run.nowUs
-  const strikes: Strike[] = []
+  const strikes: InjectedFault[] = []
   const endings: (readonly Command[])[] = []
   for (let tick = 0; tick <= seconds * SAMPLES_PER_S; tick++) {
     if (tick > 0) run.advanceTo(startUs + (tick * S) / SAMPLES_PER_S)
@@ -41,7 +41,7 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
     faults.forEach((fault, i) => {
       const { atS = 0, forS = Number.POSITIVE_INFINITY } = fault
       if (tick === (atS + forS) * SAMPLES_PER_S) for (const command of endings[i] ?? []) run.inject(command)
-      const strike = tick === atS * SAMPLES_PER_S ? planStrike(graded, fault, turn, run) : null
+      const strike = tick === atS * SAMPLES_PER_S ? planFaultInjection(graded, fault, turn, run) : null
       if (strike === null) return
       const ids = strike.commands.map((command) => run.inject(command))
       strikes.push(strike)

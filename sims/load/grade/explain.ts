@@ -2,23 +2,23 @@
 
 import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
-import { counted, percent, S } from '../../../src/kit/index.ts'
+import { pluralize, percent, S } from '../../../src/kit/index.ts'
 import { explainOutage } from '../database/findings.ts'
 import { countNeeded, listShards, type ShardStatus } from '../database/status.ts'
 import { countNodes, isReplicated } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
 import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts'
 import { downstreamOf } from '../ledger/design.ts'
-import type { Why } from '../parts/messages.ts'
+import type { FailureReason } from '../parts/messages.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
-import { type Drilled, SAMPLES_PER_S } from './drill.ts'
+import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
 import { listUsers } from './roles.ts'
 import type { Request, Sample } from './run.ts'
 
 export type Finding = Pick<Measurement, 'explanation' | 'component'>
 
 /** The part of a drill that one limit measures. */
-export interface Span extends Drilled {
+export interface Span extends DrillRun {
   readonly samples: readonly Sample[]
   readonly from: Sample
   readonly to: Sample
@@ -73,7 +73,7 @@ function findBottleneck(span: Span, names: readonly string[], bursts = listBurst
 }
 
 export function explainErrors(span: Span, errors: readonly Request[]): Finding {
-  const countOf = (why: Why) => errors.filter((request) => request.why === why).length
+  const countOf = (why: FailureReason) => errors.filter((request) => request.why === why).length
   const why = [...new Set(errors.map((request) => request.why))].sort((a, b) => countOf(b) - countOf(a))[0]
   if (why === 'limit') {
     const name = findRefuser(span)
@@ -128,7 +128,7 @@ function describeExposure({ strikes, run }: Span): string | null {
     : `Requests were still sent to it: check the health checks and retries of the calls to ${name}.`
 }
 
-function describeFailure({ deadlineUs }: Span, why: Why | undefined): string {
+function describeFailure({ deadlineUs }: Span, why: FailureReason | undefined): string {
   if (why === '') return `Requests took longer than ${deadlineUs / S} s.`
   if (why === 'open') return 'An open circuit breaker rejected requests.'
   if (why === 'pool') return 'A connection pool was exhausted.'
@@ -217,7 +217,7 @@ export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
     [struck || hasFailures, 'A job that fails or is abandoned comes back only after the visibility timeout.'],
     [true, 'Its consumers did not keep up.'],
   ]
-  const text = `The backlog of ${box} was ${counted(waitingJobs, 'job')}. ${reasons.find(([applies]) => applies)![1]}`
+  const text = `The backlog of ${box} was ${pluralize(waitingJobs, 'job')}. ${reasons.find(([applies]) => applies)![1]}`
   // Ignore bursts here, because consumers that catch up after a stall are busy too.
   return findBottleneck(span, names, []) ?? withCause(span, text, box)
 }

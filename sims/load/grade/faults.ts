@@ -1,7 +1,7 @@
 // Turns a drill's faults into commands for a design's servers, at the time each fault is injected.
 
 import { type Component, findComponent, regionsOf } from '../../../src/design/index.ts'
-import { type Command, grouped, type Link, type NodeId } from '../../../src/kit/index.ts'
+import { type Command, formatThousands, type Link, type NodeId } from '../../../src/kit/index.ts'
 import { findLeader, listShards } from '../database/status.ts'
 import { listNodes } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
@@ -14,7 +14,7 @@ import type { Run } from './run.ts'
 const MIN_REGION_DISTANCE_US = 10_000
 const ONE_KEY = ' on a single key'
 
-export interface Strike {
+export interface InjectedFault {
   readonly commands: readonly Command[]
   /** The commands that end the fault, if a plain heal does not. */
   readonly undo?: readonly Command[]
@@ -38,7 +38,7 @@ export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Co
 }
 
 /** The commands that inject the fault, or null if the design has no matching target. */
-export function planStrike(graded: GradedDesign, fault: Fault, turn: number, run: Run): Strike | null {
+export function planFaultInjection(graded: GradedDesign, fault: Fault, turn: number, run: Run): InjectedFault | null {
   if (fault.kind === 'region') return loseRegion(graded, turn)
   if (fault.kind === 'traffic') return changeTraffic(graded, fault)
   if (fault.kind === 'poison') {
@@ -49,7 +49,7 @@ export function planStrike(graded: GradedDesign, fault: Fault, turn: number, run
   if (fault.kind === 'fanOut') {
     const node = idsOf(findComponent(graded.design, fault.users)!)[0]!
     const commands: Command[] = [{ kind: 'tell', node, order: { name: 'ask', jobs: fault.jobs } }]
-    return { commands, text: `One request fanned out ${grouped(fault.jobs)} times`, component: null }
+    return { commands, text: `One request fanned out ${formatThousands(fault.jobs)} times`, component: null }
   }
   const component = findTarget(graded, fault, turn)
   if (component === null) return null
@@ -131,7 +131,7 @@ function findLatestWriter(ids: readonly NodeId[], { nodes, truth }: Run): NodeId
   return writes.length === 0 ? null : nodes[writes.reduce((a, b) => (b.row > a.row ? b : a)).node]!.id
 }
 
-function changeTraffic(graded: GradedDesign, fault: Extract<Fault, { kind: 'traffic' }>): Strike {
+function changeTraffic(graded: GradedDesign, fault: Extract<Fault, { kind: 'traffic' }>): InjectedFault {
   const { factor, users: only, isOneKey } = fault
   const groups = listUsers(graded).filter(({ name }) => name === (only ?? name))
   const scale = (by: number, keys?: number) =>
@@ -139,14 +139,14 @@ function changeTraffic(graded: GradedDesign, fault: Extract<Fault, { kind: 'traf
       const rate = Number(users.options.rate) * by
       const plan = { rate, ...(isOneKey && { keys: keys ?? users.options.keys! }) }
       const source = listUsers(graded).length > 1 ? ` from ${users.name}` : ''
-      const name = `traffic${source} to ${grouped(rate)} req/s${plan.keys === 1 ? ONE_KEY : ''}`
+      const name = `traffic${source} to ${formatThousands(rate)} req/s${plan.keys === 1 ? ONE_KEY : ''}`
       return { kind: 'plan', name, nodes: idsOf(users), plan }
     })
   const text = `Traffic${only === undefined ? '' : ` from ${only}`} rose ${factor}×${isOneKey ? ONE_KEY : ''}`
   return { commands: scale(factor, 1), undo: scale(1), text, component: null }
 }
 
-function loseRegion(graded: GradedDesign, turn: number): Strike {
+function loseRegion(graded: GradedDesign, turn: number): InjectedFault {
   const { design } = graded
   const regions = regionsOf(design)
   const lost = regions[turn % regions.length]

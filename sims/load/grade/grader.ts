@@ -6,7 +6,7 @@ import {
   type Grader,
   type Measurement,
   type Result,
-  type Scored,
+  type ScoredRequirement,
   type Submission,
   serializeDesign,
   type TextReading,
@@ -78,7 +78,7 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
   const trials =
     brokenRoute === null ? challenge.requirements.flatMap((each) => listTrials(graded, each)) : []
   const cost = priceDesign(graded)
-  const score = (results: readonly TrialResult[]): Scored[] => [
+  const score = (results: readonly TrialResult[]): ScoredRequirement[] => [
     {
       ...UNMEASURED,
       ...describeJob(challenge),
@@ -86,7 +86,7 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
       explanation: brokenRoute,
     },
     ...challenge.requirements.map(
-      (each): Scored =>
+      (each): ScoredRequirement =>
         brokenRoute === null
           ? scoreRequirement(each, trials, results)
           : { ...UNMEASURED, ...describeRequirement(each), status: 'skipped' },
@@ -138,7 +138,7 @@ function scoreRequirement(
   requirement: Requirement,
   trials: readonly DrillTrial[],
   results: readonly TrialResult[],
-): Scored {
+): ScoredRequirement {
   const { id, title, drill, limits } = requirement
   const common = {
     ...UNMEASURED,
@@ -171,7 +171,7 @@ function scoreRequirement(
   }
 }
 
-function scoreBudget(challenge: Challenge, { total, limit, items }: Cost): Scored {
+function scoreBudget(challenge: Challenge, { total, limit, items }: Cost): ScoredRequirement {
   const [largest] = [...items].sort((a, b) => b.cost - a.cost)
   return {
     ...UNMEASURED,

@@ -2,11 +2,11 @@
 
 import { findComponent, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { counted, grouped, type Incidents, S } from '../../../src/kit/index.ts'
+import { pluralize, formatThousands, type Incidents, S } from '../../../src/kit/index.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { Limit, Metric } from './challenge.ts'
-import { type Drilled, SAMPLES_PER_S } from './drill.ts'
+import { type DrillRun, SAMPLES_PER_S } from './drill.ts'
 import { measureActiveServers, measureOrphans, measureOutdated, measureStalenessAge } from './effects.ts'
 import {
   explainBacklog,
@@ -26,8 +26,8 @@ interface MetricSpec {
   readonly measure: (span: Span, limit: Limit) => Measurement
 }
 
-const round = (value: number) => grouped(value >= 10 ? Math.round(value) : Number(value.toFixed(1)))
-const countOf = (noun: string) => (count: number) => (count === 0 ? `no ${noun}s` : counted(count, noun))
+const round = (value: number) => formatThousands(value >= 10 ? Math.round(value) : Number(value.toFixed(1)))
+const countOf = (noun: string) => (count: number) => (count === 0 ? `no ${noun}s` : pluralize(count, noun))
 
 export const METRICS: Readonly<Record<Metric, MetricSpec>> = {
   errorRate: { format: (share) => `${formatShare(share)} errors`, measure: measureErrors },
@@ -57,7 +57,7 @@ export const METRICS: Readonly<Record<Metric, MetricSpec>> = {
   outdatedWrites: { format: countOf('outdated write'), measure: measureOutdated },
 }
 
-export function measure(drilled: Drilled, limit: Limit): Measurement & { readonly method: string } {
+export function measure(drilled: DrillRun, limit: Limit): Measurement & { readonly method: string } {
   const samples = drilled.run.samples.slice((limit.afterS ?? 0) * SAMPLES_PER_S)
   const span = { ...drilled, samples, from: samples[0]!, to: samples.at(-1)! }
   return { ...METRICS[limit.metric].measure(span, limit), method: describeMethod(span, limit) }
@@ -220,7 +220,7 @@ function measureRequestRate(span: Span, { component = '' }: Limit): Measurement 
   )
   const { explanation } = withCause(
     span,
-    `${component} received ${counted(requests, 'request')} in ${secondsOf(span)} s, including retries.`,
+    `${component} received ${pluralize(requests, 'request')} in ${secondsOf(span)} s, including retries.`,
   )
   return {
     value: requests / secondsOf(span),

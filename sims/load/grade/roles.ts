@@ -11,7 +11,7 @@ export interface GradedDesign extends Wired {
 }
 
 /** Parses design text from a challenge definition. Throws if the text is invalid. */
-export function parseOwn(text: string) {
+export function parseChallengeDesign(text: string) {
   const parsed = parseDesign(text)
   if (!parsed.ok) throw new Error(`assertion failed: ${text}: ${parsed.error}`)
   return parsed.value.design
@@ -20,7 +20,7 @@ export function parseOwn(text: string) {
 const declared = new WeakMap<Given, Component>()
 
 export function componentOf(given: Given): Component {
-  if (!declared.has(given)) declared.set(given, parseOwn(given.declaration).components[0]!)
+  if (!declared.has(given)) declared.set(given, parseChallengeDesign(given.declaration).components[0]!)
   return declared.get(given)!
 }
 

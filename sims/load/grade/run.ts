@@ -6,9 +6,9 @@ import type { Command, Intervention, World } from '../../../src/kit/index.ts'
 import { classifyJobs, dirtyCopies } from '../ledger/losses.ts'
 import { auditLedger } from '../ledger/partitions.ts'
 import type { Truth } from '../observer/observer.ts'
-import type { Why } from '../parts/messages.ts'
+import type { FailureReason } from '../parts/messages.ts'
 import { isServer } from '../parts/roles.ts'
-import { BROKEN } from '../protocol/queue/messages.ts'
+import { POISON_SIZE } from '../protocol/queue/messages.ts'
 import type { NodeView } from '../system.ts'
 import { type Mark, mark } from '../window.ts'
 
@@ -22,7 +22,7 @@ export interface Request {
   /** Null while the request is pending. */
   endUs: number | null
   /** The failure reason, or '' if the request has not failed. */
-  why: Why
+  why: FailureReason
 }
 
 export interface Sample extends Mark {
@@ -45,7 +45,7 @@ interface Totals {
 interface Group {
   readonly node: NodeView<'users'>
   seen: number
-  readonly open: { readonly request: Request; readonly job: { readonly why: Why } | null }[]
+  readonly open: { readonly request: Request; readonly job: { readonly why: FailureReason } | null }[]
 }
 
 /** Over twenty times what a model answer needs. */
@@ -101,7 +101,7 @@ export class Run {
     const { waiting, dead } = classifyJobs(open, nodes)
     const pending = [...waiting, ...dead, ...dirtyCopies(open)]
       .map(({ accepted }) => accepted)
-      .filter(({ fact }) => !('size' in fact) || fact.size !== BROKEN)
+      .filter(({ fact }) => !('size' in fact) || fact.size !== POISON_SIZE)
     const first = pending.length === 0 ? null : pending.reduce((a, b) => (b.row < a.row ? b : a))
     this.samples.push({
       ...mark(this),

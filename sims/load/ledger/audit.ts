@@ -7,7 +7,7 @@ import { markField } from '../parts/epochs.ts'
 import { isMarked } from '../parts/marks.ts'
 import { type Delivery, requestKey } from '../parts/receipts.ts'
 import { isDatabase, isQueue } from '../parts/roles.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { keyField } from '../protocol/components/store.ts'
 import { idOf, queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
 import { callerOf, countGroups, countPathsTo, downstreamOf, poolOf } from './design.ts'
@@ -214,7 +214,7 @@ export class Audit {
     const { shard } = boxPlan(this.design.nodes[entry.node]!)
     const isHeld = ({ fact: { key, version, job, epoch } }: Stored) =>
       version > 0
-        ? (versions[shard !== undefined && epoch > 0 ? termField(epoch) : nameOf(key)] ?? 0) >= version
+        ? (versions[shard !== undefined && epoch > 0 ? termField(epoch) : keyField(key)] ?? 0) >= version
         : isMarked(versions[markField(job, epoch)] ?? 0, job)
     for (const each of [...this.stored[entry.node]!.values()].flat()) {
       if (!isHeld(each)) this.destroy(each.copies, entry)

@@ -11,7 +11,7 @@ import {
 import { add, has } from '../parts/marks.ts'
 import { type DataReceipt, type Proposal, requestKey, type UserReceipt } from '../parts/receipts.ts'
 import { isDatabase, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, homeOf } from './design.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'
@@ -121,7 +121,7 @@ function recordReceipt(
       const { slot, n, size, isWrite } = receipt
       const startRow = endRequest(ledger.tally, world, node, slot, true).row
       if (isWrite || ledger.feedsQueue[node]) append(ledger, world, node, { kind: 'acknowledged', n, size })
-      if (has(ledger.outdatedNumbers, n)) judgeRead(ledger, world, receipt, startRow)
+      if (has(ledger.outdatedNumbers, n)) checkStaleRead(ledger, world, receipt, startRow)
       return
     }
     case 'hit':
@@ -144,7 +144,7 @@ function recordRead(
   read: DataReceipt & { kind: 'hit' },
 ): void {
   const { key, version } = read
-  const name = nameOf(key)
+  const name = keyField(key)
   const versionsAt = (store: number) =>
     ledger.shards[store]?.newest ?? asProcess(world.nodes[store]!, 'store').disk
   if (!ledger.backingStores[node]!.some((store) => (versionsAt(store)[name] ?? 0) > version)) return
@@ -156,7 +156,7 @@ function recordRead(
     if (atUs < oldestUs) delete ledger.outdatedReads[request]
 }
 
-function judgeRead(
+function checkStaleRead(
   ledger: Ledger,
   world: WorldView,
   end: UserReceipt & { kind: 'succeeded' },

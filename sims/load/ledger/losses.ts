@@ -3,7 +3,7 @@
 
 import { queuePlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'
-import { doneBy, partOf } from '../protocol/components/log.ts'
+import { committedOffsetOf, partitionOf } from '../protocol/components/log.ts'
 import type { NodeView } from '../system.ts'
 import { type Audit, type Copy, jobKey, type QueuedJob, type Write } from './audit.ts'
 
@@ -37,9 +37,9 @@ function logStatus(node: NodeView<'log'>): (job: QueuedJob) => Status {
   const { partitions, calls } = queuePlan(node)
   const groups = Object.keys(calls)
   const lengths = new Array<number>(partitions).fill(0)
-  const offsets = disk.jobs.map((record) => lengths[partOf(record, partitions)]!++)
+  const offsets = disk.jobs.map((record) => lengths[partitionOf(record, partitions)]!++)
   return ({ at, group }) =>
-    offsets[at]! < doneBy(disk, groups[group] ?? '', partOf(disk.jobs[at]!, partitions)) ? 'gone' : 'waiting'
+    offsets[at]! < committedOffsetOf(disk, groups[group] ?? '', partitionOf(disk.jobs[at]!, partitions)) ? 'gone' : 'waiting'
 }
 
 function jobsHeldBy({ process, memory }: NodeView): readonly string[] {

@@ -5,7 +5,7 @@ import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
 import { indexOf, versionAt } from '../database/versions.ts'
 import type { Proposal } from '../parts/receipts.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { keyField } from '../protocol/components/store.ts'
 import type { DatabaseName, NodeView, WorldView } from '../system.ts'
 import { type Fact, termField } from './entries.ts'
 
@@ -76,7 +76,7 @@ export function watchShard(
   record.proposals = record.proposals.filter((proposal) => {
     const status =
       protocol.log === undefined
-        ? protocol.latest(state, nameOf(proposal.key)) >= proposal.version
+        ? protocol.latest(state, keyField(proposal.key)) >= proposal.version
           ? 'applied'
           : 'open'
         : statusInLog(protocol.log, proposal, node, world.nodes[record.leader]!)
@@ -102,7 +102,7 @@ function statusInLog(
 }
 
 function store({ newest }: ShardRecord, { n, size, from, job, epoch, key, version }: Proposal): Fact {
-  newest[nameOf(key)] = Math.max(newest[nameOf(key)] ?? 0, version)
+  newest[keyField(key)] = Math.max(newest[keyField(key)] ?? 0, version)
   return { kind: 'stored', n, size, from, job, epoch, key, version }
 }
 

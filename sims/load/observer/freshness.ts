@@ -5,7 +5,7 @@ import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
 import { floorOf } from '../parts/entries.ts'
 import { isDatabase } from '../parts/roles.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 export interface Freshness {
@@ -30,15 +30,15 @@ interface Stale {
 /** Clocks may run a few percent slow, which makes a TTL last longer by up to this factor. */
 const SLOWEST_CLOCK = 1.1
 
-export function nothingWritten(): Freshness {
+export function emptyFreshness(): Freshness {
   return { written: {}, seen: {}, sources: {} }
 }
 
-export function afterKeys(freshness: Freshness, world: WorldView, node: NodeView, report: Report): void {
+export function checkFreshness(freshness: Freshness, world: WorldView, node: NodeView, report: Report): void {
   if (node.memory === null) afterCrash(freshness, node)
   else if (node.process === 'store') afterStore(freshness, node, world.nowUs)
   else if (node.process === 'cache' && cachePlan(node).versionCheck !== false) {
-    const stale = staleIn(freshness, world, node)
+    const stale = findStaleHit(freshness, world, node)
     if (stale !== null) report.violate('fresh', node.id, stale.key, stale.version, stale.later)
   }
 }
@@ -48,7 +48,7 @@ function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'stor
   if (latest === null || writes === seen[id]) return
   seen[id] = writes
   written[id] ??= {}
-  const name = nameOf(latest.key)
+  const name = keyField(latest.key)
   written[id][name] ??= []
   const times = written[id][name]
   // Versions that were on the initial disk count as written at time 0.
@@ -65,7 +65,7 @@ function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeVie
 }
 
 /** The value that the cache has just served if it was stale, or null. */
-function staleIn(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
+function findStaleHit(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!
   if (hits === seen[node.id]) return null
@@ -75,7 +75,7 @@ function staleIn(freshness: Freshness, world: WorldView, node: NodeView<'cache'>
   const floor = floorOf(entries, key)
   if (version < floor) return { key, version, later: floor }
   sources[node.id] ??= storesBehind(node, world.nodes)
-  const times = sources[node.id]!.map((id) => written[id]?.[nameOf(key)]).find((one) => one !== undefined)
+  const times = sources[node.id]!.map((id) => written[id]?.[keyField(key)]).find((one) => one !== undefined)
   const replacedUs = times?.[version]
   const isOver = replacedUs !== undefined && world.nowUs - replacedUs > cachePlan(node).ttlUs * SLOWEST_CLOCK
   return isOver ? { key, version, later: version + 1 } : null

@@ -3,13 +3,13 @@
 
 import { queuePlan } from '../../../src/design/plan.ts'
 import { markField } from '../parts/epochs.ts'
-import { add, has, isMarked, marked } from '../parts/marks.ts'
+import { add, has, isMarked, withMark } from '../parts/marks.ts'
 import { isQueue } from '../parts/roles.ts'
-import { doneBy, type LogDisk } from '../protocol/components/log.ts'
-import { idOf, queueOf, queuePlaceOf, queuesOf as queuesIn } from '../protocol/queue/ids.ts'
+import { committedOffsetOf, type LogDisk } from '../protocol/components/log.ts'
+import { idOf, queueOf, jobIndexOf, queuesOf as queuesIn } from '../protocol/queue/ids.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
-export interface JobsSeen {
+export interface ObservedJobs {
   /** A bitset of the jobs that a worker has finished. */
   readonly finished: number[]
   /** Jobs that were deleted before they were finished. They are lost unless a worker still holds them. */
@@ -22,19 +22,19 @@ export interface JobsSeen {
   readonly stores: Record<string, { effects: number; marks: Record<string, number> }>
 }
 
-export function noJobsSeen(): JobsSeen {
+export function emptyObservedJobs(): ObservedJobs {
   return { finished: [], early: [], queues: {}, logs: {}, stores: {} }
 }
 
-export function afterJobs(seen: JobsSeen, world: WorldView, node: NodeView, report: Report): void {
+export function checkJobs(seen: ObservedJobs, world: WorldView, node: NodeView, report: Report): void {
   if (node.process === 'log') afterLog(seen, world, node, report)
   else if (node.process === 'queue') afterQueue(seen, world, node, report)
   else if (node.process === 'store') afterStore(seen, world, node, report)
   else if (node.process === 'worker') afterWorker(seen, node)
-  if (seen.early.length > 0) checkEarly(seen, world, report)
+  if (seen.early.length > 0) checkDeletedJobs(seen, world, report)
 }
 
-function afterQueue(seen: JobsSeen, world: WorldView, node: NodeView<'queue'>, report: Report): void {
+function afterQueue(seen: ObservedJobs, world: WorldView, node: NodeView<'queue'>, report: Report): void {
   const { disk, memory } = node
   seen.queues[node.id] ??= { safe: 0, done: 0 }
   const known = seen.queues[node.id]!
@@ -53,7 +53,7 @@ function afterQueue(seen: JobsSeen, world: WorldView, node: NodeView<'queue'>, r
 }
 
 /** A committed record is never delivered to that group again, so it counts as deleted. */
-function afterLog(seen: JobsSeen, world: WorldView, node: NodeView<'log'>, report: Report): void {
+function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, report: Report): void {
   const { disk, memory } = node
   seen.logs[node.id] ??= { safe: 0, groups: {} }
   const known = seen.logs[node.id]!
@@ -69,7 +69,7 @@ function afterLog(seen: JobsSeen, world: WorldView, node: NodeView<'log'>, repor
   memory.groups.forEach(({ box }, group) => {
     memory.parts.forEach((records, part) => {
       const from = before[box]?.next[part] ?? 0
-      for (const at of records.slice(from, doneBy(disk, box, part))) {
+      for (const at of records.slice(from, committedOffsetOf(disk, box, part))) {
         const job = idOf(queues, node.id, at * memory.groups.length + group)
         if (!has(seen.finished, job)) seen.early.push(job)
       }
@@ -77,7 +77,7 @@ function afterLog(seen: JobsSeen, world: WorldView, node: NodeView<'log'>, repor
   })
 }
 
-function afterStore(seen: JobsSeen, world: WorldView, node: NodeView<'store'>, report: Report): void {
+function afterStore(seen: ObservedJobs, world: WorldView, node: NodeView<'store'>, report: Report): void {
   const { memory } = node
   seen.stores[node.id] ??= { effects: 0, marks: {} }
   const known = seen.stores[node.id]!
@@ -90,10 +90,10 @@ function afterStore(seen: JobsSeen, world: WorldView, node: NodeView<'store'>, r
   const field = markField(job, memory.effectEpoch)
   const before = known.marks[field] ?? 0
   if (isMarked(before, job)) report.violate('onceEnough', requestOf(world, job), node.id)
-  known.marks[field] = marked(before, job)
+  known.marks[field] = withMark(before, job)
 }
 
-function afterWorker(seen: JobsSeen, { memory }: NodeView<'worker'>): void {
+function afterWorker(seen: ObservedJobs, { memory }: NodeView<'worker'>): void {
   const worker = memory
   if (worker === null || worker.finished.length === 0) return
   for (const job of worker.finished) add(seen.finished, job)
@@ -101,14 +101,14 @@ function afterWorker(seen: JobsSeen, { memory }: NodeView<'worker'>): void {
 }
 
 /** A job that was deleted before it was finished must still be held by a worker. */
-function checkEarly(seen: JobsSeen, world: WorldView, report: Report): void {
-  const lost = seen.early.find((job) => !world.nodes.some((node) => isAt(node, job)))
+function checkDeletedJobs(seen: ObservedJobs, world: WorldView, report: Report): void {
+  const lost = seen.early.find((job) => !world.nodes.some((node) => holdsJob(node, job)))
   if (lost === undefined) return
   report.violate('noJobLost', requestOf(world, lost), queueOf(queuesOf(world), lost))
   seen.early = seen.early.filter((job) => job !== lost)
 }
 
-function isAt({ process, memory }: NodeView, job: number): boolean {
+function holdsJob({ process, memory }: NodeView, job: number): boolean {
   if (process !== 'worker' || memory === null) return false
   const { jobs, queue, consumers } = memory!
   return (
@@ -130,5 +130,5 @@ function requestOf(world: WorldView, job: number): number {
   const { process, disk, plan } = world.nodes.filter(isQueue).find((node) => node.id === id)!
   const groups = process === 'log' ? Object.keys(queuePlan({ plan }).calls).length : 1
   const { jobs } = disk
-  return jobs[Math.floor(queuePlaceOf(queues, job) / groups)]?.n ?? 0
+  return jobs[Math.floor(jobIndexOf(queues, job) / groups)]?.n ?? 0
 }

@@ -24,10 +24,10 @@ export interface Excess {
 }
 
 /** The algorithms that are checked. Window algorithms give a weaker guarantee. */
-const PROMISING: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
+const CHECKED_ALGORITHMS: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
 
 /** Counts one request that a node has just admitted, and returns the excess if there is any. */
-export function raise(
+export function raiseLevel(
   levels: Record<string, Level>,
   node: NodeId,
   { latest, limiters }: Limits,
@@ -39,7 +39,7 @@ export function raise(
   // The leaky bucket uses a millisecond clock, as nginx does, so it is checked against that clock.
   const atUs = kind === 'leaky' ? latest.atUs - (latest.atUs % MS) : latest.atUs
   if (levels[whose]?.kind !== kind) levels[whose] = { node, kind, level: 0, atUs }
-  if (!PROMISING.has(latest.limiter)) return null
+  if (!CHECKED_ALGORITHMS.has(latest.limiter)) return null
   const before = levels[whose]
   const level = Math.max(0, before.level - (Math.max(0, atUs - before.atUs) * limit) / S) + 1
   levels[whose] = { node, kind, level, atUs }
@@ -47,7 +47,7 @@ export function raise(
   return level > burst + 1.000001 ? { count: Math.ceil(level - burst), limit, burst } : null
 }
 
-export function forget(levels: Record<string, Level>, node: NodeId): void {
+export function resetLevels(levels: Record<string, Level>, node: NodeId): void {
   for (const whose in levels) if (levels[whose]!.node === node) levels[whose]!.kind = null
 }
 

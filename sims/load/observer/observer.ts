@@ -4,19 +4,19 @@ import { boxPlan } from '../../../src/design/plan.ts'
 import { estimateBytes } from '../ledger/entries.ts'
 import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
 import { lengthOf } from '../parts/fifo.ts'
-import { inside } from '../parts/jobs.ts'
+import { activeJobCount } from '../parts/jobs.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
-import { A_TOKEN, MAX_TOKENS } from '../protocol/call/known.ts'
-import { insideOf } from '../protocol/components/service.ts'
+import { MILLITOKENS_PER_TOKEN, MAX_TOKENS } from '../protocol/call/known.ts'
+import { activeRequestCount } from '../protocol/components/service.ts'
 import type { NodeView, Observer, Report, ServerName, WorldView } from '../system.ts'
-import { afterKeys, type Freshness, nothingWritten } from './freshness.ts'
-import { afterJobs, type JobsSeen, noJobsSeen } from './jobs.ts'
-import { forget, type Level, raise } from './levels.ts'
-import { type Recovery, recoveryAfter, watched } from './recovery.ts'
-import { afterScaler, type Scaled } from './scaling.ts'
+import { checkFreshness, type Freshness, emptyFreshness } from './freshness.ts'
+import { checkJobs, type ObservedJobs, emptyObservedJobs } from './jobs.ts'
+import { resetLevels, type Level, raiseLevel } from './levels.ts'
+import { type Recovery, checkRecovery, initialRecovery } from './recovery.ts'
+import { afterScaler, type ObservedScaler } from './scaling.ts'
 
 /** The observer's own state for one server. */
-interface Seen {
+interface ObservedServer {
   passed: number
   requests: number
   busyUs: number
@@ -38,11 +38,11 @@ export interface Truth {
   /** For each node, the total busy time of its workers. It also survives a crash. */
   readonly busyUs: number[]
   readonly recovery: Record<string, Recovery>
-  readonly seen: Record<string, Seen>
+  readonly seen: Record<string, ObservedServer>
   readonly levels: Record<string, Level>
-  readonly jobs: JobsSeen
+  readonly jobs: ObservedJobs
   readonly keys: Freshness
-  readonly scalers: Record<string, Scaled>
+  readonly scalers: Record<string, ObservedScaler>
 }
 
 export const observer: Observer = {
@@ -53,8 +53,8 @@ export const observer: Observer = {
     recovery: {},
     seen: {},
     levels: {},
-    jobs: noJobsSeen(),
-    keys: nothingWritten(),
+    jobs: emptyObservedJobs(),
+    keys: emptyFreshness(),
     scalers: {},
   }),
 
@@ -63,11 +63,11 @@ export const observer: Observer = {
   after(truth, world, index, report) {
     const node = world.nodes[index]!
     updateLedger(truth.ledger, world, index)
-    afterJobs(truth.jobs, world, node, report)
-    afterKeys(truth.keys, world, node, report)
+    checkJobs(truth.jobs, world, node, report)
+    checkFreshness(truth.keys, world, node, report)
     if (!node.up || node.memory === null) {
       delete truth.seen[node.id]
-      forget(truth.levels, node.id)
+      resetLevels(truth.levels, node.id)
       return
     }
     const seen = truth.seen[node.id] ?? firstSeen(truth, node)
@@ -80,7 +80,7 @@ export const observer: Observer = {
       const { busyUs } = node.memory!.workers
       truth.busyUs[index]! += busyUs - seen.busyUs
       seen.busyUs = busyUs
-      afterBox(truth, seen, node, report)
+      afterServer(truth, seen, node, report)
     }
     const { calls } = node.memory
     for (let i = 0; i < calls.length; i++) afterCall(seen, world, node, i, report)
@@ -93,7 +93,7 @@ function requestsOf(node: NodeView): number {
   return isServer(node) ? node.memory!.came - (node.memory!.lease?.calls ?? 0) : 0
 }
 
-function firstSeen({ seen }: Truth, { id }: NodeView): Seen {
+function firstSeen({ seen }: Truth, { id }: NodeView): ObservedServer {
   seen[id] = { passed: 0, requests: 0, busyUs: 0, places: 0, pools: [] }
   return seen[id]
 }
@@ -101,17 +101,17 @@ function firstSeen({ seen }: Truth, { id }: NodeView): Seen {
 function afterUsers(truth: Truth, world: WorldView, node: NodeView<'users'>, report: Report): void {
   const memory = node.memory!
   const { wanted, inTime, failed, jobs } = memory
-  const known = inTime + failed + inside(jobs)
+  const known = inTime + failed + activeJobCount(jobs)
   if (known !== wanted) report.violate('accounted', node.id, wanted, known)
-  truth.recovery[node.id] ??= watched(world)
-  const failure = recoveryAfter(truth.recovery[node.id]!, world, node, truth.levels)
+  truth.recovery[node.id] ??= initialRecovery(world)
+  const failure = checkRecovery(truth.recovery[node.id]!, world, node, truth.levels)
   if (failure !== null) report.violate('comesBack', failure.afterS, failure.inTime, failure.wanted, node.id)
 }
 
-function afterBox(truth: Truth, seen: Seen, node: NodeView<ServerName>, report: Report): void {
+function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerName>, report: Report): void {
   const memory = node.memory!
   const { came, served, refused, failed, expired, queue, checks } = memory
-  const known = served + refused + failed + expired + insideOf(memory)
+  const known = served + refused + failed + expired + activeRequestCount(memory)
   if (known !== came) report.violate('accounted', node.id, came, known)
   const plan = boxPlan(node)
   const waiting = lengthOf(queue) - checks
@@ -120,13 +120,13 @@ function afterBox(truth: Truth, seen: Seen, node: NodeView<ServerName>, report: 
   const { passed } = memory.limits
   if (passed === seen.passed) return
   for (const whose of memory.limits.batch.slice(seen.passed - passed)) {
-    const excess = raise(truth.levels, node.id, memory.limits, whose)
+    const excess = raiseLevel(truth.levels, node.id, memory.limits, whose)
     if (excess !== null) report.violate('limitKept', whose, excess.count, excess.limit, excess.burst)
   }
   seen.passed = passed
 }
 
-function afterCall(seen: Seen, world: WorldView, node: NodeView, index: number, report: Report): void {
+function afterCall(seen: ObservedServer, world: WorldView, node: NodeView, index: number, report: Report): void {
   const { id, memory } = node
   const call = memory!.calls[index]!
   const { box, active, again, earned, breakers, usable } = call
@@ -134,7 +134,7 @@ function afterCall(seen: Seen, world: WorldView, node: NodeView, index: number, 
   const most = Math.max(seen.pools[index] ?? 0, plan.pool)
   seen.pools[index] = most
   if (plan.pool > 0 && active > most) report.violate('poolKept', id, box, active, plan.pool)
-  const paid = MAX_TOKENS + Math.floor(earned / A_TOKEN)
+  const paid = MAX_TOKENS + Math.floor(earned / MILLITOKENS_PER_TOKEN)
   if (again > paid) report.violate('budgetKept', id, box, again, paid)
   if (plan.breakAt > 0)
     for (const { state, probes } of breakers)

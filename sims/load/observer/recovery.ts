@@ -14,7 +14,7 @@ interface Count {
 }
 
 /** A measurement in progress: the totals and the system's configuration at its start. */
-interface Stretch {
+interface OpenMeasurement {
   readonly from: Count
   readonly system: string
 }
@@ -35,7 +35,7 @@ export interface Recovery {
   /** The baseline before the first fault. Null until the first disturbance, or if there was too little data. */
   before: Baseline | null
   /** The measurement since the last change, or null while a fault is active. */
-  faultless: Stretch | null
+  faultless: OpenMeasurement | null
   /**
    * The baseline between a change and a fault that followed soon after, if the system was healthy then. The system may
    * have grown since `before`.
@@ -59,7 +59,7 @@ const MIN_CALM_US = 2 * S
 const COPES_SHARE = 0.9
 const COPES_US = 8 * S
 
-export function watched(world: WorldView): Recovery {
+export function initialRecovery(world: WorldView): Recovery {
   const from = { atUs: 0, wanted: 0, inTime: 0 }
   return {
     disturbedUs: world.disturbedUs,
@@ -76,14 +76,14 @@ export function watched(world: WorldView): Recovery {
  * Updates the measurement after an event on a users node. Returns the failure if service has not recovered, or else
  * null.
  */
-export function recoveryAfter(
+export function checkRecovery(
   recovery: Recovery,
   world: WorldView,
   users: NodeView<'users'>,
   levels: Readonly<Record<string, Level>>,
 ): Failure | null {
   const { nowUs, disturbedUs, faults, settings } = world
-  if (disturbedUs !== recovery.disturbedUs) disturb(recovery, world, users, burstUsed(levels))
+  if (disturbedUs !== recovery.disturbedUs) recordDisturbance(recovery, world, users, burstUsed(levels))
   if (recovery.stage === 'calm' || faults.length > 0) return null
   const { recoveryUs } = settings
   if (nowUs < disturbedUs + recoveryUs) return null
@@ -93,7 +93,7 @@ export function recoveryAfter(
     return null
   }
   if (nowUs < recovery.from.atUs + MEASURED_US || needsMoreSamples(recovery, users)) return null
-  return judged(recovery, world, users)
+  return compareWithBaseline(recovery, world, users)
 }
 
 function needsMoreSamples({ before, lately, from }: Recovery, { memory }: NodeView<'users'>): boolean {
@@ -102,23 +102,23 @@ function needsMoreSamples({ before, lately, from }: Recovery, { memory }: NodeVi
   return share > 0 && share * (wanted - from.wanted) < MIN_EXPECTED_SUCCESSES
 }
 
-function disturb(recovery: Recovery, world: WorldView, users: NodeView<'users'>, burst: number): void {
+function recordDisturbance(recovery: Recovery, world: WorldView, users: NodeView<'users'>, burst: number): void {
   const isFaulty = world.faults.length > 0
-  if (recovery.stage === 'calm') recovery.before = measured(recovery, world, users, burst)
-  else if (isFaulty) recovery.lately ??= coped(recovery.faultless, world, users, burst)
+  if (recovery.stage === 'calm') recovery.before = measureBaseline(recovery, world, users, burst)
+  else if (isFaulty) recovery.lately ??= healthyBaselineOf(recovery.faultless, world, users, burst)
   recovery.faultless = isFaulty ? null : { from: countOf(users, world.nowUs), system: systemOf(world) }
   recovery.disturbedUs = world.disturbedUs
   recovery.stage = 'disturbed'
 }
 
-function coped(
-  stretch: Stretch | null,
+function healthyBaselineOf(
+  stretch: OpenMeasurement | null,
   world: WorldView,
   users: NodeView<'users'>,
   burst: number,
 ): Baseline | null {
   if (stretch === null || world.nowUs - stretch.from.atUs < COPES_US) return null
-  const baseline = measured(stretch, world, users, burst)
+  const baseline = measureBaseline(stretch, world, users, burst)
   return baseline !== null && baseline.share >= COPES_SHARE ? baseline : null
 }
 
@@ -127,8 +127,8 @@ function countOf({ memory }: NodeView<'users'>, atUs: number): Count {
   return { atUs, wanted, inTime }
 }
 
-function measured(
-  { from, system }: Stretch,
+function measureBaseline(
+  { from, system }: OpenMeasurement,
   world: WorldView,
   users: NodeView<'users'>,
   burst: number,
@@ -144,7 +144,7 @@ function measured(
   }
 }
 
-function judged(recovery: Recovery, world: WorldView, users: NodeView<'users'>): Failure | null {
+function compareWithBaseline(recovery: Recovery, world: WorldView, users: NodeView<'users'>): Failure | null {
   const now = countOf(users, world.nowUs)
   const { from, before, lately, disturbedUs } = recovery
   recovery.stage = 'calm'
@@ -156,14 +156,14 @@ function judged(recovery: Recovery, world: WorldView, users: NodeView<'users'>):
   const rate = wanted / (now.atUs - from.atUs)
   const isFarBelow = (baseline: Baseline | null) =>
     baseline?.system === recovery.system &&
-    rate <= baseline.rate * MAX_MORE &&
+    rate <= baseline.rate * MAX_RATE_GROWTH &&
     inTime < (baseline.share * wanted) / 2
   if (wanted === 0 || ![before, lately].some(isFarBelow)) return null
   return { afterS: Math.round((now.atUs - disturbedUs) / S), inTime, wanted }
 }
 
 /** The request rate may exceed the baseline's by this factor, to allow for random variation. */
-const MAX_MORE = 1.15
+const MAX_RATE_GROWTH = 1.15
 
 /** A key for the system's configuration: all plans except the users' workload. */
 function systemOf({ nodes }: WorldView): string {

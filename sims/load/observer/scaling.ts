@@ -4,7 +4,7 @@ import { scalerPlan } from '../../../src/design/plan.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 /** The autoscaler's current server count, and the time of its last scale-up, or -1 if there was none. */
-export interface Scaled {
+export interface ObservedScaler {
   servers: number
   upUs: number
 }
@@ -13,7 +13,7 @@ export interface Scaled {
 const SHORTEST_WINDOW = 0.9
 
 export function afterScaler(
-  seen: Record<string, Scaled>,
+  seen: Record<string, ObservedScaler>,
   world: WorldView,
   node: NodeView<'scaler'>,
   report: Report,

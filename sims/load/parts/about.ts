@@ -5,10 +5,10 @@ import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
-import type { About, Answer, Ask, Why } from './messages.ts'
+import type { RequestMetadata, Answer, Ask, FailureReason } from './messages.ts'
 
 /** A key's version, and a time at which that version is known to have been current, on this node's clock. */
-export interface Found {
+export interface FoundVersion {
   readonly version: number
   readonly asOfUs: number
 }
@@ -17,10 +17,10 @@ export interface Found {
  * Draws the key and the user of the next request. Each uses its own random stream, so one draw does not shift the
  * others.
  */
-export function drawAbout(
+export function drawRequestMetadata(
   { box, keys, writes: share, users }: UsersPlan,
   ctx: Pick<Ctx<object>, 'random'>,
-): About | null {
+): RequestMetadata | null {
   const user = users === 0 ? null : `${box} ${Math.floor(ctx.random('user') * users) + 1}`
   if (keys === 0) return user === null ? null : Object.freeze({ user })
   const key = keyAt(ctx.random('key'), keys)
@@ -46,19 +46,19 @@ function keyAt(u: number, keys: number): number {
   return firstWhere(keys - 1, (i) => shares[i]! > u) + 1
 }
 
-export function aboutOf(ask: Ask): About | null {
+export function metadataOf(ask: Ask): RequestMetadata | null {
   const { key, user, whose, job, jobs, tags } = ask
   const isPlain = key === undefined && user === undefined && whose === undefined
   return isPlain && job === undefined && jobs === undefined && tags === undefined ? null : ask
 }
 
 /** A job always has an effect in a database, even if it writes no key. */
-export function isWrite(about: About | null): boolean {
+export function isWrite(about: RequestMetadata | null): boolean {
   return about !== null && (about.writes === true || about.job !== undefined)
 }
 
 /** Returns the request with its metadata attached. */
-export function askAbout(ask: Ask, about: About | null, nowUs: number): Ask {
+export function withMetadata(ask: Ask, about: RequestMetadata | null, nowUs: number): Ask {
   if (about === null) return ask
   const { key, user, job, jobs, tags } = about
   // The fields are listed instead of spread because this is a hot path: it runs for every request at every component.
@@ -77,7 +77,7 @@ export function askAbout(ask: Ask, about: About | null, nowUs: number): Ask {
 }
 
 /** A response that carries no value. */
-export function replyTo(ask: Ask, why: Why): Answer {
+export function replyTo(ask: Ask, why: FailureReason): Answer {
   return stamp({ type: 'Answer', n: ask.n, c: ask.c, why }, callEpoch(ask))
 }
 
@@ -85,12 +85,12 @@ export function replyTo(ask: Ask, why: Why): Answer {
 interface Served {
   readonly n: number
   readonly c: number
-  readonly about: About | null
-  readonly found: Found | null
+  readonly about: RequestMetadata | null
+  readonly found: FoundVersion | null
 }
 
 /** Builds the reply to a request, including the value found for its key. */
-export function answerTo({ n, c, about, found }: Served, why: Why, nowUs: number): Answer {
+export function answerTo({ n, c, about, found }: Served, why: FailureReason, nowUs: number): Answer {
   if (about === null || found === null || why !== '') return { type: 'Answer', n, c, why }
   const { key = 0, writes = false, askedUs = nowUs }: Partial<Ask> = about
   const { version, asOfUs } = found
@@ -98,7 +98,7 @@ export function answerTo({ n, c, about, found }: Served, why: Why, nowUs: number
 }
 
 /** The key's version according to a reply, or null if the reply carries none. */
-export function foundIn({ version, askedUs, ageUs }: Answer): Found | null {
+export function foundVersionOf({ version, askedUs, ageUs }: Answer): FoundVersion | null {
   if (version === undefined || askedUs === undefined || ageUs === undefined) return null
   return Object.freeze({ version, asOfUs: askedUs - ageUs })
 }

@@ -1,10 +1,10 @@
 // A cache's entries: versioned values with a TTL and LRU eviction. It also tracks a minimum version (floor) for each
 // key, so that a delayed reply cannot restore an older value.
 
-import type { Found } from './about.ts'
+import type { FoundVersion } from './about.ts'
 import { add, countOf, emptyLru, type Lru, remove, slotOf, touch } from './lru.ts'
 
-export interface Entry extends Found {
+export interface Entry extends FoundVersion {
   /** The time it took to fetch the value. */
   readonly tookUs: number
   /** True for a write-back value that has not been flushed to the store. */
@@ -20,7 +20,7 @@ export interface Entries {
 }
 
 /** The reason for a cache miss. */
-export type Missing = 'absent' | 'stale' | 'written' | 'longTail'
+export type MissReason = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {
   return { order: emptyLru(), list: [], floors: [] }
@@ -46,7 +46,7 @@ export function isValid({ asOfUs, isUnsaved }: Entry, ttlUs: number, nowUs: numb
   return isUnsaved || nowUs < asOfUs + ttlUs
 }
 
-export function used({ order }: Entries, key: number): void {
+export function touchEntry({ order }: Entries, key: number): void {
   touch(order, slotOf(order, key))
 }
 
@@ -54,7 +54,7 @@ export function used({ order }: Entries, key: number): void {
  * Stores the entry as the most recently used. Returns the evicted key, or null if none was evicted. A `size` of 0 means
  * unlimited.
  */
-export function keep(entries: Entries, key: number, entry: Entry, size: number): number | null {
+export function putEntry(entries: Entries, key: number, entry: Entry, size: number): number | null {
   const { order, list } = entries
   const known = slotOf(order, key)
   const last = known < 0 && size > 0 && countOf(order) >= size ? order.keys[order.oldest]! : null

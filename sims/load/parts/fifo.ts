@@ -7,7 +7,7 @@ export interface Fifo<T> {
 }
 
 /** The consumed prefix is dropped once it has this many slots and is more than half of the array. */
-const MIN_CUT = 64
+const MIN_COMPACTION_SLOTS = 64
 
 export function emptyFifo<T>(): Fifo<T> {
   return { items: [], head: 0 }
@@ -26,7 +26,7 @@ export function takeOldest<T>(fifo: Fifo<T>): T {
   const item = fifo.items[fifo.head]!
   fifo.items[fifo.head++] = null
   if (fifo.head === fifo.items.length) clear(fifo)
-  else if (fifo.head >= MIN_CUT && fifo.head * 2 > fifo.items.length) {
+  else if (fifo.head >= MIN_COMPACTION_SLOTS && fifo.head * 2 > fifo.items.length) {
     fifo.items = fifo.items.slice(fifo.head)
     fifo.head = 0
   }

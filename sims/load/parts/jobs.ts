@@ -2,9 +2,9 @@
 // Slots are reused.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { aboutOf, type Found } from './about.ts'
+import { metadataOf, type FoundVersion } from './about.ts'
 import { callEpoch } from './epochs.ts'
-import type { About, Ask, Why } from './messages.ts'
+import type { RequestMetadata, Ask, FailureReason } from './messages.ts'
 
 export interface Job {
   readonly n: number
@@ -19,13 +19,13 @@ export interface Job {
   /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
   /** Optional request metadata. */
-  readonly about: About | null
+  readonly about: RequestMetadata | null
   /** The current step of calls. `open` is the number of calls in that step that have not finished. */
   step: number
   open: number
-  why: Why
+  why: FailureReason
   /** The version found for the request's key, or null. */
-  found: Found | null
+  found: FoundVersion | null
   /** A bitmask of the lookaside caches that had the key, and of the inline caches that were down. */
   cacheBits: number
   /** The lookaside caches that missed and still need to be filled. */
@@ -48,7 +48,7 @@ export function noJobs(): Jobs {
   return { list: [], free: [] }
 }
 
-export function inside({ list, free }: Jobs): number {
+export function activeJobCount({ list, free }: Jobs): number {
   return list.length - free.length
 }
 
@@ -66,20 +66,20 @@ export function removeJob({ list, free }: Jobs, at: number): void {
 
 /** Creates a job for a request that originates on this node. */
 export function newJob({ n, size, about, atUs }: Pick<Job, 'n' | 'size' | 'about' | 'atUs'>): Job {
-  return made(n, size, about, null, 0, 0, 1, atUs, 0)
+  return createJob(n, size, about, null, 0, 0, 1, atUs, 0)
 }
 
 /** Creates a job for an incoming request. */
 export function jobOf(ask: Ask, from: NodeId, nowUs: number): Job {
   const dueUs = ask.leftUs === 0 ? 0 : nowUs + ask.leftUs
-  return made(ask.n, ask.size, aboutOf(ask), from, ask.c, callEpoch(ask), ask.try, nowUs, dueUs)
+  return createJob(ask.n, ask.size, metadataOf(ask), from, ask.c, callEpoch(ask), ask.try, nowUs, dueUs)
 }
 
 /** All jobs are created here so that they share one object shape, because servers handle thousands per second. */
-function made(
+function createJob(
   n: number,
   size: number,
-  about: About | null,
+  about: RequestMetadata | null,
   from: NodeId | null,
   c: number,
   epoch: number,

@@ -4,24 +4,24 @@
 import { firstWhere } from '../../../src/kit/index.ts'
 
 const FIRST_US = 100
-const WIDER = 8 / 7
-const CLASSES = 110
+const BUCKET_GROWTH = 8 / 7
+const BUCKET_COUNT = 110
 
 /** The upper bound of each bucket in µs, up to four minutes. */
 const bounds: readonly number[] = boundsOf()
 
 function boundsOf(): number[] {
   const list = [FIRST_US]
-  while (list.length < CLASSES) list.push(list.at(-1)! * WIDER)
+  while (list.length < BUCKET_COUNT) list.push(list.at(-1)! * BUCKET_GROWTH)
   return list.map(Math.floor)
 }
 
 export function noLatencies(): number[] {
-  return new Array(CLASSES).fill(0)
+  return new Array(BUCKET_COUNT).fill(0)
 }
 
-export function classOf(us: number): number {
-  return firstWhere(CLASSES - 1, (i) => bounds[i]! >= us)
+export function latencyBucketOf(us: number): number {
+  return firstWhere(BUCKET_COUNT - 1, (i) => bounds[i]! >= us)
 }
 
 /** The latency percentile for `share`, accurate to within one seventh, or null if the histogram is empty. */
@@ -38,5 +38,5 @@ export function percentileUs(counts: ArrayLike<number>, share: number): number |
     }
     left -= count
   }
-  return bounds[CLASSES - 1]!
+  return bounds[BUCKET_COUNT - 1]!
 }

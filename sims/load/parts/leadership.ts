@@ -22,7 +22,7 @@ export function answerProbe(leadership: Leadership, caller: NodeId, ctx: LoadCtx
   ctx.send(caller, { type: 'Role', term: leadership.term })
 }
 
-export function turnAway(leadership: Leadership, caller: NodeId, ask: Ask, ctx: LoadCtx): void {
+export function redirectCaller(leadership: Leadership, caller: NodeId, ask: Ask, ctx: LoadCtx): void {
   listen(leadership, caller)
   ctx.note('redirects', ask.n)
   ctx.send(caller, replyTo(ask, 'moved'))

@@ -4,7 +4,7 @@
 import type { BoxPlan, LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
 import { admit, type Decision, freshLimiter, type Limiter, type LimitRule } from './limiter.ts'
-import type { About } from './messages.ts'
+import type { RequestMetadata } from './messages.ts'
 
 export interface Limits {
   /** The limiters, by limit key. */
@@ -20,7 +20,7 @@ export interface Limits {
 }
 
 /** A gateway's request to a shared counter: the rule and the limit key (`whose`). */
-export interface Counted extends LimitRule {
+export interface SharedLimitRequest extends LimitRule {
   readonly whose: string
 }
 
@@ -32,7 +32,7 @@ export function noLimits(): Limits {
  * Applies the rate limit for the key `whose`, and returns the delay in µs or 'refused'. With `byClock`, a fixed window
  * is used regardless of the rule.
  */
-export function letIn(
+export function applyRateLimit(
   limits: Limits,
   whose: string,
   rule: LimitRule,
@@ -62,18 +62,18 @@ export function isCountedElsewhere({ calls }: BoxPlan): boolean {
  * The limit key of a request: `who`, or one key per user at `who`. If the request names no user, its sender is the
  * user.
  */
-export function whoseLimit(who: string, { byUser }: BoxPlan, about: About | null, from: NodeId): string {
+export function limitKeyOf(who: string, { byUser }: BoxPlan, about: RequestMetadata | null, from: NodeId): string {
   return byUser ? `${about?.user ?? from} at ${who}` : who
 }
 
 /** The fields that a gateway sends to its shared counter. */
-export function toCount(plan: BoxPlan, about: About | null, from: NodeId): Counted {
+export function buildSharedLimitRequest(plan: BoxPlan, about: RequestMetadata | null, from: NodeId): SharedLimitRequest {
   const { box, limit, burst, limiter } = plan
-  return { whose: whoseLimit(box, plan, about, from), limit, burst, limiter }
+  return { whose: limitKeyOf(box, plan, about, from), limit, burst, limiter }
 }
 
 /** The limit that a request asks to have counted, or null if it is not a request to a shared counter. */
-export function countedIn({ whose, limit, burst, limiter }: About): Counted | null {
+export function sharedLimitRequestOf({ whose, limit, burst, limiter }: RequestMetadata): SharedLimitRequest | null {
   return whose === undefined || limit === undefined || burst === undefined || limiter === undefined
     ? null
     : { whose, limit, burst, limiter }

@@ -5,7 +5,7 @@ export function isMarked(word: number, n: number): boolean {
 }
 
 /** The word with the bit for `n` set. */
-export function marked(word: number, n: number): number {
+export function withMark(word: number, n: number): number {
   return word | (1 << (n & 31))
 }
 
@@ -16,5 +16,5 @@ export function has(marks: readonly number[], n: number): boolean {
 export function add(marks: number[], n: number): void {
   const at = n >> 5
   while (marks.length <= at) marks.push(0)
-  marks[at] = marked(marks[at]!, n)
+  marks[at] = withMark(marks[at]!, n)
 }

@@ -8,7 +8,7 @@ import type { ScalerMessage } from '../protocol/scaler/messages.ts'
 import type { Stamped } from './epochs.ts'
 
 /** Why a request was not served. */
-export type Why =
+export type FailureReason =
   /** No error: the request was served. */
   | ''
   /** The rate limiter rejected the request. */
@@ -46,7 +46,7 @@ export interface Tags {
 }
 
 /** Optional request metadata. */
-export interface About extends Stamped {
+export interface RequestMetadata extends Stamped {
   /** Keys are numbered by popularity, starting at 1. */
   readonly key?: number
   readonly writes?: boolean
@@ -66,7 +66,7 @@ export interface About extends Stamped {
   readonly connection?: number
 }
 
-export interface Ask extends About {
+export interface Ask extends RequestMetadata {
   readonly type: 'Ask'
   /** The number of the user's request. It is the same in every component and every attempt. */
   readonly n: number
@@ -85,7 +85,7 @@ export interface Answer extends Stamped {
   readonly type: 'Answer'
   readonly n: number
   readonly c: number
-  readonly why: Why
+  readonly why: FailureReason
   // Set only in replies to requests with a key.
   readonly key?: number
   readonly writes?: boolean

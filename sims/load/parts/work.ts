@@ -16,13 +16,13 @@ export interface Workers {
   sinceUs: number
 }
 
-export function hire(workers: number): Workers {
+export function createWorkers(workers: number): Workers {
   const all = Array.from({ length: workers }, (_, i) => i)
   return { jobs: all.map(() => -1), idle: all.reverse(), busy: 0, busyUs: 0, sinceUs: 0 }
 }
 
 /** Changes the number of workers. Removed workers finish their current job first. */
-export function rehire(workers: Workers, count: number): void {
+export function resizeWorkers(workers: Workers, count: number): void {
   while (workers.jobs.length < count) workers.jobs.push(-1)
   workers.idle = workers.jobs.flatMap((job, i) => (job < 0 && i < count ? [i] : [])).reverse()
 }
@@ -33,7 +33,7 @@ export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): num
 }
 
 /** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
-export function employ(workers: Workers, job: number, nowUs: number): number {
+export function assignWorker(workers: Workers, job: number, nowUs: number): number {
   workers.busyUs = busyUsAt(workers, nowUs)
   workers.sinceUs = nowUs
   workers.busy++
@@ -68,7 +68,7 @@ export function workerOf(timer: string): number {
 const boxes: Record<string, number> = {}
 
 /** The request's service time quantile in [0, 1). It is independent for each component. */
-function heaviness(size: number, box: string): number {
+function serviceTimeQuantile(size: number, box: string): number {
   boxes[box] ??= hashOf(box)
   return unit(mix(size ^ boxes[box]))
 }
@@ -77,6 +77,6 @@ export function workUs(size: number, box: string, plan: WorkPlan, ctx: Pick<Ctx<
   const { workUs: meanUs, spread, luck, slower } = plan
   if (spread === 'constant') return Math.floor(meanUs * slower)
   const draw = luck > 0 ? ctx.random('luck') : 1
-  const u = draw < luck ? draw / luck : heaviness(size, box)
+  const u = draw < luck ? draw / luck : serviceTimeQuantile(size, box)
   return Math.floor(-ln(1 - u) * meanUs * slower + 0.5)
 }

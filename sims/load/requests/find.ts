@@ -1,39 +1,39 @@
 // Finds the requests that can be inspected: those that ended in the last second, and the most recently started one.
 
-import type { NodeId, RequestLook } from '../../../src/kit/index.ts'
-import type { Why } from '../parts/messages.ts'
+import type { NodeId, RequestQueryContext } from '../../../src/kit/index.ts'
+import type { FailureReason } from '../parts/messages.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { readNote } from '../view/words.ts'
 import type { Request } from './hops.ts'
 
-const LATELY_US = 1_000_000
+const RECENT_WINDOW_US = 1_000_000
 
 interface Ended {
   readonly users: number
   readonly n: number
   readonly endedUs: number
-  readonly why: Why
+  readonly why: FailureReason
   /** The request's start time, or null until it has been read from the request's first message. */
   wantedUs: number | null
 }
 
 /** All requests that succeeded or failed in the last second, in the order in which they ended. */
-export function endedLately(look: RequestLook): readonly Request[] {
+export function recentlyEndedRequests(look: RequestQueryContext): readonly Request[] {
   const { trace, view } = look
-  const ended = endsSince(look, trace.rowAt(view.nowUs - LATELY_US) + 1)
+  const ended = endsSince(look, trace.rowAt(view.nowUs - RECENT_WINDOW_US) + 1)
   findBeginnings(look, ended)
   return [...ended.values()].flatMap(({ users, n, endedUs, why, wantedUs }) =>
     wantedUs === null ? [] : [request(view.nodes[users]!.id, n, wantedUs, endedUs, why)],
   )
 }
 
-function request(users: NodeId, n: number, wantedUs: number, endedUs: number | null, why: Why): Request {
+function request(users: NodeId, n: number, wantedUs: number, endedUs: number | null, why: FailureReason): Request {
   return { users, n, wantedUs, endedUs, why, size: null, hops: [] }
 }
 
 const keyOf = (users: number, n: number) => `${users} ${n}`
 
-function endsSince({ trace, row: last, view }: RequestLook, first: number): Map<string, Ended> {
+function endsSince({ trace, row: last, view }: RequestQueryContext, first: number): Map<string, Ended> {
   const ended = new Map<string, Ended>()
   const isOpen = new Set(
     view.nodes.flatMap(({ process, memory }, users) =>
@@ -68,7 +68,7 @@ function openOf({ jobs }: UsersMemory): readonly number[] {
 }
 
 /** Sets the start time of each successful request to the send time of its first message. */
-function findBeginnings({ trace, row, view }: RequestLook, ended: ReadonlyMap<string, Ended>): void {
+function findBeginnings({ trace, row, view }: RequestQueryContext, ended: ReadonlyMap<string, Ended>): void {
   let missing = [...ended.values()].filter(({ wantedUs }) => wantedUs === null).length
   for (let id = trace.firstSentFrom(row + 1) - 1; id >= 0 && missing > 0; id--) {
     const users = trace.senderOf(id)
@@ -81,7 +81,7 @@ function findBeginnings({ trace, row, view }: RequestLook, ended: ReadonlyMap<st
 }
 
 /** The request with this number, or the latest request if `number` is null. */
-export function requestOf(look: RequestLook, number: number | null): Request | null {
+export function requestOf(look: RequestQueryContext, number: number | null): Request | null {
   const { trace, row, view } = look
   for (let id = trace.firstSentFrom(row + 1) - 1; id >= 0; id--) {
     const users = view.nodes[trace.senderOf(id)]!
@@ -93,7 +93,7 @@ export function requestOf(look: RequestLook, number: number | null): Request | n
   return null
 }
 
-function withEnd(look: RequestLook, one: Request): Request {
+function withEnd(look: RequestQueryContext, one: Request): Request {
   const { trace, view } = look
   const users = view.nodes.findIndex(({ id }) => id === one.users)
   const ended = endsSince(look, trace.rowAt(one.wantedUs - 1) + 1).get(keyOf(users, one.n))

@@ -1,8 +1,8 @@
 // Reconstructs the path of each request from the messages that carry its number: which node called which, how long the
 // request was queued, and when it was processed.
 
-import type { Message, NodeId, RequestLook, Stretch, Trace } from '../../../src/kit/index.ts'
-import type { Answer, Ask, Why } from '../parts/messages.ts'
+import type { Message, NodeId, RequestQueryContext, TimeInterval, Trace } from '../../../src/kit/index.ts'
+import type { Answer, Ask, FailureReason } from '../parts/messages.ts'
 import { timerOf } from '../parts/work.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { JobDone, QueueMessage } from '../protocol/queue/messages.ts'
@@ -15,10 +15,10 @@ export interface Hop {
   readonly ask: Ask | Extract<QueueMessage, { type: 'Job' }>
   readonly sentUs: number
   readonly arrivedUs: number | null
-  answer: { readonly sentUs: number; readonly arrivedUs: number | null; readonly why: Why } | null
+  answer: { readonly sentUs: number; readonly arrivedUs: number | null; readonly why: FailureReason } | null
   /** The time at which the caller stopped waiting, or null. */
   goneUs: number | null
-  works: Stretch | null
+  works: TimeInterval | null
   /** The time at which a replicated database finished processing the request and began to wait for its replicas. */
   submittedUs: number | null
   /** The downstream calls made for this hop. */
@@ -31,7 +31,7 @@ export interface Request {
   readonly wantedUs: number
   endedUs: number | null
   /** The failure reason, or '' if the request succeeded or is still pending. */
-  why: Why
+  why: FailureReason
   /** Null until the request's first message has been seen. */
   size: number | null
   /** All hops, in the order in which they began. Those sent by `users` are the user's attempts. */
@@ -39,7 +39,7 @@ export interface Request {
 }
 
 /** Adds to each request all of its hops up to the playhead. */
-export function followAll(look: RequestLook, requests: readonly Request[]): void {
+export function addHops(look: RequestQueryContext, requests: readonly Request[]): void {
   const { trace, row } = look
   const byNumber = new Map<number, Request[]>()
   for (const request of requests) byNumber.set(request.n, [...(byNumber.get(request.n) ?? []), request])
@@ -50,19 +50,19 @@ export function followAll(look: RequestLook, requests: readonly Request[]): void
     if (same !== undefined) add(look, id, same)
   }
   for (let at = firstRow; at <= row; at++) readNotes(look, at, byNumber)
-  for (const { hops } of requests) for (const hop of hops) hop.works ??= worksNow(look, hop)
+  for (const { hops } of requests) for (const hop of hops) hop.works ??= workInProgress(look, hop)
 }
 
-type Said = Ask | Answer | Extract<QueueMessage, { type: 'Job' }> | JobDone | Message
+type TracedMessage = Ask | Answer | Extract<QueueMessage, { type: 'Job' }> | JobDone | Message
 
-function add({ trace, row, view }: RequestLook, id: number, same: readonly Request[]): void {
+function add({ trace, row, view }: RequestQueryContext, id: number, same: readonly Request[]): void {
   const { from, to, message, sentUs, arrivesUs, endRow } = trace.messageAt(id)
-  const m = message as Said
+  const m = message as TracedMessage
   // A message to a hung server is not lost: it arrives and waits there.
   const isLost = endRow >= 0 && endRow <= row && trace.isLost(id)
   const arrivedUs = isLost || arrivesUs > view.nowUs ? null : arrivesUs
   if ('size' in m) {
-    const request = same.find((one) => isAbout(one, from, m.size))
+    const request = same.find((one) => belongsToRequest(one, from, m.size))
     if (request === undefined) return
     request.size = m.size
     const hop: Hop = {
@@ -95,11 +95,11 @@ function add({ trace, row, view }: RequestLook, id: number, same: readonly Reque
  * Each group of users numbers its requests separately, so the random `size` distinguishes requests with the same
  * number.
  */
-function isAbout({ users, size: known }: Request, from: NodeId, size: number): boolean {
+function belongsToRequest({ users, size: known }: Request, from: NodeId, size: number): boolean {
   return known === null ? from === users : known === size
 }
 
-function isAnswerTo(m: Said, from: NodeId, to: NodeId, { node, from: asker, ask, answer }: Hop): boolean {
+function isAnswerTo(m: TracedMessage, from: NodeId, to: NodeId, { node, from: asker, ask, answer }: Hop): boolean {
   if (answer !== null || node !== from || asker !== to) return false
   return 'c' in m ? 'c' in ask && ask.c === m.c : 'job' in m && 'job' in ask && ask.job === m.job
 }
@@ -121,13 +121,13 @@ function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | n
  * The processing interval that ended at `row`, or null if that row is not a worker's timer. The timer was set when
  * processing began.
  */
-function workBefore(trace: Trace, row: number): Stretch | null {
+function workBefore(trace: Trace, row: number): TimeInterval | null {
   if (trace.kind(row) !== 'timer' || !trace.label(row).startsWith('work ')) return null
   return { fromUs: trace.atUs(trace.cause(row)), untilUs: trace.atUs(row) }
 }
 
 /** The processing interval of a hop that a worker is still processing at the playhead, or null. */
-function worksNow({ view }: RequestLook, { node, ask, answer, arrivedUs, asks }: Hop): Stretch | null {
+function workInProgress({ view }: RequestQueryContext, { node, ask, answer, arrivedUs, asks }: Hop): TimeInterval | null {
   const box = view.nodes.find(({ id }) => id === node)
   const memory: ServiceMemory | null = box?.memory ?? null
   if (answer !== null || arrivedUs === null || asks.length > 0 || memory?.workers === undefined) return null
@@ -140,7 +140,7 @@ function worksNow({ view }: RequestLook, { node, ask, answer, arrivedUs, asks }:
 }
 
 /** Reads from a row's notes when callers stopped waiting, and when a database began to wait for its replicas. */
-function readNotes({ trace }: RequestLook, row: number, byNumber: ReadonlyMap<number, Request[]>): void {
+function readNotes({ trace }: RequestQueryContext, row: number, byNumber: ReadonlyMap<number, Request[]>): void {
   const end = trace.notesFrom(row + 1)
   for (let i = trace.notesFrom(row); i < end; i++) {
     if (!FOLLOWED_NOTES.has(trace.noteCodeAt(i))) continue

@@ -6,25 +6,25 @@ import {
   type Fact,
   milliseconds,
   type NodeId,
-  type RequestLook,
+  type RequestQueryContext,
   type RequestPicture,
   type RequestStop,
   type Requests,
   type TimeShare,
-  type WhichRequest,
+  type RequestSelector,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { LoadSystem } from '../system.ts'
 import { REASONS } from '../view/words.ts'
-import { endedLately, requestOf } from './find.ts'
-import { followAll, type Hop, type Request } from './hops.ts'
+import { recentlyEndedRequests, requestOf } from './find.ts'
+import { addHops, type Hop, type Request } from './hops.ts'
 import { type Part, partsOf } from './time.ts'
 
 export const requests: Requests<LoadSystem> = {
   report(look, which) {
-    const ended = endedLately(look)
+    const ended = recentlyEndedRequests(look)
     const chosen = choose(look, ended, which)
-    followAll(look, chosen === null || ended.includes(chosen) ? ended : [...ended, chosen])
+    addHops(look, chosen === null || ended.includes(chosen) ? ended : [...ended, chosen])
     return {
       request: chosen === null ? null : pictureOf(chosen),
       shares: sharesOf(look, ended),
@@ -32,11 +32,11 @@ export const requests: Requests<LoadSystem> = {
   },
 
   whySlow(look) {
-    const ended = endedLately(look)
+    const ended = recentlyEndedRequests(look)
     const slowest = bySpeed(ended).slice(-Math.max(1, Math.round(ended.length / 100)))
     const { goalUs } = look.view.settings
     if (slowest.length === 0 || latencyOf(slowest[0]!) <= goalUs) return null
-    followAll(look, slowest)
+    addHops(look, slowest)
     return slowQuestion(look, slowest)
   },
 }
@@ -52,7 +52,7 @@ function bySpeed(ended: readonly Request[]): readonly Request[] {
 /** The failures that are rejections and not timeouts. */
 const REFUSALS: ReadonlySet<string> = new Set(['limit', 'full', 'open', 'pool', 'nobody'])
 
-function choose(look: RequestLook, ended: readonly Request[], which: WhichRequest): Request | null {
+function choose(look: RequestQueryContext, ended: readonly Request[], which: RequestSelector): Request | null {
   switch (which) {
     case 'typical':
       return bySpeed(ended)[ended.length >> 1] ?? null
@@ -109,7 +109,7 @@ function earliest(a: number | null, b: number | null): number | null {
 
 // The latency breakdown.
 
-function sharesOf(look: RequestLook, all: readonly Request[]): readonly TimeShare[] {
+function sharesOf(look: RequestQueryContext, all: readonly Request[]): readonly TimeShare[] {
   const parts = all.flatMap((request) => partsOf(request, look.view.nowUs))
   const whole = parts.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0)
   return timesOf(look, parts).map(({ what, us }) => ({ what, share: us / whole }))
@@ -120,7 +120,7 @@ interface Time {
   readonly us: number
 }
 
-function timesOf({ view }: RequestLook, parts: readonly Part[]): readonly Time[] {
+function timesOf({ view }: RequestQueryContext, parts: readonly Part[]): readonly Time[] {
   const boxes = new Map<NodeId, string>(view.nodes.map((node) => [node.id, boxPlan(node).box]))
   const times = new Map<string, number>()
   for (const { what, node, fromUs, untilUs } of parts) {
@@ -138,7 +138,7 @@ const NAMES: Readonly<Record<Part['what'], (box: string) => string>> = {
   between: () => 'between attempts',
 }
 
-function slowQuestion(look: RequestLook, slowest: readonly Request[]): WhyNotQuestion | null {
+function slowQuestion(look: RequestQueryContext, slowest: readonly Request[]): WhyNotQuestion | null {
   const parts = slowest.flatMap((request) => partsOf(request, look.view.nowUs))
   const [most, ...others] = timesOf(look, parts)
   if (most === undefined) return null

@@ -13,11 +13,11 @@ export interface Part {
 
 export function partsOf({ users, hops, wantedUs, endedUs }: Request, nowUs: number): readonly Part[] {
   const tries = hops.filter(({ from }) => from === users)
-  return during(tries, users, wantedUs, endedUs ?? nowUs)
+  return downstreamWaitParts(tries, users, wantedUs, endedUs ?? nowUs)
 }
 
 /** Breaks down an interval in which `node` waits for its downstream calls. */
-function during(asks: readonly Hop[], node: string, fromUs: number, untilUs: number): readonly Part[] {
+function downstreamWaitParts(asks: readonly Hop[], node: string, fromUs: number, untilUs: number): readonly Part[] {
   const parts: Part[] = []
   let us = fromUs
   while (us < untilUs) {
@@ -55,7 +55,7 @@ function hopParts(
     { what: 'way', node, fromUs: sentUs, untilUs: cameUs },
     { what: 'waits', node, fromUs: cameUs, untilUs: waitsUntilUs },
     { what: 'works', node, fromUs: waitsUntilUs, untilUs: workedUs },
-    ...during(asks, node, workedUs, Math.min(submittedUs ?? answeredUs, endUs)),
+    ...downstreamWaitParts(asks, node, workedUs, Math.min(submittedUs ?? answeredUs, endUs)),
     { what: 'replicates', node, fromUs: submittedUs ?? answeredUs, untilUs: answeredUs },
     { what: 'way', node, fromUs: answeredUs, untilUs: endUs },
   ]

@@ -1,6 +1,6 @@
 // Helpers for the load lessons, whose captions and claims use measurements between two times of a run.
 
-import type { Intervention, Plan, Row, Scalar, ToldMoment } from '../../../src/kit/index.ts'
+import type { Intervention, Plan, Row, Scalar, NarratedMoment } from '../../../src/kit/index.ts'
 import { asProcess, S } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
@@ -9,7 +9,7 @@ import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView, ProcessName, Story } from '../system.ts'
 
 /** The outcomes of the requests that ended in an interval. */
-export interface Answers {
+export interface RequestStats {
   readonly inTime: number
   readonly failed: number
   /** The success rate, from 0 to 1. */
@@ -19,8 +19,8 @@ export interface Answers {
 }
 
 /** Null if no request ended in the interval, the users were down, or the run is too short. */
-export function answers(story: Story, fromS: number, toS: number): Answers | null {
-  const [from, to] = ends(story, fromS, toS, (row) => nodeAt(story, 'users', row, 'users').memory)
+export function requestStatsOf(story: Story, fromS: number, toS: number): RequestStats | null {
+  const [from, to] = snapshotsAt(story, fromS, toS, (row) => nodeAt(story, 'users', row, 'users').memory)
   if (from === null || to === null) return null
   const inTime = to.inTime - from.inTime
   const failed = to.failed - from.failed
@@ -31,7 +31,7 @@ export function answers(story: Story, fromS: number, toS: number): Answers | nul
 }
 
 /** A server's activity in an interval. */
-export interface Doing {
+export interface ServerStats {
   readonly came: number
   readonly served: number
   readonly refused: number
@@ -41,8 +41,8 @@ export interface Doing {
   readonly waiting: number
 }
 
-export function doing(story: Story, box: string, fromS: number, toS: number): Doing | null {
-  const [from, to] = ends(story, fromS, toS, (row) => serverAt(story, box, row))
+export function serverStatsOf(story: Story, box: string, fromS: number, toS: number): ServerStats | null {
+  const [from, to] = snapshotsAt(story, fromS, toS, (row) => serverAt(story, box, row))
   if (from === null || to === null || to.came < from.came) return null
   const busyUs = busyUsAt(to.workers, toS * S) - busyUsAt(from.workers, fromS * S)
   return {
@@ -54,7 +54,7 @@ export function doing(story: Story, box: string, fromS: number, toS: number): Do
   }
 }
 
-function ends<Memory>(
+function snapshotsAt<Memory>(
   story: Story,
   fromS: number,
   toS: number,
@@ -63,7 +63,7 @@ function ends<Memory>(
   return story.endUs < toS * S ? [null, null] : [at(story.at(fromS * S)), at(story.at(toS * S))]
 }
 
-const seen = new WeakMap<Story, Map<string, NodeView>>()
+const nodeCache = new WeakMap<Story, Map<string, NodeView>>()
 
 /**
  * A node's state after the given row. Results are cached, because most are requested several times and each lookup
@@ -75,8 +75,8 @@ export function nodeAt<P extends ProcessName = ProcessName>(
   row: Row,
   process?: P,
 ): NodeView & { readonly process: P } {
-  const known = seen.get(story) ?? new Map<string, NodeView>()
-  seen.set(story, known)
+  const known = nodeCache.get(story) ?? new Map<string, NodeView>()
+  nodeCache.set(story, known)
   const key = `${id} ${row}`
   const node = known.get(key) ?? story.node(id, row)
   known.set(key, node)
@@ -90,20 +90,20 @@ export function serverAt(story: Story, id: string, row: Row): ServiceMemory | nu
 }
 
 /** True if the success rate in the interval is at least `least`. */
-export function mostAnswered(story: Story, fromS: number, toS: number, least = 0.9): boolean {
-  const found = answers(story, fromS, toS)
+export function mostSucceed(story: Story, fromS: number, toS: number, least = 0.9): boolean {
+  const found = requestStatsOf(story, fromS, toS)
   return found !== null && found.share >= least
 }
 
-export function fewAnswered(story: Story, fromS: number, toS: number, most = 0.05): boolean {
-  const found = answers(story, fromS, toS)
+export function fewSucceed(story: Story, fromS: number, toS: number, most = 0.05): boolean {
+  const found = requestStatsOf(story, fromS, toS)
   return found !== null && found.share <= most
 }
 
 // Story moments.
 
 /** A moment with the parameters of its caption, or null if the row or the parameters are missing. */
-export function tells(row: Row | null, node: string, params: readonly Scalar[] | null): ToldMoment | null {
+export function captionMoment(row: Row | null, node: string, params: readonly Scalar[] | null): NarratedMoment | null {
   return row === null || params === null ? null : { row, node, params }
 }
 
@@ -133,6 +133,6 @@ export function heal(id: string, atS: number, fault: string): Intervention {
 }
 
 /** An intervention that re-enables, from `atS` on, a rule that the scenario disables. */
-export function inForce(rule: LoadSystem['rule'], atS = 0): Intervention {
+export function enforceRule(rule: LoadSystem['rule'], atS = 0): Intervention {
   return { id: `${rule} in force`, atUs: atS * S, do: { kind: 'rule', rule, broken: false } }
 }

@@ -1,15 +1,15 @@
 // The starting point for the user's own design. It opens with the smallest system that is still instructive.
 
-import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { S } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { mostAnswered } from './measure.ts'
+import { mostSucceed } from './measure.ts'
 
 const LINE = 'users(100/s) -> api -> db'
 
 /** An edited design may have no node named "users". */
-const isWell = (story: Story) =>
-  story.nodes.some(({ id }) => id === 'users') && mostAnswered(story, 1, 5, 0.99)
+const isHealthy = (story: Story) =>
+  story.nodes.some(({ id }) => id === 'users') && mostSucceed(story, 1, 5, 0.99)
 
 export const own: Scenario = {
   id: 'load/own',
@@ -21,7 +21,7 @@ export const own: Scenario = {
   minutes: 10,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [],
@@ -34,5 +34,5 @@ export const own: Scenario = {
       say: 'Watch the error rate and latency as you change the design, add load, or inject a fault.',
     },
   ],
-  claims: [{ text: 'At least 99% of requests succeed', holds: isWell }],
+  claims: [{ text: 'At least 99% of requests succeed', holds: isHealthy }],
 }

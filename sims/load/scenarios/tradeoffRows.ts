@@ -2,26 +2,26 @@
 
 import { count, duration, share, type TradeoffRow } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
-import { answers, doing } from './measure.ts'
+import { requestStatsOf, serverStatsOf } from './measure.ts'
 
 type Row = TradeoffRow<Story>
 
 export function successRate(fromS: number, toS: number): Row {
   return {
     measure: (story) =>
-      share(`Success rate, last ${toS - fromS} s`, answers(story, fromS, toS)?.share ?? null),
+      share(`Success rate, last ${toS - fromS} s`, requestStatsOf(story, fromS, toS)?.share ?? null),
     better: 'higher',
   }
 }
 
 export function meanLatency(fromS: number, toS: number): Row {
-  return { measure: (story) => duration('Mean latency', answers(story, fromS, toS)?.meanUs ?? null) }
+  return { measure: (story) => duration('Mean latency', requestStatsOf(story, fromS, toS)?.meanUs ?? null) }
 }
 
 export function loadOn(server: string, fromS: number, toS: number): Row {
   return {
     measure(story) {
-      const work = doing(story, server, fromS, toS)
+      const work = serverStatsOf(story, server, fromS, toS)
       return count(`Load on ${server} (req/s)`, work && Math.round(work.came / (toS - fromS)))
     },
   }
@@ -30,7 +30,7 @@ export function loadOn(server: string, fromS: number, toS: number): Row {
 export function finalQueue(server: string, endS: number): Row {
   return {
     measure: (story) =>
-      count(`Queued at ${server} at the end`, doing(story, server, endS - 1, endS)?.waiting ?? null),
+      count(`Queued at ${server} at the end`, serverStatsOf(story, server, endS - 1, endS)?.waiting ?? null),
   }
 }
 

@@ -5,7 +5,7 @@ import { power, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import { bench, memoryOf, type TimedCommand } from './bench.ts'
 import { erlangC } from './queues.ts'
-import { batched, mean, timesOf } from './times.ts'
+import { batchEstimate, mean, timesOf } from './times.ts'
 
 const WORK_MS = 100
 const MANY = 100
@@ -23,7 +23,7 @@ export const balancers: Table = {
       yield timeRow(MANY, 'two choices', load, twoChoices(load), count, 0.03)
     }
     yield timeRow(8, 'least busy, 8 threads', 0.75, 1 + erlangC(8, 0.75) / (8 * 0.25), count)
-    yield turnsRow()
+    yield roundRobinRow()
   },
 }
 
@@ -41,7 +41,7 @@ function timeRow(
     '1',
   )
   const times = timesOf(world, count).map((us) => us / 1000 / WORK_MS)
-  const { measured, allowed } = batched(times, mean)
+  const { measured, allowed } = batchEstimate(times, mean)
   return {
     label: `${servers} servers, ${100 * load} % busy, ${choice}`,
     measured,
@@ -58,7 +58,7 @@ function twoChoices(load: number): number {
 }
 
 /** With round robin, even a server that fails fast gets only its equal share. */
-function turnsRow(): TableRow {
+function roundRobinRow(): TableRow {
   const faulty: TimedCommand = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
   const world = bench('users(70/s) -> lb(by turns) -> api*10(1 worker, 100ms)', '1', [faulty])
   timesOf(world, 10_000)

@@ -1,6 +1,6 @@
 // Builds a benchmark world from topology text. The network and disks take no time, so only the components are measured.
 
-import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { type Command, createWorld, defaultSettings, type World, worldSpec } from '../../../src/kit/index.ts'
 import { sim } from '../sim.ts'
 
@@ -13,7 +13,7 @@ export function bench(
   commands: readonly TimedCommand[] = [],
   broken: readonly string[] = [],
 ): World {
-  const scenario = { ...sim.scenarios[0]!, topology: boxes(text) }
+  const scenario = { ...sim.scenarios[0]!, topology: nodesFromLine(text) }
   const settings = { ...defaultSettings(sim), latencyMinUs: 0, latencyMaxUs: 0 }
   const interventions = commands.map(([atUs, command], i) => ({ id: String(i), atUs, do: command }))
   return createWorld({ ...worldSpec(sim, scenario, seed, settings, broken, interventions), observer: null })

@@ -55,7 +55,7 @@ function lruHits(size: number): number {
   return seenWithin(low)
 }
 
-const asked = (cache: string) =>
+const cacheTopology = (cache: string) =>
   `users(${RATE}/s, ${KEYS} keys) -> cache(${cache}) -> db(1us, always the same, 100 workers)`
 
 function hitsBetween(world: World, fromS: number, toS: number): readonly [hits: number, reads: number] {
@@ -67,7 +67,7 @@ function hitsBetween(world: World, fromS: number, toS: number): readonly [hits: 
 }
 
 function lruRow(size: number, seconds: number, allowed: number): TableRow {
-  const world = bench(asked(`1000s, ${size} entries`), '1')
+  const world = bench(cacheTopology(`1000s, ${size} entries`), '1')
   const [hits, reads] = hitsBetween(world, 5, 5 + seconds)
   return percentRow(
     `hit rate of an LRU cache for ${size} of ${KEYS} keys`,
@@ -81,7 +81,7 @@ function lruRow(size: number, seconds: number, allowed: number): TableRow {
 function coldRow(second: number, runs: number): TableRow {
   let [hits, reads] = [0, 0]
   for (let run = 1; run <= runs; run++) {
-    const [more, all] = hitsBetween(bench(asked('1000s'), String(run)), second * 0.95, second * 1.05)
+    const [more, all] = hitsBetween(bench(cacheTopology('1000s'), String(run)), second * 0.95, second * 1.05)
     hits += more
     reads += all
   }

@@ -48,7 +48,7 @@ function exact(label: string, measured: number, published: number, unit = ''): T
 }
 
 /** A world in which a gateway receives requests at these times, in ms. Its service time is one microsecond. */
-function asked(limiter: string, burst: number, times: readonly number[]) {
+function gatewayBench(limiter: string, burst: number, times: readonly number[]) {
   const text = `users(0/s, 10s timeout) -> gate(at most 10/s, ${limiter}, 1us, always the same, 100 workers)`
   return bench(text, '1', [
     [0, { kind: 'plan', name: 'burst', nodes: ['gate'], plan: { burst } }],
@@ -60,14 +60,14 @@ function asked(limiter: string, burst: number, times: readonly number[]) {
 }
 
 function passed(limiter: string, burst: number, times: readonly number[]): number {
-  const world = asked(limiter, burst, times)
+  const world = gatewayBench(limiter, burst, times)
   world.advanceTo(2 * S)
   return memoryOf<ServiceMemory>(world, 'gate').limits.passed
 }
 
 /** The completion time of the most delayed request, in ms. */
 function lastWaitMs(limiter: string, times: readonly number[]): number {
-  const world = asked(limiter, 20, times)
+  const world = gatewayBench(limiter, 20, times)
   let lastUs = 0
   for (let inTime = 0; world.step(5 * S); ) {
     const users = memoryOf<UsersMemory | null>(world, 'users')

@@ -2,11 +2,11 @@
 
 import { exp, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
-import { inside } from '../parts/jobs.ts'
+import { activeJobCount } from '../parts/jobs.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { bench, memoryOf } from './bench.ts'
-import { batched, mean, quantile, timesOf } from './times.ts'
+import { batchEstimate, mean, quantile, timesOf } from './times.ts'
 
 const WORK_US = 10_000
 
@@ -49,16 +49,16 @@ function* waitRows(workers: number, load: number, count: number): Generator<Tabl
   const inWork = times.map((us) => us / WORK_US)
   const c = erlangC(workers, load)
   const label = `${workers === 1 ? 'one worker' : `${workers} workers`}, ${100 * load} % busy`
-  yield { label: `${label}: P(wait)`, ...batched(hadToWait, mean), published: c, unit: '' }
+  yield { label: `${label}: P(wait)`, ...batchEstimate(hadToWait, mean), published: c, unit: '' }
   yield {
     label: `${label}: mean`,
-    ...batched(inWork, mean),
+    ...batchEstimate(inWork, mean),
     published: 1 + c / (workers * (1 - load)),
     unit: '',
   }
   yield {
     label: `${label}: p99`,
-    ...batched(inWork, (batch) => quantile(batch, 0.99)),
+    ...batchEstimate(inWork, (batch) => quantile(batch, 0.99)),
     published: slowest(workers, load, 0.01),
     unit: '',
   }
@@ -115,22 +115,22 @@ function* boundRows(places: number, count: number): Generator<TableRow> {
   const label = `capacity ${room}, 120 % offered`
   yield {
     label: `${label}: rejected`,
-    ...batched(refused, (batch) => 100 * mean(batch)),
+    ...batchEstimate(refused, (batch) => 100 * mean(batch)),
     published: 100 * full,
     unit: '%',
   }
   yield {
     label: `${label}: mean of accepted requests`,
     // Rejected requests take no time, so they are filtered out.
-    ...batched(times, (batch) => mean(batch.filter((us) => us > 0)) / WORK_US),
+    ...batchEstimate(times, (batch) => mean(batch.filter((us) => us > 0)) / WORK_US),
     published: number / (OVERLOAD * (1 - full)),
     unit: '',
   }
 }
 
-function insideUsers(world: World): number {
+function requestsInFlight(world: World): number {
   const users = memoryOf<UsersMemory | null>(world, 'users')
-  return users === null ? 0 : inside(users.jobs)
+  return users === null ? 0 : activeJobCount(users.jobs)
 }
 
 /** Little's law holds exactly over an interval that begins and ends with no request in flight. */
@@ -140,7 +140,7 @@ function littleRow(): TableRow {
   const seen = () => {
     area += people * (world.nowUs - sinceUs)
     sinceUs = world.nowUs
-    people = insideUsers(world)
+    people = requestsInFlight(world)
   }
   timesOf(world, 10_000, seen)
   while (people > 0 && world.step()) seen()

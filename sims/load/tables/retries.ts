@@ -33,7 +33,7 @@ function fault(name: string, atS: number, node: string, plan: Plan): TimedComman
 
 const users = (world: World) => memoryOf<UsersMemory>(world, 'users')
 /** The number of requests that a server has received. */
-const asked = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
+const requestsReceived = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
 
 // Random errors.
 
@@ -48,7 +48,7 @@ function* tryRows(tries: number, count: number): Generator<TableRow> {
   const label = `50% errors, ${tries === 1 ? '1 attempt' : `${tries} attempts`}`
   yield {
     label: `${label}: calls per request`,
-    measured: asked(world, 'db') / (inTime + failed),
+    measured: requestsReceived(world, 'db') / (inTime + failed),
     published: answered / (1 - FAIL),
     // The attempts per request range from 1 to `tries`, which bounds their standard deviation.
     allowed: (3 * (tries - 1)) / 2 / Math.sqrt(count) + 10 / count,
@@ -74,7 +74,7 @@ function layersRow(layers: number, tries: number): TableRow {
   const world = bench(line.join(' -> '), '1', commands, ['retriesFreely'])
   world.advanceTo(10 * S)
   const label = `${layers === 1 ? 'one layer' : `${layers} layers`}, ${tries} attempts each: requests`
-  return exactly(label, asked(world, last), power(tries, layers))
+  return exactly(label, requestsReceived(world, last), power(tries, layers))
 }
 
 /** When every request fails, only the initial retry budget is spent. */
@@ -92,11 +92,11 @@ function exactly(label: string, measured: number, published: number): TableRow {
 // After an outage of ten seconds.
 
 const HANGS = 5
-const WELL = 15
+const RECOVERS = 15
 
 function outage(line: string): World {
   const hangs = fault('hangs', HANGS, 'db', { hangs: true })
-  const well: TimedCommand = [WELL * S, { kind: 'heal', fault: '0' }]
+  const well: TimedCommand = [RECOVERS * S, { kind: 'heal', fault: '0' }]
   return bench(line, '1', [hangs, well], ['retriesFreely', 'servesExpired'])
 }
 
@@ -106,12 +106,12 @@ function outage(line: string): World {
  */
 function backlogRow(): TableRow {
   const world = outage('users(280/s, evenly) -> db(1 worker, 300/s, always the same, 10000 places)')
-  world.advanceTo(WELL * S)
+  world.advanceTo(RECOVERS * S)
   const { inTime } = users(world)
   while (users(world).inTime === inTime && world.step());
   return {
     label: 'outage of 10 s, no retries: down for another',
-    measured: world.nowUs / S - WELL,
+    measured: world.nowUs / S - RECOVERS,
     published: (280 * 10 - 300) / (300 - 280) + 1,
     // Allows for two requests more or fewer in the queue.
     allowed: 2 / (300 - 280),
@@ -121,12 +121,12 @@ function backlogRow(): TableRow {
 
 function* metastableRows(seconds: number): Generator<TableRow> {
   const world = outage('users(280/s, 2 tries) -> db(1 worker, 300/s, 1000000 places)')
-  world.advanceTo((WELL + 5) * S)
-  const before = { inTime: users(world).inTime, came: asked(world, 'db') }
-  world.advanceTo((WELL + 5 + seconds) * S)
+  world.advanceTo((RECOVERS + 5) * S)
+  const before = { inTime: users(world).inTime, came: requestsReceived(world, 'db') }
+  world.advanceTo((RECOVERS + 5 + seconds) * S)
   yield {
     label: 'the same with one retry: load',
-    measured: (asked(world, 'db') - before.came) / seconds,
+    measured: (requestsReceived(world, 'db') - before.came) / seconds,
     published: 2 * 280,
     // Arrivals are Poisson, and each request is sent twice.
     allowed: (3 * 2 * Math.sqrt(280 * seconds)) / seconds,

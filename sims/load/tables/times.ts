@@ -25,7 +25,7 @@ export function timesOf(world: World, count: number, seen: () => void = () => {}
 const BATCHES = 20
 
 /** The statistic over the whole run, with a tolerance of three standard errors estimated from the batches. */
-export function batched(
+export function batchEstimate(
   values: readonly number[],
   figure: (batch: readonly number[]) => number,
 ): Pick<TableRow, 'measured' | 'allowed'> {

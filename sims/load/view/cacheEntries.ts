@@ -8,7 +8,7 @@ import { indexOf, termOf } from '../database/versions.ts'
 import { entryOf, isValid } from '../parts/entries.ts'
 import { isReplicated } from '../parts/roles.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, PictureNode, PictureView } from '../system.ts'
 
 export interface ShownEntry {
@@ -33,7 +33,7 @@ export function formatVersion(version: number): string {
 export function versionOn(server: Server, key: number): number {
   const protocol = PROTOCOLS[boxPlan(server).shard!.protocol]
   if (protocol.log !== undefined && server.memory === null) return 0
-  return protocol.latest({ disk: server.disk, memory: server.memory?.protocol }, nameOf(key))
+  return protocol.latest({ disk: server.disk, memory: server.memory?.protocol }, keyField(key))
 }
 
 /** Without a view of the other nodes, no entry is marked stale. */
@@ -46,7 +46,7 @@ export function listEntries(node: PictureNode<'cache'>, view?: PictureView): rea
   const shards = view && stores.some(isReplicated) ? listShards(view.nodes) : []
   const entries = listKeys(memory).map((key): ShownEntry => {
     const entry = entryOf(memory.entries, key)!
-    const shown = (value: PartValue, newer: string | null = null) => ({ key: nameOf(key), value, newer })
+    const shown = (value: PartValue, newer: string | null = null) => ({ key: keyField(key), value, newer })
     if (entry.isUnsaved) return shown({ text: 'dirty', state: 'pending', isVolatile: true })
     if (!isValid(entry, ttlUs, clock.monotonicUs)) return shown({ text: 'expired' })
     const text = isUnversioned ? 'cached' : formatVersion(entry.version)
@@ -68,7 +68,7 @@ function listKeys({ entries }: CacheMemory): number[] {
 
 /** A deposed leader may hold writes that will be discarded, so only the current one counts. */
 function newestAt(store: NodeView, shards: readonly ShardStatus[], key: number): number {
-  if (store.process === 'store') return store.disk[nameOf(key)] ?? 0
+  if (store.process === 'store') return store.disk[keyField(key)] ?? 0
   const { plan, members, leader } = shards.find((shard) => shard.members[0]!.id === store.id)!
   const sources = plan.protocol === 'quorum' ? members : leader === null ? [] : [leader]
   return Math.max(0, ...sources.map((server) => versionOn(server, key)))

@@ -14,8 +14,8 @@ import {
 import { PROTOCOLS } from '../database/protocols.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { countOf } from '../parts/lru.ts'
-import { doneBy } from '../protocol/components/log.ts'
-import { nameOf } from '../protocol/components/store.ts'
+import { committedOffsetOf } from '../protocol/components/log.ts'
+import { keyField } from '../protocol/components/store.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 
@@ -50,7 +50,7 @@ export function drawCard(
     case 'quorumNode':
       return { parts: [...drawVersions(view, (key) => versionOn(node, key)), ...drawWork(node)] }
     case 'store':
-      return { parts: [...drawVersions(view, (key) => node.disk[nameOf(key)] ?? 0), ...drawWork(node)] }
+      return { parts: [...drawVersions(view, (key) => node.disk[keyField(key)] ?? 0), ...drawWork(node)] }
     case 'cache':
       return { parts: [drawEntries(node, cached), ...drawWork(node)] }
     case 'balancer':
@@ -124,7 +124,7 @@ function drawVersions({ nodes }: Pick<PictureView, 'nodes'>, versionOf: (key: nu
     0,
   )
   const rows = Array.from({ length: Math.min(TABLE_LINES, keys) }, (_, i) => ({
-    key: nameOf(i + 1),
+    key: keyField(i + 1),
     text: formatVersion(versionOf(i + 1)),
   }))
   return rows.length === 0 ? [] : [tablePart('hottest keys', rows.length, rows)]
@@ -186,7 +186,7 @@ function drawPartitions(node: PictureNode<'log'>): NodePart {
   const groups = Object.keys(calls)
   const rows = groups.flatMap((box) =>
     Array.from({ length: partitions }, (_, part) => {
-      const [committed, end] = [doneBy(node.disk, box, part), node.memory?.parts[part]?.length]
+      const [committed, end] = [committedOffsetOf(node.disk, box, part), node.memory?.parts[part]?.length]
       const key = groups.length > 1 ? `${box} p${part}` : `p${part}`
       return { backlog: (end ?? committed) - committed, row: { key, text: `${committed} / ${end ?? '–'}` } }
     }),

@@ -1,7 +1,7 @@
 // Goodput, errors, latency, queue length and retries over the course of the run.
 
 import {
-  type Comeback,
+  type RecoveryGoal,
   milliseconds,
   S,
   type Samples,
@@ -12,12 +12,12 @@ import {
 import { percentileUs } from '../parts/latency.ts'
 import type { LoadSettings } from '../settings.ts'
 import type { NodeView } from '../system.ts'
-import { boxBetween, cacheBetween, placesOf, usersBetween, wireBetween } from './gauges.ts'
+import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
 
 /** A hit rate over fewer reads is noise, and gets no chart. */
 const MIN_READS = 3
 
-export function comeback(settings: LoadSettings): Comeback {
+export function comeback(settings: LoadSettings): RecoveryGoal {
   return { invariant: 'comesBack', withinUs: settings.recoveryUs }
 }
 
@@ -123,7 +123,7 @@ export function timeCharts(
 
 function pointsOf(samples: Samples, nodes: readonly NodeView[]): readonly Point[] {
   const { rows, everyUs } = samples
-  const places = placesOf(nodes)
+  const places = gaugeOffsetsOf(nodes)
   const step = samplesPerPoint(samples)
   const window = Math.max(step, Math.round(S / everyUs))
   const points: Point[] = []
@@ -138,7 +138,7 @@ function pointOf(
   before: readonly number[],
   now: readonly number[],
   seconds: number,
-  { users, boxes, caches, scalers: [scaler], wires }: ReturnType<typeof placesOf>,
+  { users, boxes, caches, scalers: [scaler], wires }: ReturnType<typeof gaugeOffsetsOf>,
 ): Point {
   const all = users.map(({ at }) => usersBetween(before, now, at))
   const sum = (of: (one: (typeof all)[number]) => number) =>
@@ -164,7 +164,7 @@ function pointOf(
 
 /** The highest read count of any cache. */
 function countReads({ rows }: Samples, nodes: readonly NodeView[]): number {
-  const totals = placesOf(nodes).caches.flatMap(({ at }) => rows.map((row) => cacheBetween([], row, at)))
+  const totals = gaugeOffsetsOf(nodes).caches.flatMap(({ at }) => rows.map((row) => cacheBetween([], row, at)))
   return totals.reduce((max, { hits, misses }) => Math.max(max, hits + misses), 0)
 }
 
@@ -181,7 +181,7 @@ function longestQueue(
 ): { readonly node: number; readonly at: number } | null {
   let best: { node: number; at: number } | null = null
   let most = 0
-  placesOf(nodes).boxes.forEach(({ node }, at) => {
+  gaugeOffsetsOf(nodes).boxes.forEach(({ node }, at) => {
     const longest = points.reduce((high, { waiting }) => Math.max(high, waiting[at] ?? 0), 0)
     if (longest <= most) return
     most = longest

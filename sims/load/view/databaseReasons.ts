@@ -1,6 +1,6 @@
 // Explains why a replicated database has no primary, has failed over, or is running without some of its replicas.
 
-import { canTalk, haltedAs, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, haltedStatusOf, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { recordOf } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { countNeeded, listOutOfSync, listShards, managerOf, type ShardStatus } from '../database/status.ts'
@@ -66,9 +66,9 @@ function findObstacle(view: PictureView, shard: ShardStatus): string | null {
   const { plan, leader } = shard
   const { members, settings } = plan
   const manager = plan.manager!
-  if (members.every((id) => haltedAs(view, id) !== null)) return null
+  if (members.every((id) => haltedStatusOf(view, id) !== null)) return null
   if (!members.some((id) => canTalk(view, id, manager)))
-    return `${manager} is ${haltedAs(view, manager) ?? 'unreachable'}. A primary stops serving without a lease from it, and only it can promote a replica`
+    return `${manager} is ${haltedStatusOf(view, manager) ?? 'unreachable'}. A primary stops serving without a lease from it, and only it can promote a replica`
   const { inSync, change, state } = managerOf(view.nodes, plan)!
   const silent = (inSync ?? members).filter((id) => change?.fenced[id] === undefined)
   if (

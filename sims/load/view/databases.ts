@@ -2,7 +2,7 @@
 
 import {
   canTalk,
-  counted,
+  pluralize,
   type FlowDatabase,
   milliseconds,
   type ReplicaPicture,
@@ -78,7 +78,7 @@ function describeLag(
   const matching = countMatching(plan, leader, replica)
   const missing = log.entriesOn(leader.disk).length - matching
   const oldestUs = missing > 0 ? log.entriesOn(leader.disk)[matching]!.stampUs : nowUs
-  if (oldestUs === undefined) return missing < MIN_LAG_ENTRIES ? null : `${counted(missing, 'write')} behind`
+  if (oldestUs === undefined) return missing < MIN_LAG_ENTRIES ? null : `${pluralize(missing, 'write')} behind`
   const lagUs = nowUs - oldestUs
   if (lagUs < MIN_LAG_US) return null
   return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : `${(lagUs / 1_000_000).toFixed(1)} s`} behind`
@@ -88,7 +88,7 @@ function describeLag(
 function describeMissing({ plan }: ShardStatus, source: Server, replica: Server): string | null {
   const missing =
     PROTOCOLS[plan.protocol].log!.entriesOn(source.disk).length - countMatching(plan, source, replica)
-  return missing > 0 ? `lacks ${counted(missing, 'write')}` : null
+  return missing > 0 ? `lacks ${pluralize(missing, 'write')}` : null
 }
 
 function findWarning(
@@ -102,14 +102,14 @@ function findWarning(
     members.some((node) => leader !== null && node !== leader && canTalk(view, leader.id, node.id)),
   )
   return {
-    warning: `${counted(unreplicated, 'write')} not replicated`,
+    warning: `${pluralize(unreplicated, 'write')} not replicated`,
     ...(isReplicating && { isRoutine: true }),
   }
 }
 
 function findProblem(view: PictureView, shards: readonly ShardStatus[]): string | null {
   const { plan } = shards[0]!
-  const inShards = (count: number) => (shards.length === 1 ? '' : ` in ${counted(count, 'shard')}`)
+  const inShards = (count: number) => (shards.length === 1 ? '' : ` in ${pluralize(count, 'shard')}`)
   const vacant = shards.filter((shard) => shard.leader === null && latestLeader(view, shard) !== null)
   if (vacant.length > 0) return `no ${leaderTitle(plan)}${inShards(vacant.length)}`
   const short = shards.filter(({ members }) => members.filter(({ up }) => up).length < countNeeded(plan))
@@ -122,7 +122,7 @@ function findProblem(view: PictureView, shards: readonly ShardStatus[]): string 
   const homes = shards.map(({ members }) => view.nodes.findIndex(({ id }) => id === members[0]!.id))
   const { byNode } = findLosses(auditLedger(view.truth.ledger.entries, view.nodes), view.nodes)
   const lost = homes.reduce((sum, home) => sum + (byNode[home] ?? 0), 0)
-  if (lost > 0) return `${counted(lost, 'acknowledged write')} lost`
+  if (lost > 0) return `${pluralize(lost, 'acknowledged write')} lost`
   const alone = shards.filter(
     ({ plan }) =>
       plan.settings.acks === 'all' && listOutOfSync(view.nodes, plan).length === plan.members.length - 1,

@@ -1,6 +1,6 @@
 // How each message is shown. Only retries have a hue.
 
-import { counted, describeMessages, hueOf, milliseconds } from '../../../src/kit/index.ts'
+import { pluralize, describeMessages, hueOf, milliseconds } from '../../../src/kit/index.ts'
 import { withProtocolMessages } from '../database/protocols.ts'
 import type { Ask, LoadMessage } from '../parts/messages.ts'
 import { REASONS } from './words.ts'
@@ -67,7 +67,7 @@ const own = describeMessages<LoadMessage>(
       mark: 'heartbeat',
       label: 'poll',
       details: (m) => `+${m.more}`,
-      arrival: (m, from, to) => `${from} polls ${to} for ${counted(m.more, 'more job')}`,
+      arrival: (m, from, to) => `${from} polls ${to} for ${pluralize(m.more, 'more job')}`,
     },
     Job: { ...attempt, label: 'job', arrival: (m, from, to) => `${to} receives job ${m.n} from ${from}` },
     Extend: {
@@ -115,7 +115,7 @@ const own = describeMessages<LoadMessage>(
     Records: {
       mark: 'request',
       details: (m) => `part=${m.part} from=${m.offset} +${m.jobs.length}`,
-      arrival: (m, from, to) => `${to} gets ${counted(m.jobs.length, 'record')} from ${from}`,
+      arrival: (m, from, to) => `${to} gets ${pluralize(m.jobs.length, 'record')} from ${from}`,
     },
     Commit: {
       mark: 'reply',

@@ -2,13 +2,13 @@
 
 import type { Sim } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/index.ts'
-import { placesOf, usersBetween } from './gauges.ts'
+import { gaugeOffsetsOf, usersBetween } from './gauges.ts'
 
 export const ending: NonNullable<Sim['ending']> = {
   afterUs: 30 * S,
   overUs: 3 * S,
   titleOf(before, now, nodes) {
-    const all = placesOf(nodes).users.map(({ at }) => usersBetween(before, now, at))
+    const all = gaugeOffsetsOf(nodes).users.map(({ at }) => usersBetween(before, now, at))
     const inTime = all.reduce((sum, one) => sum + one.inTime, 0)
     const over = inTime + all.reduce((sum, one) => sum + one.failed, 0)
     if (over === 0) return 'no traffic'

@@ -12,15 +12,15 @@ import type { CacheMemory } from '../protocol/components/cache.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import type { NodeView } from '../system.ts'
-import { behindAt } from './lag.ts'
+import { groupLagsOf } from './lag.ts'
 
-const CLASSES = noLatencies().length
+const LATENCY_BUCKETS = noLatencies().length
 const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const
 const BOX = { came: 0, served: 1, busyUs: 2, waiting: 3 } as const
 /** The offsets of a cache's gauges, which follow those that every server has. */
 const CACHE = { hits: 4, misses: 5 } as const
 const WIRE = { asked: 0, again: 1, bad: 2 } as const
-const SIZES = { users: 3 + CLASSES, box: 4, cache: 2, wire: 3, scaler: 2 } as const
+const SIZES = { users: 3 + LATENCY_BUCKETS, box: 4, cache: 2, wire: 3, scaler: 2 } as const
 
 export function gauges(nodes: readonly NodeView[], nowUs: number): readonly number[] {
   const row: number[] = []
@@ -72,7 +72,7 @@ function addQueue(row: number[], { disk, memory }: NodeView<'queue'>): void {
 /** Adds the numbers of records appended and processed by all groups, and the largest consumer lag. */
 function addLog(row: number[], log: NodeView<'log'>, nodes: readonly NodeView[]): void {
   const { jobs } = log.disk
-  const lag = Math.max(0, ...behindAt(log, nodes).map(({ all }) => all))
+  const lag = Math.max(0, ...groupLagsOf(log, nodes).map(({ all }) => all))
   row.push(jobs.length, jobs.length - lag, 0, lag)
 }
 
@@ -86,7 +86,7 @@ function addZeros(row: number[], count: number): void {
 }
 
 /** The offset (`at`) of each node's gauges in a row. */
-export interface Places {
+export interface GaugeOffsets {
   readonly users: readonly { readonly node: number; readonly at: number }[]
   readonly boxes: readonly { readonly node: number; readonly at: number }[]
   /** Caches, which are also listed in `boxes`. */
@@ -101,7 +101,7 @@ export interface Places {
   }[]
 }
 
-export function placesOf(nodes: readonly { readonly process: string; readonly plan: Plan }[]): Places {
+export function gaugeOffsetsOf(nodes: readonly { readonly process: string; readonly plan: Plan }[]): GaugeOffsets {
   const users: { node: number; at: number }[] = []
   const boxes: { node: number; at: number }[] = []
   const caches: { node: number; at: number }[] = []
@@ -122,7 +122,7 @@ export function placesOf(nodes: readonly { readonly process: string; readonly pl
 }
 
 export function requestGauges(nodes: readonly NodeView[]) {
-  return placesOf(nodes).users.map(({ node, at }) => ({
+  return gaugeOffsetsOf(nodes).users.map(({ node, at }) => ({
     node: nodes[node]!.id,
     sent: at + USERS.wanted,
     succeeded: at + USERS.inTime,
@@ -133,41 +133,41 @@ export function requestGauges(nodes: readonly NodeView[]) {
 type Row = readonly number[]
 
 /** The increase of a total between two rows. If a crash has reset the total, it counts from 0. */
-export function grown(before: Row, now: Row, at: number): number {
+export function increaseOf(before: Row, now: Row, at: number): number {
   const [from = 0, to = 0] = [before[at], now[at]]
   return to >= from ? to - from : to
 }
 
 export function usersBetween(before: Row, now: Row, at: number) {
-  const latencies = Array.from({ length: CLASSES }, (_, i) => grown(before, now, at + USERS.latencies + i))
+  const latencies = Array.from({ length: LATENCY_BUCKETS }, (_, i) => increaseOf(before, now, at + USERS.latencies + i))
   return {
-    wanted: grown(before, now, at + USERS.wanted),
-    inTime: grown(before, now, at + USERS.inTime),
-    failed: grown(before, now, at + USERS.failed),
+    wanted: increaseOf(before, now, at + USERS.wanted),
+    inTime: increaseOf(before, now, at + USERS.inTime),
+    failed: increaseOf(before, now, at + USERS.failed),
     latencies,
   }
 }
 
 export function boxBetween(before: Row, now: Row, at: number) {
   return {
-    came: grown(before, now, at + BOX.came),
-    served: grown(before, now, at + BOX.served),
-    busyUs: grown(before, now, at + BOX.busyUs),
+    came: increaseOf(before, now, at + BOX.came),
+    served: increaseOf(before, now, at + BOX.served),
+    busyUs: increaseOf(before, now, at + BOX.busyUs),
     waiting: now[at + BOX.waiting] ?? 0,
   }
 }
 
 export function cacheBetween(before: Row, now: Row, at: number) {
   return {
-    hits: grown(before, now, at + CACHE.hits),
-    misses: grown(before, now, at + CACHE.misses),
+    hits: increaseOf(before, now, at + CACHE.hits),
+    misses: increaseOf(before, now, at + CACHE.misses),
   }
 }
 
 export function wireBetween(before: Row, now: Row, at: number) {
   return {
-    asked: grown(before, now, at + WIRE.asked),
-    again: grown(before, now, at + WIRE.again),
-    bad: grown(before, now, at + WIRE.bad),
+    asked: increaseOf(before, now, at + WIRE.asked),
+    again: increaseOf(before, now, at + WIRE.again),
+    bad: increaseOf(before, now, at + WIRE.bad),
   }
 }

@@ -2,7 +2,7 @@
 
 import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
 import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
-import type { Missing } from '../parts/entries.ts'
+import type { MissReason } from '../parts/entries.ts'
 import type { PictureNode } from '../system.ts'
 
 export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[] {
@@ -23,7 +23,7 @@ export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[]
   ]
 }
 
-const REASONS: Readonly<Record<Missing, (node: string, key: number, plan: CachePlan) => string>> = {
+const REASONS: Readonly<Record<MissReason, (node: string, key: number, plan: CachePlan) => string>> = {
   absent: (node, key, { size }) =>
     size > 0
       ? `${node} keeps the ${size} most recently used keys, and key ${key} was not among them`

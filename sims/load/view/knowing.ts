@@ -1,15 +1,15 @@
 // A node's view of itself: its own card, without the marks that depend on the state of other nodes.
 
-import { type Knowing, PLAIN } from '../../../src/kit/index.ts'
+import { type LocalViewRenderer, PLAIN_NODE } from '../../../src/kit/index.ts'
 import type { LoadSystem } from '../system.ts'
 import { listEntries } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
 import { GLYPHS } from './picture.ts'
 
-export const knowing: Knowing<LoadSystem> = {
+export const knowing: LocalViewRenderer<LoadSystem> = {
   self({ self }) {
     const [glyph, letter] = GLYPHS[self.process]!
     const card = drawCard(self, { nodes: [self] }, self.process === 'cache' ? listEntries(self) : [])
-    return { ...PLAIN, ...card, glyph, letter, caption: self.process }
+    return { ...PLAIN_NODE, ...card, glyph, letter, caption: self.process }
   },
 }

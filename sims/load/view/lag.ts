@@ -2,27 +2,27 @@
 // the consumers' own positions are used as well.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { doneBy } from '../protocol/components/log.ts'
+import { committedOffsetOf } from '../protocol/components/log.ts'
 import type { NodeView } from '../system.ts'
 
-export interface Behind {
+export interface GroupLag {
   /** The component whose servers form the consumer group. */
   readonly box: string
   readonly byPart: readonly number[]
   readonly all: number
 }
 
-export function behindAt(log: NodeView<'log'>, nodes: readonly NodeView[]): readonly Behind[] {
+export function groupLagsOf(log: NodeView<'log'>, nodes: readonly NodeView[]): readonly GroupLag[] {
   const { disk, memory } = log
   return (memory?.groups ?? []).map(({ box }) => {
-    const next = memory!.parts.map((_, part) => doneBy(disk, box, part))
-    for (const [part, offset] of placesIn(log.id, box, nodes)) next[part] = Math.max(next[part]!, offset)
+    const next = memory!.parts.map((_, part) => committedOffsetOf(disk, box, part))
+    for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes)) next[part] = Math.max(next[part]!, offset)
     const byPart = memory!.parts.map((records, part) => records.length - next[part]!)
     return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
   })
 }
 
-function placesIn(
+function consumerOffsetsOf(
   log: string,
   box: string,
   nodes: readonly NodeView[],

@@ -1,22 +1,22 @@
 // The picture of a log, showing its consumer lag.
 
-import { type BoxPicture, counted } from '../../../src/kit/index.ts'
+import { type BoxPicture, pluralize } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
-import { behindAt } from './lag.ts'
+import { groupLagsOf } from './lag.ts'
 
 export function logBox(
   log: NodeView<'log'>,
   nodes: readonly NodeView[],
 ): Pick<BoxPicture, 'waiting' | 'says'> {
   const { groups, parts } = log.memory!
-  const behind = behindAt(log, nodes)
+  const behind = groupLagsOf(log, nodes)
   const most = Math.max(0, ...behind.map(({ all }) => all))
   const isRebalancing = groups.some(({ untilUs, members }) => untilUs > 0 && members.length > 0)
   return {
     waiting: { count: most, of: null, tries: [] },
     says: [
       `lag ${most}`,
-      isRebalancing ? 'rebalancing' : counted(parts.length, 'partition'),
+      isRebalancing ? 'rebalancing' : pluralize(parts.length, 'partition'),
       ...(groups.length > 1 ? behind.map(({ box, all }) => `${box}: ${all}`) : []),
     ],
   }

@@ -1,23 +1,23 @@
 // Explains why consumers lag: a rebalance is in progress, or each partition is limited to one record at a time.
 
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
-import { counted } from '../../../src/kit/index.ts'
+import { pluralize } from '../../../src/kit/index.ts'
 import type { PictureNode, PictureView } from '../system.ts'
-import { behindAt } from './lag.ts'
+import { groupLagsOf } from './lag.ts'
 
 export function whyBehind(log: PictureNode<'log'>, nodes: PictureView['nodes']): readonly WhyNotQuestion[] {
   const { groups } = log.memory!
-  return behindAt(log, nodes).flatMap(({ box, byPart, all }, i) => {
+  return groupLagsOf(log, nodes).flatMap(({ box, byPart, all }, i) => {
     if (all === 0) return []
     const { members, untilUs } = groups[i]!
     const isRebalancing = untilUs > 0
     const facts: Fact[] = [
-      { holds: members.length > 0, text: `The group has ${counted(members.length, 'consumer')}` },
+      { holds: members.length > 0, text: `The group has ${pluralize(members.length, 'consumer')}` },
       {
         holds: !isRebalancing,
         text: isRebalancing ? 'A rebalance is in progress' : 'No rebalance is in progress',
       },
-      { holds: false, text: `The largest partition lag is ${counted(Math.max(...byPart), 'record')}` },
+      { holds: false, text: `The largest partition lag is ${pluralize(Math.max(...byPart), 'record')}` },
     ]
     const say = isRebalancing
       ? 'A rebalance is in progress: partitions are assigned once all members have rejoined'
@@ -25,7 +25,7 @@ export function whyBehind(log: PictureNode<'log'>, nodes: PictureView['nodes']):
     return [
       {
         id: `behind ${box}`,
-        ask: `Why is ${box} ${counted(all, 'record')} behind?`,
+        ask: `Why is ${box} ${pluralize(all, 'record')} behind?`,
         about: { node: log.id },
         answer: { say, facts, rule: null },
       },

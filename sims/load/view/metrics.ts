@@ -13,7 +13,7 @@ import { oldestPendingUs } from '../ledger/traffic.ts'
 import { outcome } from '../outcome.ts'
 import { percentileUs } from '../parts/latency.ts'
 import type { PictureView } from '../system.ts'
-import { boxBetween, gauges, placesOf, usersBetween } from './gauges.ts'
+import { boxBetween, gauges, gaugeOffsetsOf, usersBetween } from './gauges.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   return [...recentMetrics(view), ...runMetrics(view)]
@@ -23,7 +23,7 @@ export function metrics(view: PictureView): readonly Metric[] {
 function recentMetrics(view: PictureView): readonly Metric[] {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
-  const { users, boxes } = placesOf(view.nodes)
+  const { users, boxes } = gaugeOffsetsOf(view.nodes)
   const all = users.map(({ at }) => usersBetween(before, now, at))
   const sum = (of: (one: (typeof all)[number]) => number) => all.reduce((total, one) => total + of(one), 0)
   const latencies = all[0]?.latencies.map((_, i) => sum((one) => one.latencies[i]!)) ?? []

@@ -20,8 +20,8 @@ export function nodeActions(node: NodeView): readonly NodeAction[] {
   return [
     ...promotion(node),
     ...faults(node.id, plan),
-    ...serving(node.id, plan),
-    ...balancing(node, plan),
+    ...queueOrderActions(node.id, plan),
+    ...balancingActions(node, plan),
     ...limiterActions(node, plan),
     ...(node.process === 'cache' ? cacheActions(node) : []),
   ]
@@ -58,7 +58,7 @@ function faults(id: string, { workers, errors }: BoxPlan): readonly NodeAction[]
   ]
 }
 
-function serving(id: string, { workers, order }: BoxPlan): readonly NodeAction[] {
+function queueOrderActions(id: string, { workers, order }: BoxPlan): readonly NodeAction[] {
   if (order === undefined || workers === 0) return []
   return [
     option(id, 'newest', 'Serve newest first (LIFO)', 'newest first', { order: 'newest' }),
@@ -74,7 +74,7 @@ const CHOICES = [
 ] as const
 
 /** Actions for a load balancer with several servers to choose from. */
-function balancing({ id, process }: NodeView, { calls }: BoxPlan): readonly NodeAction[] {
+function balancingActions({ id, process }: NodeView, { calls }: BoxPlan): readonly NodeAction[] {
   const box = Object.keys(calls ?? {}).find((name) => calls[name]!.to.length > 1)
   if (process !== 'balancer' || box === undefined) return []
   const asks = (action: string, title: string, name: string, call: Plan) =>

@@ -7,7 +7,7 @@ import {
   type DrawnNode,
   type FlowPicture,
   type Glyph,
-  PLAIN,
+  PLAIN_NODE,
   S,
   type WirePicture,
 } from '../../../src/kit/index.ts'
@@ -19,11 +19,11 @@ import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
 import { describeDatabases } from './databases.ts'
-import { boxBetween, cacheBetween, gauges, placesOf, usersBetween, wireBetween } from './gauges.ts'
+import { boxBetween, cacheBetween, gauges, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
 import { logBox } from './logBox.ts'
 import { queueBox } from './queueBox.ts'
 import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
-import { isOff, powerSays, scalerBox } from './scalerBox.ts'
+import { isOff, powerText, scalerBox } from './scalerBox.ts'
 
 /** The maximum number of queued requests that are drawn individually. */
 const MAX_CELLS = 20
@@ -75,7 +75,7 @@ export function picture(view: PictureView) {
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
-      ...PLAIN,
+      ...PLAIN_NODE,
       ...drawCard(node, view, entries[i] ?? []),
       glyph,
       letter,
@@ -97,7 +97,7 @@ function withEntries(box: BoxPicture, shown: readonly ShownEntry[] | null): BoxP
 }
 
 /** The gauge rows at both ends of roughly the last second. */
-interface Lately {
+interface RecentGauges {
   readonly before: readonly number[]
   readonly now: readonly number[]
   readonly seconds: number
@@ -107,7 +107,7 @@ export function flowOf(view: PictureView): FlowPicture {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
   const lately = { before, now, seconds: Math.max(overUs, 1) / S }
-  const places = placesOf(view.nodes)
+  const places = gaugeOffsetsOf(view.nodes)
   const { latencyMinUs, latencyMaxUs } = view.settings
   const at = new Map(
     [...places.users, ...places.boxes, ...places.scalers].map((place) => [place.node, place.at]),
@@ -134,7 +134,7 @@ function isInOutage({ truth, nowUs }: PictureView): boolean {
   return failingUs !== null && nowUs - answeredUs >= S
 }
 
-function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately): BoxPicture {
+function boxOf(view: PictureView, node: PictureNode, at: number, lately: RecentGauges): BoxPicture {
   const plan = boxPlan(node)
   const common = {
     node: node.id,
@@ -148,7 +148,7 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
     ...(node.process === 'scaler' && { scales: scalerPlan(node).to }),
   }
   if (node.memory === null)
-    return { ...common, ...(node.process !== 'users' && emptied(plan)), says: ['crashed'] }
+    return { ...common, ...(node.process !== 'users' && crashedServerParts(plan)), says: ['crashed'] }
   if (node.process === 'users') return { ...common, ...describeUsers(at, lately) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, MAX_CELLS) }
   if (node.process === 'log') return { ...common, ...logBox(node, view.nodes) }
@@ -163,11 +163,11 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
   // A cache's line has no room for both its rate and a pile of open calls.
   const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
   const says = [
-    ...(node.process === 'cache' ? hitsSay(at, lately) : []),
+    ...(node.process === 'cache' ? hitRateText(at, lately) : []),
     ...(isPiledUp
       ? []
-      : [powerSays(memory) ?? (isStandby ? 'standby' : memory.lease ? `leader, ${usage}` : usage)]),
-    ...callsOut(memory),
+      : [powerText(memory) ?? (isStandby ? 'standby' : memory.lease ? `leader, ${usage}` : usage)]),
+    ...openCallsText(memory),
   ]
   return {
     ...common,
@@ -187,7 +187,7 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
 }
 
 /** A crashed server keeps its empty workers, queue and bucket, so that the layout does not shift. */
-function emptied(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucket'> {
+function crashedServerParts(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucket'> {
   const isWorking = plan.workers > 0
   return {
     workers: isWorking ? { busy: 0, of: plan.workers } : null,
@@ -196,7 +196,7 @@ function emptied(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucke
   }
 }
 
-function describeUsers(at: number, lately: Lately): Pick<BoxPicture, 'says' | 'failing'> {
+function describeUsers(at: number, lately: RecentGauges): Pick<BoxPicture, 'says' | 'failing'> {
   const { wanted, inTime, failed } = usersBetween(lately.before, lately.now, at)
   const share = failed / (inTime + failed)
   return {
@@ -205,12 +205,12 @@ function describeUsers(at: number, lately: Lately): Pick<BoxPicture, 'says' | 'f
   }
 }
 
-function hitsSay(at: number, lately: Lately): readonly string[] {
+function hitRateText(at: number, lately: RecentGauges): readonly string[] {
   const { hits, misses } = cacheBetween(lately.before, lately.now, at)
   return hits + misses === 0 ? [] : [`${percent(hits / (hits + misses))} hits`]
 }
 
-function callsOut({ calls }: ServiceMemory): readonly string[] {
+function openCallsText({ calls }: ServiceMemory): readonly string[] {
   return calls.filter(({ active }) => active > 0).map(({ active, box }) => `${active} awaiting ${box}`)
 }
 
@@ -243,8 +243,8 @@ function bucketOf({ limits }: ServiceMemory, plan: BoxPlan): BoxPicture['bucket'
 
 function wireOf(
   view: PictureView,
-  { node, box, server, at }: ReturnType<typeof placesOf>['wires'][number],
-  lately: Lately,
+  { node, box, server, at }: ReturnType<typeof gaugeOffsetsOf>['wires'][number],
+  lately: RecentGauges,
 ): WirePicture {
   const asker = view.nodes[node]!
   const plan = boxPlan(asker).calls[box]!
@@ -258,7 +258,7 @@ function wireOf(
     againPerS: again / lately.seconds,
     failedPerS: bad / lately.seconds,
     breaker: call === undefined || plan.breakAt === 0 ? null : breakerOf(call, server, plan, view.nowUs),
-    out: call === undefined ? null : outOf(call, server, view.nowUs),
+    out: call === undefined ? null : outOfRotationText(call, server, view.nowUs),
     isOptional: plan.optional,
     ...((plan.onlyIfDown ?? 0) !== 0 && { isFallback: true }),
     ...(plan.ownsKeys === true && plan.choose === 'key' && { isToShard: true }),
@@ -277,7 +277,7 @@ function breakerOf(
   return { state, says: nowUs < untilUs ? `open, probe in ${seconds(untilUs - nowUs)}` : 'open, probe due' }
 }
 
-function outOf({ servers, driver }: Call, server: number, nowUs: number): string | null {
+function outOfRotationText({ servers, driver }: Call, server: number, nowUs: number): string | null {
   const { isDown, isOff, outUntilUs } = servers[server]!
   if (isOff) return 'stopped'
   if (driver?.statuses[server] === 'silent') return 'not responding'
@@ -285,7 +285,7 @@ function outOf({ servers, driver }: Call, server: number, nowUs: number): string
   return outUntilUs > nowUs ? `ejected, back in ${seconds(outUntilUs - nowUs)}` : null
 }
 
-function rate(count: number, { seconds: s }: Lately): string {
+function rate(count: number, { seconds: s }: RecentGauges): string {
   return `${Math.round(count / s)} req/s`
 }
 

@@ -1,6 +1,6 @@
 // Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
-import { counted, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import { pluralize, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { Cell } from '../protocol/queue/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
@@ -14,7 +14,7 @@ export function whyQueued(
   const taken = cells.list.find((cell) => cell !== null && cell.dueUs > 0 && cell.receives > 1) ?? null
   return [
     ...(waiting === null ? [] : [whyWaiting(queue, waiting, nodes)]),
-    ...(taken === null ? [] : [whyAgain(queue, taken, nowUs)]),
+    ...(taken === null ? [] : [whyRedelivered(queue, taken, nowUs)]),
   ]
 }
 
@@ -24,7 +24,7 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
   const say =
     up === 0
       ? `None of the ${takers.length} workers is running`
-      : `All workers are busy, with ${counted(cells.waiting, 'job')} queued`
+      : `All workers are busy, with ${pluralize(cells.waiting, 'job')} queued`
   return {
     id: `queued ${queue.id}`,
     ask: `Why is job ${numberOf(queue, cell)} waiting in ${queue.id}?`,
@@ -33,14 +33,14 @@ function whyWaiting(queue: PictureNode<'queue'>, cell: Cell, nodes: PictureView[
       say,
       facts: [
         { holds: up > 0, text: `${up} of ${takers.length} workers are running` },
-        { holds: false, text: `${counted(cells.inFlight, 'job')} in flight, ${cells.waiting} queued` },
+        { holds: false, text: `${pluralize(cells.inFlight, 'job')} in flight, ${cells.waiting} queued` },
       ],
       rule: null,
     },
   }
 }
 
-function whyAgain(queue: PictureNode<'queue'>, cell: Cell, nowUs: number): WhyNotQuestion {
+function whyRedelivered(queue: PictureNode<'queue'>, cell: Cell, nowUs: number): WhyNotQuestion {
   const { takers } = queue.memory!
   const n = numberOf(queue, cell)
   return {

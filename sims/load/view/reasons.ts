@@ -3,10 +3,10 @@
 
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
-  absence,
+  unavailabilityReason,
   type BoxPicture,
   canTalk,
-  counted,
+  pluralize,
   type FlowPicture,
   listNodes,
   milliseconds,
@@ -71,7 +71,7 @@ function explainServer(node: PictureNode<ServerName>, box: BoxPicture, perS: num
   if (errors >= 1) return `${id} returns an error for every request, but it still answers health checks`
   const capacity = Math.round((workers * 1e6) / (workUs * slower))
   if (box.isOverloaded) {
-    const pool = `${counted(workers, 'worker')} at ${milliseconds(workUs * slower)} ms each`
+    const pool = `${pluralize(workers, 'worker')} at ${milliseconds(workUs * slower)} ms each`
     const isOnlyReader = shard?.settings.reads === 'primary' && shard.members.length > 1
     const idle = isOnlyReader ? '. Replicas do not help: all reads go to the primary' : ''
     return perS > capacity
@@ -135,15 +135,15 @@ function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: Cal
         : plan.cache
           ? `bypasses it and calls ${nameOrigin(view, caller)} directly`
           : 'has no server to call'
-    return `${to[down]} failed ${counted(fall, 'health check')} in a row, so ${caller} ${effect}`
+    return `${to[down]} failed ${pluralize(fall, 'health check')} in a row, so ${caller} ${effect}`
   }
   const absent = plan.groups ? undefined : usable.map((i) => to[i]!).find((id) => !canTalk(view, caller, id))
   if (absent === undefined) return null
   const until =
     checkUs > 0
-      ? `until it fails ${counted(fall, 'health check')}, ${milliseconds(checkUs)} ms apart`
+      ? `until it fails ${pluralize(fall, 'health check')}, ${milliseconds(checkUs)} ms apart`
       : 'because there are no health checks'
-  return `${absent} is ${absence(view, absent)}, but calls from ${caller} still go to it ${until}`
+  return `${absent} is ${unavailabilityReason(view, absent)}, but calls from ${caller} still go to it ${until}`
 }
 
 function nameOrigin({ nodes }: PictureView, caller: NodeId): string {
@@ -182,7 +182,7 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
       : [
           [
             [...nodes.filter((node) => boxPlan(node).box === boxPlan(loser).box).map(({ id }) => id), ...ids],
-            `${counted(incidents.count, 'write')} lost. ${incidents.explanation}`,
+            `${pluralize(incidents.count, 'write')} lost. ${incidents.explanation}`,
           ] as const,
         ]),
     ...recent.flatMap(([title, { events, explanation }]) => {

@@ -15,7 +15,7 @@ export function scalerBox(node: NodeView<'scaler'>): Pick<BoxPicture, 'workers' 
 }
 
 /** The server's power state as a label, or null while it is on. */
-export function powerSays({ power = 'on' }: ServiceMemory): string | null {
+export function powerText({ power = 'on' }: ServiceMemory): string | null {
   return power === 'on' ? null : power
 }
 

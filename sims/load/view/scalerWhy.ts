@@ -2,7 +2,7 @@
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
-import { counted, S } from '../../../src/kit/index.ts'
+import { pluralize, S } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
@@ -11,8 +11,8 @@ import type { PictureNode, PictureView } from '../system.ts'
 export function whyScaled(view: PictureView, scaler: PictureNode<'scaler'>): readonly WhyNotQuestion[] {
   const { servers, wishes } = scaler.memory!
   const needed = wishes.at(-1)?.servers ?? servers
-  if (needed < servers) return [whyMany(view, scaler, needed)]
-  return isTooFew(view, scaler) ? [whyFew(view, scaler)] : []
+  if (needed < servers) return [whyNotScaledDown(view, scaler, needed)]
+  return isTooFew(view, scaler) ? [whyNotScaledUp(view, scaler)] : []
 }
 
 /** True if requests are queued at any of the autoscaler's servers. */
@@ -23,7 +23,7 @@ function isTooFew({ nodes }: PictureView, scaler: PictureNode<'scaler'>): boolea
     .some(({ id, memory }) => to.includes(id) && memory !== null && lengthOf(memory.queue) > 0)
 }
 
-function whyFew(view: PictureView, scaler: PictureNode<'scaler'>): WhyNotQuestion {
+function whyNotScaledUp(view: PictureView, scaler: PictureNode<'scaler'>): WhyNotQuestion {
   const { servers } = scaler.memory!
   const { to, lookUs } = scalerPlan(scaler)
   const starting = view.nodes
@@ -34,7 +34,7 @@ function whyFew(view: PictureView, scaler: PictureNode<'scaler'>): WhyNotQuestio
       holds: servers < to.length,
       text: `The desired server count is ${servers}, and the maximum is ${to.length}`,
     },
-    { holds: starting === 0, text: `${counted(starting, 'server')} still starting` },
+    { holds: starting === 0, text: `${pluralize(starting, 'server')} still starting` },
     {
       holds: true,
       text: `It evaluates every ${seconds(lookUs)} s, next in ${seconds(nextUs(view, scaler))} s`,
@@ -54,7 +54,7 @@ function whyFew(view: PictureView, scaler: PictureNode<'scaler'>): WhyNotQuestio
   }
 }
 
-function whyMany({ nowUs }: PictureView, scaler: PictureNode<'scaler'>, needed: number): WhyNotQuestion {
+function whyNotScaledDown({ nowUs }: PictureView, scaler: PictureNode<'scaler'>, needed: number): WhyNotQuestion {
   const { servers, wishes } = scaler.memory!
   const { windowUs } = scalerPlan(scaler)
   const last = wishes.findLast((wish) => wish.servers >= servers)
@@ -65,7 +65,7 @@ function whyMany({ nowUs }: PictureView, scaler: PictureNode<'scaler'>, needed: 
     about: { node: scaler.id },
     answer: {
       say: `That many were needed within the last ${seconds(windowUs)} s${ago}`,
-      facts: [{ holds: false, text: `The current load needs ${counted(needed, 'server')}` }],
+      facts: [{ holds: false, text: `The current load needs ${pluralize(needed, 'server')}` }],
       rule: 'stabilization window',
     },
   }

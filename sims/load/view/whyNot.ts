@@ -2,7 +2,7 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import {
-  counted,
+  pluralize,
   type Fact,
   milliseconds,
   nodesRunning,
@@ -23,7 +23,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
     if (node.process === 'log') return whyBehind(node, view.nodes)
     return [
       ...whyWaiting(node),
-      ...whyUnasked(view, node),
+      ...whyNoTraffic(view, node),
       ...(node.process === 'cache' ? whyMissed(node) : []),
     ]
   })
@@ -43,7 +43,7 @@ function whyWaiting(node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   const facts: Fact[] = [
     {
       holds: false,
-      text: `${node.id} has ${counted(waiting, 'request')} queued for ${counted(plan.workers, 'worker')}`,
+      text: `${node.id} has ${pluralize(waiting, 'request')} queued for ${pluralize(plan.workers, 'worker')}`,
     },
     { holds: true, text: `Each request takes ${milliseconds(plan.workUs * plan.slower)} ms on average` },
   ]
@@ -62,7 +62,7 @@ function whyWaiting(node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
 }
 
 /** Explains why a server gets no traffic from its balancer. */
-function whyUnasked(view: PictureView, node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
+function whyNoTraffic(view: PictureView, node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   const { calls } = node.memory!
   return calls.flatMap((call) => {
     const { to, fall } = boxPlan(node).calls[call.box]!

@@ -18,7 +18,7 @@ export function observeClient(scope: Scope, { id, memory }: ClientView): void {
   const pending = truth.pending[id]
   const operation = pending ? world.history[pending.id]! : null
   if (memory !== null && operation?.outcome === 'ok') {
-    if (operation.f === 'read') judgeRead(scope, operation, pending!.acked, memory.seen)
+    if (operation.f === 'read') checkRead(scope, operation, pending!.acked, memory.seen)
     else onAcknowledged(scope, operation.id)
   }
   if (memory === null || memory.task === null) truth.pending[id] = null
@@ -44,7 +44,7 @@ function onAcknowledged(scope: Scope, id: number): void {
  * Checks a read for conflicts and staleness. A lost write is counted only once, so reads that miss it do not count as
  * stale.
  */
-function judgeRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector): void {
+function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector): void {
   const { truth, world } = scope
   if (isConflict(read.key, read.result)) recordIncident(truth.conflictingReads, world, SIBLINGS)
   const missed = Object.values(acked).find(

@@ -18,7 +18,7 @@ export const observer: kit.Observer<Truth, System> = {
 
 export function outcome(view: kit.OutcomeView<Truth, System>): kit.Findings {
   const { conflictingReads, duplicateWrites, resurrections, overdrafts, lowestBalance } = view.truth
-  const returned = `${kit.counted(resurrections.count, 'removed item')} returned to the cart`
+  const returned = `${kit.pluralize(resurrections.count, 'removed item')} returned to the cart`
   const howOften = overdrafts.count > 1 ? `${overdrafts.count} times, by up to` : 'by'
   const overdrawn = `Account overdrawn ${howOften} ${formatMoney(-lowestBalance)}`
   return {

@@ -1,6 +1,6 @@
 // A client uses the leader of its own region. It does not fail over, so that region alone deduplicates its retries.
 
-import { type Ctx, ownValue, retryingClient } from '../../../src/kit/index.ts'
+import { type Ctx, uniqueWriteValue, retryingClient } from '../../../src/kit/index.ts'
 import { ITEMS, parseOrder } from '../actions.ts'
 import type { Message, System } from '../system.ts'
 import { formatTask } from './text.ts'
@@ -56,5 +56,5 @@ function drawTask(disk: Readonly<Disk>, ctx: Ctx<Disk, Message, System>): Task {
     return { op: isGain ? 'deposit' : 'withdraw', key: BALANCE, arg: (isGain ? 10 : 20) * (choice + 1) }
   ctx.write('writes', disk.writes + 1)
   ctx.sync()
-  return { op: 'write', key: 'x', arg: ownValue(disk.writes, ctx) }
+  return { op: 'write', key: 'x', arg: uniqueWriteValue(disk.writes, ctx) }
 }

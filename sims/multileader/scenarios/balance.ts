@@ -1,28 +1,28 @@
 // A counter CRDT loses no update, but it cannot enforce a lower bound. That takes coordination.
 
-import { clientRows, count, heal, MS, promisesHold, requestLatencyRow, tell } from '../../../src/kit/index.ts'
+import { clientRows, count, heal, MS, guaranteesHold, requestLatencyRow, tell } from '../../../src/kit/index.ts'
 import { BALANCE } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
 import {
-  answered,
+  firstReplyNote,
   atIntervention,
   defineLesson,
   forVariant,
-  later,
-  noted,
+  laterMoment,
+  firstChangeNote,
   partition,
-  showing,
-  under,
-  uses,
+  ifRegionsHold,
+  onlyWithResolution,
+  usesResolution,
 } from './shared.ts'
 
 const isLocal = (story: Story) => story.settings.withdrawals === 'local'
 
 const exchanged = (story: Story, eu: string, us: string, balance: string) =>
   isLocal(story)
-    ? showing(
+    ? ifRegionsHold(
         story,
-        later(noted(story, 'US', 'merges', `withdraw ${eu}`), noted(story, 'EU', 'merges', `withdraw ${us}`)),
+        laterMoment(firstChangeNote(story, 'US', 'merges', `withdraw ${eu}`), firstChangeNote(story, 'EU', 'merges', `withdraw ${us}`)),
         BALANCE,
         balance,
       )
@@ -30,14 +30,14 @@ const exchanged = (story: Story, eu: string, us: string, balance: string) =>
 
 const summed = (story: Story) => exchanged(story, '$10', '$20', '$70')
 const aliceWithdrew = (story: Story) =>
-  showing(story, answered(story, 'Alice', 'withdraw $50'), BALANCE, '$20', '$70')
+  ifRegionsHold(story, firstReplyNote(story, 'Alice', 'withdraw $50'), BALANCE, '$20', '$70')
 const bobWithdrew = (story: Story) =>
-  aliceWithdrew(story) && showing(story, answered(story, 'Bob', 'withdraw $60'), BALANCE, '$20', '$10')
+  aliceWithdrew(story) && ifRegionsHold(story, firstReplyNote(story, 'Bob', 'withdraw $60'), BALANCE, '$20', '$10')
 const overdrawn = (story: Story) => bobWithdrew(story) && exchanged(story, '$50', '$60', '−$40')
 const timedOut = (story: Story) =>
-  noted(story, 'US', 'forwards', 'withdraw $60') && noted(story, 'Bob', 'gaveUp', 'withdraw $60')
+  firstChangeNote(story, 'US', 'forwards', 'withdraw $60') && firstChangeNote(story, 'Bob', 'gaveUp', 'withdraw $60')
 const settled = (story: Story) =>
-  timedOut(story) && showing(story, noted(story, 'US', 'merges', 'withdraw $50'), BALANCE, '$20')
+  timedOut(story) && ifRegionsHold(story, firstChangeNote(story, 'US', 'merges', 'withdraw $50'), BALANCE, '$20')
 
 const withdraw = (atMs: number, client: string, value: number) =>
   tell(`withdraw-${value}`, atMs, client, { name: 'withdraw', value })
@@ -61,16 +61,16 @@ export const balance = defineLesson('balance', {
   ],
   durationUs: 1_300 * MS,
   beats: [
-    ...under('crdt', [
+    ...onlyWithResolution('crdt', [
       {
         at: (story) => story.at(0),
         say: 'Alice and Bob share an account with $100. The balance is a counter CRDT.',
       },
       {
         at: (story) =>
-          showing(
+          ifRegionsHold(
             story,
-            later(answered(story, 'Alice', 'withdraw $10'), answered(story, 'Bob', 'withdraw $20')),
+            laterMoment(firstReplyNote(story, 'Alice', 'withdraw $10'), firstReplyNote(story, 'Bob', 'withdraw $20')),
             BALANCE,
             '$90',
             '$80',
@@ -93,14 +93,14 @@ export const balance = defineLesson('balance', {
       },
     ]),
     ...forVariant(
-      under('crdt', [
+      onlyWithResolution('crdt', [
         {
-          at: (story) => noted(story, 'US', 'forwards', 'withdraw $20'),
+          at: (story) => firstChangeNote(story, 'US', 'forwards', 'withdraw $20'),
           say: 'US forwards Bob’s withdrawal to EU, the home region of the account.',
         },
         {
           at: (story) =>
-            noted(story, 'US', 'forwards', 'withdraw $20') && answered(story, 'Bob', 'withdraw $20'),
+            firstChangeNote(story, 'US', 'forwards', 'withdraw $20') && firstReplyNote(story, 'Bob', 'withdraw $20'),
           say: 'Bob gets his OK only after a round trip between the regions.',
         },
         {
@@ -129,13 +129,13 @@ export const balance = defineLesson('balance', {
         feedback: 'Each withdrawal is valid on its own copy, but together they exceed the balance.',
       },
     ],
-    answer: (story) => (uses(story, 'crdt') && overdrawn(story) ? 2 : null),
+    answer: (story) => (usesResolution(story, 'crdt') && overdrawn(story) ? 2 : null),
   },
   contrast: {
     say: 'Now one home region approves every withdrawal',
     change: { settings: { withdrawals: 'home' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'The account was never overdrawn',
         holds: (story) => settled(story) !== null && story.count('overdrawn') === 0,
@@ -162,7 +162,7 @@ export const balance = defineLesson('balance', {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'No write is lost, but the account is overdrawn',
       holds: (story) => overdrawn(story) !== null && story.count('writeLost') === 0,

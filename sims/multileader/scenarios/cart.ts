@@ -1,38 +1,38 @@
 // The shopping cart of the Dynamo paper, §4.4: merging siblings by union brings a removed item back.
 
-import { by, clientRows, count, heal, MS, promisesHold, read, tell } from '../../../src/kit/index.ts'
+import { by, clientRows, count, heal, MS, guaranteesHold, read, tell } from '../../../src/kit/index.ts'
 import { CART } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
 import {
-  answered,
+  firstReplyNote,
   atIntervention,
   defineLesson,
   forVariant,
-  later,
-  noted,
+  laterMoment,
+  firstChangeNote,
   partition,
-  showing,
-  under,
-  uses,
+  ifRegionsHold,
+  onlyWithResolution,
+  usesResolution,
 } from './shared.ts'
 
-const added = (story: Story) => showing(story, story.first('applies', by('US')), CART, 'tea')
+const added = (story: Story) => ifRegionsHold(story, story.first('applies', by('US')), CART, 'tea')
 const removed = (story: Story) =>
-  added(story) && showing(story, answered(story, 'Alice', 'remove tea'), CART, 'empty', 'tea')
+  added(story) && ifRegionsHold(story, firstReplyNote(story, 'Alice', 'remove tea'), CART, 'empty', 'tea')
 const diverged = (story: Story) =>
-  removed(story) && showing(story, answered(story, 'Bob', 'add jam'), CART, 'empty', 'jam+tea')
+  removed(story) && ifRegionsHold(story, firstReplyNote(story, 'Bob', 'add jam'), CART, 'empty', 'jam+tea')
 const readAs = (story: Story, items: string) =>
-  diverged(story) && answered(story, 'Alice', 'read cart', items)
+  diverged(story) && firstReplyNote(story, 'Alice', 'read cart', items)
 
 const united = (story: Story) =>
   diverged(story) &&
-  showing(story, later(story.first('unites', by('EU')), story.first('unites', by('US'))), CART, 'jam+tea')
+  ifRegionsHold(story, laterMoment(story.first('unites', by('EU')), story.first('unites', by('US'))), CART, 'jam+tea')
 
 const merged = (story: Story) =>
   diverged(story) &&
-  showing(
+  ifRegionsHold(
     story,
-    later(noted(story, 'EU', 'merges', 'add jam'), noted(story, 'US', 'merges', 'remove tea')),
+    laterMoment(firstChangeNote(story, 'EU', 'merges', 'add jam'), firstChangeNote(story, 'US', 'merges', 'remove tea')),
     CART,
     'jam',
   )
@@ -56,7 +56,7 @@ export const cart = defineLesson('cart', {
   ],
   durationUs: 1_400 * MS,
   beats: [
-    ...under('siblings', [
+    ...onlyWithResolution('siblings', [
       {
         at: (story) => story.at(0),
         say: 'Alice and Bob share a cart. If two versions of it conflict, the store takes their union.',
@@ -79,7 +79,7 @@ export const cart = defineLesson('cart', {
       },
     ]),
     ...forVariant(
-      under('crdt', [
+      onlyWithResolution('crdt', [
         {
           at: added,
           say: 'An observed-remove set (OR-set) replicates operations, and gives each add a unique tag.',
@@ -114,13 +114,13 @@ export const cart = defineLesson('cart', {
       },
       { text: 'Nothing', feedback: 'Neither version replaces the other, so Bob’s jam is kept.' },
     ],
-    answer: (story) => (uses(story, 'siblings') && united(story) ? 1 : null),
+    answer: (story) => (usesResolution(story, 'siblings') && united(story) ? 1 : null),
   },
   contrast: {
     say: 'Now the cart is a conflict-free replicated data type (CRDT)',
     change: { settings: { resolution: 'crdt' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { text: 'The tea stays removed', holds: (story) => readAs(story, 'jam') !== null },
     ],
     tradeoff: {
@@ -148,7 +148,7 @@ export const cart = defineLesson('cart', {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'The tea returns',
       holds: (story) => readAs(story, 'jam+tea') !== null && story.count('resurrected') === 1,

@@ -1,34 +1,34 @@
 // Version vectors distinguish an overwrite from a conflict. Lamport timestamps treat both alike, and lose a write.
 
-import { by, clientRows, count, MS, promisesHold, read, write } from '../../../src/kit/index.ts'
+import { by, clientRows, count, MS, guaranteesHold, read, write } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
 import {
-  answered,
+  firstReplyNote,
   defineLesson,
   forVariant,
-  later,
-  noted,
-  showing,
+  laterMoment,
+  firstChangeNote,
+  ifRegionsHold,
   type TradeoffRow,
-  under,
-  uses,
+  onlyWithResolution,
+  usesResolution,
 } from './shared.ts'
 
-const ordered = (story: Story) => showing(story, noted(story, 'EU', 'overwrites', 'x=2'), 'x', 'x=2')
+const ordered = (story: Story) => ifRegionsHold(story, firstChangeNote(story, 'EU', 'overwrites', 'x=2'), 'x', 'x=2')
 
 const diverged = (story: Story) =>
   ordered(story) &&
-  showing(story, later(answered(story, 'Alice', 'x=3'), answered(story, 'Bob', 'x=4')), 'x', 'x=3', 'x=4')
+  ifRegionsHold(story, laterMoment(firstReplyNote(story, 'Alice', 'x=3'), firstReplyNote(story, 'Bob', 'x=4')), 'x', 'x=3', 'x=4')
 
 const conflict = (story: Story) =>
   diverged(story) &&
-  showing(story, later(story.first('conflict', by('EU')), story.first('conflict', by('US'))), 'x', 'x=3|4')
+  ifRegionsHold(story, laterMoment(story.first('conflict', by('EU')), story.first('conflict', by('US'))), 'x', 'x=3|4')
 
 const tie = (story: Story) =>
   diverged(story) &&
-  showing(
+  ifRegionsHold(
     story,
-    later(noted(story, 'EU', 'breaksTie', 'x=4'), noted(story, 'US', 'breaksTie', 'x=4')),
+    laterMoment(firstChangeNote(story, 'EU', 'breaksTie', 'x=4'), firstChangeNote(story, 'US', 'breaksTie', 'x=4')),
     'x',
     'x=4',
   )
@@ -57,13 +57,13 @@ export const concurrent = defineLesson('concurrent', {
   ],
   durationUs: 600 * MS,
   beats: [
-    ...under('siblings', [
+    ...onlyWithResolution('siblings', [
       {
         at: (story) => story.at(0),
         say: 'Each write carries a version vector: how many writes its region has seen from [EU, US].',
       },
       {
-        at: (story) => showing(story, noted(story, 'US', 'applies', 'x=1'), 'x', 'x=1'),
+        at: (story) => ifRegionsHold(story, firstChangeNote(story, 'US', 'applies', 'x=1'), 'x', 'x=1'),
         show: 'sequence',
         say: 'Alice’s x=1 is EU’s first write, so it reaches US with the vector {vector}.',
       },
@@ -83,17 +83,17 @@ export const concurrent = defineLesson('concurrent', {
         say: 'Neither {stamp} nor {otherStamp} includes the other. The writes are concurrent, so both are kept as siblings.',
       },
       {
-        at: (story) => conflict(story) && answered(story, 'Alice', 'read x', 'x=3|4'),
+        at: (story) => conflict(story) && firstReplyNote(story, 'Alice', 'read x', 'x=3|4'),
         say: 'Alice reads both values, and her application has to resolve the conflict.',
       },
       {
-        at: (story) => conflict(story) && showing(story, noted(story, 'US', 'overwrites', 'x=5'), 'x', 'x=5'),
+        at: (story) => conflict(story) && ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=5'), 'x', 'x=5'),
         show: 'sequence',
         say: 'She writes x=5. Its vector {stamp} includes both siblings, so it replaces them.',
       },
     ]),
     ...forVariant(
-      under('lamport', [
+      onlyWithResolution('lamport', [
         {
           at: ordered,
           show: 'sequence',
@@ -106,7 +106,7 @@ export const concurrent = defineLesson('concurrent', {
         },
         { at: tie, say: 'Both have {stamp}, so the region name breaks the tie.' },
         {
-          at: (story) => tie(story) && answered(story, 'Alice', 'read x', 'x=4'),
+          at: (story) => tie(story) && firstReplyNote(story, 'Alice', 'read x', 'x=4'),
           say: 'Alice reads x=4, with no sign that there was a conflict.',
         },
       ]),
@@ -129,13 +129,13 @@ export const concurrent = defineLesson('concurrent', {
         feedback: 'Each vector is ahead in one position, so neither write may replace the other.',
       },
     ],
-    answer: (story) => (uses(story, 'siblings') && conflict(story) ? 2 : null),
+    answer: (story) => (usesResolution(story, 'siblings') && conflict(story) ? 2 : null),
   },
   contrast: {
     say: 'Now with Lamport timestamps and last write wins',
     change: { settings: { resolution: 'lamport' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'The acknowledged write x=3 is lost',
         holds: (story) => tie(story) !== null && story.count('writeLost') === 1,
@@ -159,7 +159,7 @@ export const concurrent = defineLesson('concurrent', {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Both writes are kept as siblings',
       holds: (story) => conflict(story) !== null && story.count('writeLost') === 0,

@@ -4,19 +4,19 @@ import {
   clientRows,
   count,
   MS,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
-import { answered, atIntervention, defineLesson, forVariant, noted, showing, under, uses } from './shared.ts'
+import { firstReplyNote, atIntervention, defineLesson, forVariant, firstChangeNote, ifRegionsHold, onlyWithResolution, usesResolution } from './shared.ts'
 
-const replicated = (story: Story) => showing(story, noted(story, 'US', 'overwrites', 'x=2'), 'x', 'x=2')
+const replicated = (story: Story) => ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=2'), 'x', 'x=2')
 const isSkewed = (story: Story) => story.intervention('skew') !== null
-const discarded = (story: Story) => replicated(story) && noted(story, 'US', 'discards', 'x=3')
+const discarded = (story: Story) => replicated(story) && firstChangeNote(story, 'US', 'discards', 'x=3')
 const readAs = (story: Story, value: string) =>
-  showing(story, answered(story, 'Bob', 'read x', value), 'x', value)
+  ifRegionsHold(story, firstReplyNote(story, 'Bob', 'read x', value), 'x', value)
 
 export const intro = defineLesson('intro', {
   title: 'Does the last write really win?',
@@ -38,13 +38,13 @@ export const intro = defineLesson('intro', {
       at: (story) => story.at(0),
       say: 'In multi-leader replication, every region has a leader that accepts writes.',
     },
-    ...under('wallClock', [
+    ...onlyWithResolution('wallClock', [
       {
-        at: (story) => showing(story, answered(story, 'Bob', 'x=1'), 'x', 'x unset', 'x=1'),
+        at: (story) => ifRegionsHold(story, firstReplyNote(story, 'Bob', 'x=1'), 'x', 'x unset', 'x=1'),
         say: 'Bob writes x=1, and US replies without waiting for EU.',
       },
       {
-        at: (story) => showing(story, noted(story, 'EU', 'applies', 'x=1'), 'x', 'x=1'),
+        at: (story) => ifRegionsHold(story, firstChangeNote(story, 'EU', 'applies', 'x=1'), 'x', 'x=1'),
         say: 'The write reaches EU with its timestamp. Each region keeps the highest one: last write wins.',
       },
       {
@@ -52,7 +52,7 @@ export const intro = defineLesson('intro', {
         say: 'EU’s clock jumps 500 ms ahead, and nothing detects it.',
       },
       {
-        at: (story) => (isSkewed(story) ? noted(story, 'EU', 'accepts', 'x=2') : null),
+        at: (story) => (isSkewed(story) ? firstChangeNote(story, 'EU', 'accepts', 'x=2') : null),
         say: 'Alice writes x=2, which EU’s fast clock stamps {stamp}.',
       },
       { at: replicated, say: 'x=2 replaces x=1 in both regions.' },
@@ -62,7 +62,7 @@ export const intro = defineLesson('intro', {
         say: 'US stamps Bob’s x=3 with {stamp}. That is lower than {otherStamp}, so it discards the newer write.',
       },
       {
-        at: (story) => discarded(story) && answered(story, 'Bob', 'x=3'),
+        at: (story) => discarded(story) && firstReplyNote(story, 'Bob', 'x=3'),
         say: 'Bob gets an OK anyway, because losing a conflict is not an error.',
       },
       {
@@ -71,14 +71,14 @@ export const intro = defineLesson('intro', {
       },
     ]),
     ...forVariant(
-      under('lamport', [
+      onlyWithResolution('lamport', [
         {
-          at: (story) => showing(story, noted(story, 'EU', 'applies', 'x=1'), 'x', 'x=1'),
+          at: (story) => ifRegionsHold(story, firstChangeNote(story, 'EU', 'applies', 'x=1'), 'x', 'x=1'),
           say: 'A Lamport clock is a counter. Bob’s x=1 carries L{lamport}, and EU advances its own counter to match.',
         },
         { at: replicated, say: 'Alice’s x=2 gets the next number, {stamp}, whatever EU’s wall clock says.' },
         {
-          at: (story) => replicated(story) && noted(story, 'US', 'overwrites', 'x=3'),
+          at: (story) => replicated(story) && firstChangeNote(story, 'US', 'overwrites', 'x=3'),
           say: 'US has seen {otherStamp}, so it stamps Bob’s x=3 with {stamp}, which wins.',
         },
         {
@@ -107,7 +107,7 @@ export const intro = defineLesson('intro', {
       },
     ],
     answer: (story) =>
-      uses(story, 'wallClock') && discarded(story) && answered(story, 'Bob', 'x=3') && readAs(story, 'x=2')
+      usesResolution(story, 'wallClock') && discarded(story) && firstReplyNote(story, 'Bob', 'x=3') && readAs(story, 'x=2')
         ? 1
         : null,
   },
@@ -115,7 +115,7 @@ export const intro = defineLesson('intro', {
     say: 'Now with Lamport clocks instead of wall clocks',
     change: { settings: { resolution: 'lamport' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Clock skew no longer affects which write wins',
         holds: (story) => readAs(story, 'x=3') !== null,
@@ -149,7 +149,7 @@ export const intro = defineLesson('intro', {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Bob’s acknowledged write is lost',
       holds: (story) => story.count('writeLost') === 1 && readAs(story, 'x=2') !== null,

@@ -49,11 +49,11 @@ export function partition(atMs: number): kit.Intervention {
 }
 
 /** Restricts the steps to runs that use this conflict resolution strategy and violate no guarantee. */
-export function under(resolution: Resolution, beats: readonly Beat[]): Beat[] {
-  return beats.map((beat) => ({ ...beat, at: (story) => (uses(story, resolution) ? beat.at(story) : null) }))
+export function onlyWithResolution(resolution: Resolution, beats: readonly Beat[]): Beat[] {
+  return beats.map((beat) => ({ ...beat, at: (story) => (usesResolution(story, resolution) ? beat.at(story) : null) }))
 }
 
-export function uses(story: Story, resolution: Resolution): boolean {
+export function usesResolution(story: Story, resolution: Resolution): boolean {
   return story.settings.resolution === resolution && story.violations.length === 0
 }
 
@@ -74,12 +74,12 @@ type ChangeCode =
   | 'gaveUp'
 
 /** The first note of this kind that a node made about a change. */
-export function noted<Code extends ChangeCode>(story: Story, node: string, code: Code, change: string) {
+export function firstChangeNote<Code extends ChangeCode>(story: Story, node: string, code: Code, change: string) {
   const isMatch = (note: kit.StoryNote) => note.node === node && note.fields.change === change
   return story.first(code, isMatch)
 }
 
-export function answered(story: Story, client: string, change: string, answer = 'OK') {
+export function firstReplyNote(story: Story, client: string, change: string, answer = 'OK') {
   return story.first(
     'answered',
     ({ node, fields }) => node === client && fields.change === change && fields.answer === answer,
@@ -87,7 +87,7 @@ export function answered(story: Story, client: string, change: string, answer = 
 }
 
 /** Returns `moment` if EU and US hold these formatted values for the key at that point, and null otherwise. */
-export function showing<Moment extends kit.ToldMoment>(
+export function ifRegionsHold<Moment extends kit.NarratedMoment>(
   story: Story,
   moment: Moment | null,
   key: string,
@@ -102,11 +102,11 @@ export function showing<Moment extends kit.ToldMoment>(
 }
 
 /** The later of two moments, if both happened. */
-export function later<Moment extends kit.ToldMoment>(a: Moment | null, b: Moment | null): Moment | null {
+export function laterMoment<Moment extends kit.NarratedMoment>(a: Moment | null, b: Moment | null): Moment | null {
   return a && b && (a.row > b.row ? a : b)
 }
 
-export function atIntervention(story: Story, id: string): kit.ToldMoment | null {
+export function atIntervention(story: Story, id: string): kit.NarratedMoment | null {
   const row = story.intervention(id)
   return row === null ? null : { row }
 }

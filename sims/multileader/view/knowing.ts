@@ -1,11 +1,11 @@
 // "See as one node": draws a region's card from its local state only.
 
-import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'
 import { defaultKey } from './picture.ts'
 import { drawRegion } from './regionCard.ts'
 
-export const knowing: Knowing<System> = {
+export const knowing: LocalViewRenderer<System> = {
   self({ self, nodes, settings }) {
     if (self.process !== 'leader') return { ...CLIENT, caption: 'client' }
     const regions = nodes.filter(({ process }) => process === 'leader').map(({ id }) => id)

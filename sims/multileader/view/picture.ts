@@ -35,10 +35,10 @@ function drawClient({ memory }: ClientView, view: PictureView): kit.DrawnNode {
   if (memory === null) return kit.CLIENT
   const { task, operation, queue, region } = memory
   const node = { ...kit.CLIENT, detail: operation < 0 ? null : `via ${region}` }
-  if (task !== null) return { ...node, caption: kit.waiting(formatTask(task), operation, queue.length, view) }
+  if (task !== null) return { ...node, caption: kit.waitingCaption(formatTask(task), operation, queue.length, view) }
   const label = (each: kit.Operation) => describeOperation(each).label
   const answer = (each: kit.Operation) => describeOperation(each).answer.replace(`${each.key}=`, '')
-  return { ...node, ...kit.told(operation, view, label, answer) }
+  return { ...node, ...kit.lastResultCaption(operation, view, label, answer) }
 }
 
 export function describeOperation({ f, key, value, outcome, result }: kit.Operation) {

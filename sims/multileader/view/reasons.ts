@@ -11,7 +11,7 @@ const LOSS_SHOWN_US = 10_000_000
  * How long a lost write or stale read counts as recent. After that, the client's newer problems take priority over a
  * loss.
  */
-const NEWS_US = 2_500_000
+const RECENT_US = 2_500_000
 const LATE_WRITE_SHOWN_US = 5_000_000
 /** Keeps the cost of a frame constant. */
 const MAX_SCANNED = 32
@@ -25,7 +25,7 @@ export function explainRegion(node: RegionView, view: PictureView): string | nul
   if (Number(cellOf(memory.data, BALANCE).value) < 0)
     return 'Regions approved withdrawals against their own copies of the balance, and together overdrew it'
   if (resurrected.length > 0) {
-    const items = `${kit.listed(resurrected.map(String))} came back after removal`
+    const items = `${kit.joinWithAnd(resurrected.map(String))} came back after removal`
     return isLastWriteWins(memory.resolution)
       ? `The ${items}: last write wins kept a cart that had not seen the removal`
       : `The ${items}: a union of carts keeps whatever either cart still has`
@@ -83,7 +83,7 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
     .recentWrongAnswers(view, LOSS_SHOWN_US)
     .findLast(({ word, request }) => word === 'lost' && request.client === node.id)
   const late = explainLateWrite(node, view)
-  if (loss !== undefined && isNews(loss, late?.atUs ?? 0, view)) return describeLoss(loss)
+  if (loss !== undefined && isRecentLoss(loss, late?.atUs ?? 0, view)) return describeLoss(loss)
   return explainRequest(node, view) ?? late?.text ?? (loss ? describeLoss(loss) : null)
 }
 
@@ -91,11 +91,11 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
  * Whether a lost write is recent enough to be shown first. A write that completed before a current fault began is not,
  * unless that fault is a crash, which may have destroyed it.
  */
-function isNews({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
+function isRecentLoss({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
   const predatesFault = faults.some(
     (fault) => fault.command.kind !== 'crash' && fault.sinceUs > (request.completedUs ?? nowUs),
   )
-  return !predatesFault && incident.atUs >= Math.max(sinceUs, nowUs - NEWS_US)
+  return !predatesFault && incident.atUs >= Math.max(sinceUs, nowUs - RECENT_US)
 }
 
 function describeLoss({ request, incident }: Loss): string {
@@ -148,7 +148,7 @@ function explainRequest({ id, memory }: ClientView, view: PictureView): string |
       ? `Only the home region, ${home}, can approve a withdrawal, and its reply has not arrived`
       : `${id} uses only its own region, ${memory.region}, and does not fail over to another`
   }
-  const stale = kit.recentWrongAnswers(view, NEWS_US).find(({ operation }) => operation === memory.operation)
+  const stale = kit.recentWrongAnswers(view, RECENT_US).find(({ operation }) => operation === memory.operation)
   return stale
     ? `${kit.describeStaleRead(stale.request, `“${stale.truth}”`)}: ${memory.region} answered from its own copy, without asking other regions`
     : null

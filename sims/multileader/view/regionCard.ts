@@ -41,7 +41,7 @@ export function drawRegion(node: Region, cluster: Cluster): kit.DrawnNode {
   const isHome = key === BALANCE && cluster.settings.withdrawals === 'home' && id === regions[0]
   const rows = drawWrites(node, cluster)
   return {
-    ...kit.PLAIN,
+    ...kit.PLAIN_NODE,
     glyph: 'leader',
     letter: 'L',
     hue: hueOfActor(id, regions),
@@ -146,12 +146,12 @@ function describeStatus(node: Region, cluster: Cluster): string | null {
   const ahead = Math.max(...regions.map((peer) => gap(self, peer)))
   const behind = regions.reduce((sum, peer) => sum + gap(peer, self), 0)
   const merge = describeMerge(node, cluster)
-  if (ahead > 0 && behind > 0) return `diverged: ${kit.counted(ahead, 'write')} ahead, ${behind} behind`
+  if (ahead > 0 && behind > 0) return `diverged: ${kit.pluralize(ahead, 'write')} ahead, ${behind} behind`
   if (merge !== null) return merge
   if (ahead > 0)
-    return `${kit.counted(ahead, 'write')} not yet at ${nameRegions(regions.filter((peer) => gap(self, peer) > 0))}`
+    return `${kit.pluralize(ahead, 'write')} not yet at ${nameRegions(regions.filter((peer) => gap(self, peer) > 0))}`
   if (behind > 0)
-    return `lacks ${kit.counted(behind, 'write')} from ${nameRegions(regions.filter((peer) => gap(peer, self) > 0))}`
+    return `lacks ${kit.pluralize(behind, 'write')} from ${nameRegions(regions.filter((peer) => gap(peer, self) > 0))}`
   return null
 }
 

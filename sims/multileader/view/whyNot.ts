@@ -22,9 +22,9 @@ function toAnswer(holds: boolean, say: string): Answer {
 }
 
 function findObstacle(view: PictureView, a: kit.NodeId, b: kit.NodeId): Answer | null {
-  const halted = [a, b].find((id) => kit.haltOf(view, id) !== null)
-  if (halted !== undefined) return toAnswer(false, `${halted} ${kit.haltOf(view, halted)}`)
-  return kit.isApart(view, a, b) ? toAnswer(false, `${a} is cut off from ${b}`) : null
+  const halted = [a, b].find((id) => kit.haltText(view, id) !== null)
+  if (halted !== undefined) return toAnswer(false, `${halted} ${kit.haltText(view, halted)}`)
+  return kit.isDisconnected(view, a, b) ? toAnswer(false, `${a} is cut off from ${b}`) : null
 }
 
 function findSync(view: PictureView, id: kit.NodeId): Answer | null {
@@ -49,13 +49,13 @@ function explainWait(view: PictureView, { id, client }: kit.Operation): Answer {
 
 function explainLag(view: PictureView, id: kit.NodeId, source: kit.NodeId): Answer {
   const hasWrites = (message: kit.Message) => 'writes' in (message as Message)
-  const isInFlight = kit.isOnTheWay(view, source, id, hasWrites)
+  const isInFlight = kit.isMessageInFlight(view, source, id, hasWrites)
   const next =
     view.broken.noAntiEntropy === true
       ? toAnswer(false, 'Anti-entropy is switched off, so missed writes are never sent again')
       : toAnswer(
           true,
-          `Anti-entropy will fetch them; the next round is ${kit.timerIn(view, id, 'antiEntropy')}`,
+          `Anti-entropy will fetch them; the next round is ${kit.timeUntilTimerText(view, id, 'antiEntropy')}`,
         )
   return (
     findObstacle(view, id, source) ??

@@ -199,7 +199,7 @@ export function outcome(view: kit.OutcomeView<Truth, System>): kit.Findings {
   const { conflicts, chosenCount, ballotCount } = view.truth
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   const running = acceptors.filter(({ up, paused }) => up && !paused).length
-  const conflictText = `${kit.counted(conflicts.count, 'register')} with two chosen values`
+  const conflictText = `${kit.pluralize(conflicts.count, 'register')} with two chosen values`
   return {
     ...kit.countWrongAnswers(view),
     ...(running < kit.majoritySize(acceptors.length) && {

@@ -63,7 +63,7 @@ function drawOwnTask(memory: ClientMemory, ctx: Ctx<object>): Task {
 }
 
 function drawTask(toWrite: number, toRead: number, ctx: Ctx<object>): Task {
-  const value = kit.ownValue(ctx.randomInteger('workload value', 1, 30), ctx)
+  const value = kit.uniqueWriteValue(ctx.randomInteger('workload value', 1, 30), ctx)
   if (ctx.random('workload read') >= ctx.settings.workloadReads)
     return { op: 'write', key: `r${toWrite}`, value }
   return { op: 'read', key: `r${toRead}`, value: 0 }
@@ -88,11 +88,11 @@ export const orderProblem = kit.checkOrders({
   },
 })
 
-const written = (history: readonly kit.Operation[]) => history.filter(({ f }) => f === 'write')
+const writesIn = (history: readonly kit.Operation[]) => history.filter(({ f }) => f === 'write')
 
 /** x, y, z, then k4, k5 and so on. Automatic operations use r1, r2 and so on. */
 function unusedKey(history: readonly kit.Operation[]): string {
-  const used = new Set(written(history).map(({ key }) => key))
+  const used = new Set(writesIn(history).map(({ key }) => key))
   for (let i = 0; ; i++) {
     const key = ['x', 'y', 'z'][i] ?? `k${i + 1}`
     if (!used.has(key)) return key
@@ -100,7 +100,7 @@ function unusedKey(history: readonly kit.Operation[]): string {
 }
 
 function unusedValue(history: readonly kit.Operation[], key: string): number {
-  const used = new Set(written(history).flatMap((write) => (write.key === key ? write.value : [])))
+  const used = new Set(writesIn(history).flatMap((write) => (write.key === key ? write.value : [])))
   let value = 1
   while (used.has(value)) value++
   return value
@@ -116,7 +116,7 @@ export const actions = kit.forClients<System>([
     id: 'compete',
     title: 'Write a competing value',
     order(_, history) {
-      const key = written(history).at(-1)?.key ?? 'x'
+      const key = writesIn(history).at(-1)?.key ?? 'x'
       return { name: 'write', key, value: unusedValue(history, key) }
     },
   },

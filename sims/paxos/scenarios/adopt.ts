@@ -14,7 +14,7 @@ const bobPrepares = (story: Story) =>
 const adopts = (story: Story) => findNote(story, 'adopts', { node: 'p2', value: 1 })
 
 /** Returns the moment of this fault if Alice's write was acknowledged before it, and null otherwise. */
-function afterAlice(story: Story, fault: string): kit.ToldMoment | null {
+function faultAfterAliceAck(story: Story, fault: string): kit.NarratedMoment | null {
   const moment = interventionAt(story, fault)
   return moment && (aliceAcknowledged(story)?.row ?? Infinity) < moment.row ? moment : null
 }
@@ -35,12 +35,12 @@ const SHARED = {
   durationUs: 300 * kit.MS,
   press: { label: 'Next', does: 'next' },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     { text: 'Bob is told that x is already 1', holds: (story) => bobDeclined(story) !== null },
   ],
 } satisfies Partial<Scenario>
 
-const onlyA2Knows = (story: Story) => whileHeld(story, afterAlice(story, 'a3-restarts'), X1, 'a1,a2')
+const onlyA2Knows = (story: Story) => whileHeld(story, faultAfterAliceAck(story, 'a3-restarts'), X1, 'a1,a2')
 
 export const adopt: Scenario = {
   ...SHARED,
@@ -139,7 +139,7 @@ export const adopt: Scenario = {
 }
 
 /** The moment at which the first promise reaches p2 while the second is in flight, or null if there is none. */
-function reportArrived(story: Story): kit.ToldMoment | null {
+function reportArrived(story: Story): kit.NarratedMoment | null {
   const first = findNote(story, 'countsPromise', { node: 'p2' })
   const promises = [
     findNote(story, 'promisesAndReports', { node: 'a2', value: 1 }),
@@ -149,7 +149,7 @@ function reportArrived(story: Story): kit.ToldMoment | null {
 }
 
 const ACCEPTORS = ['a1', 'a2', 'a3']
-const restarted = (story: Story) => afterAlice(story, 'p1-crashes') && interventionAt(story, 'power-returns')
+const restarted = (story: Story) => faultAfterAliceAck(story, 'p1-crashes') && interventionAt(story, 'power-returns')
 const recovered = (story: Story) => whileHeld(story, restarted(story), X1, ACCEPTORS.join())
 
 export const powerFailure: Scenario = {
@@ -186,7 +186,7 @@ export const powerFailure: Scenario = {
       say: 'Alice gets her OK after {latencyUs:ms}.',
     },
     {
-      at: (story) => afterAlice(story, 'p1-crashes'),
+      at: (story) => faultAfterAliceAck(story, 'p1-crashes'),
       say: 'A power failure takes down p1 and all three acceptors. Everything in their memory is gone.',
     },
     { at: recovered, showsAnswer: true, say: 'The acceptors restart and recover x=1 from their logs.' },
@@ -217,7 +217,7 @@ export const powerFailure: Scenario = {
     ]),
   ],
   predict: {
-    at: (story) => afterAlice(story, 'p1-crashes'),
+    at: (story) => faultAfterAliceAck(story, 'p1-crashes'),
     question: 'Every acceptor crashed at once. Is x=1 lost?',
     options: [
       {
@@ -249,7 +249,7 @@ export const powerFailure: Scenario = {
   },
 }
 
-function withLatency(story: Story): kit.ToldMoment {
+function withLatency(story: Story): kit.NarratedMoment {
   const { completedRow, completedUs, invokedUs } = kit.operation(story, 'c1')!
   return { row: completedRow!, fields: { latencyUs: completedUs! - invokedUs } }
 }

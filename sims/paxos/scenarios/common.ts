@@ -34,7 +34,7 @@ export const hasLeader = (story: Story) => story.count('campaigns') > 0
 /**
  * Returns `moment` if exactly these acceptors (comma-separated ids) hold the value at that point, and null otherwise.
  */
-export function whileHeld<Moment extends kit.ToldMoment>(
+export function whileHeld<Moment extends kit.NarratedMoment>(
   story: Story,
   moment: Moment | null,
   [key, value]: readonly [string, number],
@@ -43,7 +43,7 @@ export function whileHeld<Moment extends kit.ToldMoment>(
   return moment !== null && acceptorsHolding(story, key, value, moment.row) === acceptors ? moment : null
 }
 
-export function interventionAt(story: Story, id: string): kit.ToldMoment | null {
+export function interventionAt(story: Story, id: string): kit.NarratedMoment | null {
   const row = story.intervention(id)
   return row === null ? null : { row }
 }

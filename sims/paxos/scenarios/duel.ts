@@ -13,14 +13,14 @@ const MIN_DUEL_BALLOTS = 8
 const firstChosen = (story: Story) => findNote(story, 'truth', { key: 'x' })
 
 /** Returns `moment` if the run has no stable leader and no value has been chosen for x by then, and null otherwise. */
-function inDuel<Moment extends kit.ToldMoment>(story: Story, moment: Moment | null): Moment | null {
+function inDuel<Moment extends kit.NarratedMoment>(story: Story, moment: Moment | null): Moment | null {
   return moment && !hasLeader(story) && moment.row < (firstChosen(story)?.row ?? Infinity) ? moment : null
 }
 
 /**
  * The moment at which the last acceptor rejects this ballot's Accept because it has promised the next ballot, or null.
  */
-function overtaken(story: Story, ballot: number): kit.ToldMoment | null {
+function ballotPreemptedAt(story: Story, ballot: number): kit.NarratedMoment | null {
   const rejections = ['a1', 'a2', 'a3'].map((node) =>
     findNote(story, 'rejects', { node, ballot, promised: ballot + 1 }),
   )
@@ -28,14 +28,14 @@ function overtaken(story: Story, ballot: number): kit.ToldMoment | null {
   return inDuel(story, { row: Math.max(...rejections.map((note) => note!.row)) })
 }
 
-function challenged(story: Story): kit.ToldMoment | null {
+function rivalPreparesAt(story: Story): kit.NarratedMoment | null {
   const second = findNote(story, 'prepares', { node: 'p2', ballot: 2 })
   return second && story.node('p1', second.row, 'proposer').memory?.attempts.x?.phase === 'prepare'
     ? second
     : null
 }
 
-function livelocked(story: Story): kit.ToldMoment | null {
+function livelocked(story: Story): kit.NarratedMoment | null {
   const last = inDuel(
     story,
     story.last('preempted', ({ atUs }) => atUs < CRASH_MS * kit.MS),
@@ -44,7 +44,7 @@ function livelocked(story: Story): kit.ToldMoment | null {
   return last && ballots >= MIN_DUEL_BALLOTS ? kit.withFields(last, { ballots }) : null
 }
 
-function settledByCrash(story: Story): kit.ToldMoment | null {
+function settledByCrash(story: Story): kit.NarratedMoment | null {
   const crash = livelocked(story) && inDuel(story, interventionAt(story, 'crash'))
   return crash && findNote(story, 'learns', { node: 'p2', key: 'x' })
 }
@@ -80,19 +80,19 @@ export const duel: Scenario = {
       say: 'Alice and Bob are about to write x at almost the same time, through different proposers.',
     },
     {
-      at: challenged,
+      at: rivalPreparesAt,
       say: 'p1 is collecting promises for ballot #1 when p2 starts ballot #2.',
     },
     {
-      at: (story) => overtaken(story, 1),
+      at: (story) => ballotPreemptedAt(story, 1),
       say: 'The acceptors promise #2 first, so they reject p1’s request to accept x=1.',
     },
     {
-      at: (story) => overtaken(story, 1) && findNote(story, 'prepares', { node: 'p1', ballot: 3 }),
+      at: (story) => ballotPreemptedAt(story, 1) && findNote(story, 'prepares', { node: 'p1', ballot: 3 }),
       say: 'p1 starts over with the higher ballot #3.',
     },
     {
-      at: (story) => overtaken(story, 2),
+      at: (story) => ballotPreemptedAt(story, 2),
       say: 'That arrives just ahead of p2’s request to accept x=2, so now p2 is rejected.',
     },
     {
@@ -122,7 +122,7 @@ export const duel: Scenario = {
     ]),
   ],
   predict: {
-    at: (story) => overtaken(story, 2),
+    at: (story) => ballotPreemptedAt(story, 2),
     question: 'Both proposers retry without a pause. What happens next?',
     options: [
       {
@@ -144,7 +144,7 @@ export const duel: Scenario = {
     say: 'Now with a stable leader, as in Multi-Paxos and Raft',
     change: { settings: { stableLeader: true } },
     claims: [
-      kit.promisesHold,
+      kit.guaranteesHold,
       {
         text: 'p2 is the new leader, and Bob finally gets his OK. Raft makes the same trade',
         holds: (story) =>
@@ -184,7 +184,7 @@ export const duel: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     { text: 'Nothing is chosen until p1 crashes', holds: (story) => settledByCrash(story) !== null },
   ],
 }

@@ -10,12 +10,12 @@ const ALL = 'a1,a2,a3'
 const acknowledged = (story: Story, key: string) => findNote(story, 'acknowledged', { key })
 const chosenByMajority = (story: Story, key: string) => findNote(story, 'learns', { key, count: 2 })
 
-function promised(story: Story): kit.ToldMoment | null {
+function promised(story: Story): kit.NarratedMoment | null {
   const first = findNote(story, 'countsPromise', { ballot: 1 })
   return first && story.count('promises', ({ row }) => row < first.row) >= 3 ? first : null
 }
 
-function crashed(story: Story): kit.ToldMoment | null {
+function crashed(story: Story): kit.NarratedMoment | null {
   const crash = interventionAt(story, 'crash')
   return crash && (acknowledged(story, 'x')?.row ?? Infinity) < crash.row ? crash : null
 }
@@ -113,7 +113,7 @@ export const intro: Scenario = {
     say: 'Now with a stable leader (Multi-Paxos), which runs phase 1 only once',
     change: { settings: { stableLeader: true } },
     claims: [
-      kit.promisesHold,
+      kit.guaranteesHold,
       {
         text: 'Alice gets her second OK after only one round trip to the acceptors',
         holds: (story) => story.truth.ballotCount === 1 && kit.isOk(story, 'c1', 1),
@@ -145,7 +145,7 @@ export const intro: Scenario = {
     },
   },
   claims: [
-    kit.promisesHold,
+    kit.guaranteesHold,
     {
       text: 'y is chosen without a3, in a ballot of its own',
       holds: (story) => chosenWithoutA3(story) !== null && story.truth.ballotCount === 2,

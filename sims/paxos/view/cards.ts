@@ -16,7 +16,7 @@ import {
 } from '../system.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
-type Cluster = Pick<kit.OwnPast<System>, 'nodes' | 'settings' | 'broken'>
+type Cluster = Pick<kit.LocalHistory<System>, 'nodes' | 'settings' | 'broken'>
 
 const MAX_PROMISE_LENGTH = 7
 const ACCEPTED_LINES = 2
@@ -73,14 +73,14 @@ export function acceptorCard(
     unsynced.some((record) => record.ballot === promised) &&
     !isSynced(recent.slice(unsynced.length), key, promised)
   return {
-    ...kit.PLAIN,
+    ...kit.PLAIN_NODE,
     glyph: 'participant',
     letter: 'A',
     hue: kit.hueOf(promised),
     role: 'acceptor',
     caption: memory === null ? 'crashed' : 'acceptor',
     value: rows[0]?.key ?? 'empty',
-    headline: kit.counterPart('promised', namePromise(key, promised), { isVolatile }),
+    headline: kit.counterPart('promised', formatPromise(key, promised), { isVolatile }),
     parts: [kit.tablePart('accepted', ACCEPTED_LINES, rows)],
     detail:
       promised === 0
@@ -95,7 +95,7 @@ export function acceptorCard(
  * Formats the promise for the headline. The register's key is omitted if it does not fit; the status line still shows
  * it.
  */
-function namePromise(key: string, promised: number): string | null {
+function formatPromise(key: string, promised: number): string | null {
   if (promised === 0) return null
   const text = `${key} #${promised}`
   return key === ALL_KEYS || text.length > MAX_PROMISE_LENGTH ? `#${promised}` : text
@@ -166,7 +166,7 @@ export function proposerCard(
     ? `${memory.lastChosenKey}=${memory.chosen[memory.lastChosenKey]}`
     : null
   return {
-    ...kit.PLAIN,
+    ...kit.PLAIN_NODE,
     glyph: 'coordinator',
     letter: 'P',
     hue,
@@ -240,7 +240,7 @@ function describeProposer(
   )
   if (attempt === undefined) {
     const [read] = Object.values(memory.reads)
-    return read ? `read: ${kit.counted(read.replies.length, 'report')}, needs ${quorum}` : null
+    return read ? `read: ${kit.pluralize(read.replies.length, 'report')}, needs ${quorum}` : null
   }
   const { key, phase, replies, value, preferred, reported } = attempt
   if (phase === 'backoff') return `preempted by ballot #${memory.highestSeen}`
@@ -249,9 +249,9 @@ function describeProposer(
   const tally = `${replies.length} of ${quorum} ${PHASES[phase].replies}`
   if (phase === 'accept')
     return value === preferred
-      ? `has ${kit.counted(replies.length, 'accept')}, needs ${quorum}`
+      ? `has ${kit.pluralize(replies.length, 'accept')}, needs ${quorum}`
       : `adopted ${key}=${value}; ${tally}`
   return key in reported
     ? `heard ${key}=${reported[key]!.value}; ${tally}`
-    : `has ${kit.counted(replies.length, 'promise')}, needs ${quorum}`
+    : `has ${kit.pluralize(replies.length, 'promise')}, needs ${quorum}`
 }

@@ -73,13 +73,13 @@ function explainParallel(
 function explainConflict(key: string | null, { truth }: PictureView): string | null {
   const chosen = truth.registers[key ?? ALL_KEYS]?.chosen ?? []
   if (chosen.length < 2) return null
-  return `${key} was chosen twice, as ${kit.listed(chosen.map(String))}: the later ballot did not adopt the earlier value`
+  return `${key} was chosen twice, as ${kit.joinWithAnd(chosen.map(String))}: the later ballot did not adopt the earlier value`
 }
 
 function explainUnreachable(id: kit.NodeId, view: PictureView): string | null {
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
-  if (!acceptors.some((each) => kit.isApart(view, id, each.id))) return null
-  const reachable = acceptors.filter((each) => each.up && !each.paused && !kit.isApart(view, id, each.id))
+  if (!acceptors.some((each) => kit.isDisconnected(view, id, each.id))) return null
+  const reachable = acceptors.filter((each) => each.up && !each.paused && !kit.isDisconnected(view, id, each.id))
   const quorum = quorumSize(acceptors.length, view.broken)
   const reach = `${id} can reach ${reachable.length} of ${acceptors.length} acceptors`
   return reachable.length >= quorum

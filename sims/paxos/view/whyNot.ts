@@ -20,11 +20,11 @@ function explain(view: PictureView, { id, client, key }: kit.Operation): kit.Fac
   const { proposer, n } = memory
   const isThisRequest = (message: kit.Message) =>
     'n' in message && (message as Message & { n: number }).n === n
-  if (kit.isOnTheWay(view, proposer, client, isThisRequest))
+  if (kit.isMessageInFlight(view, proposer, client, isThisRequest))
     return progress(`The reply from ${proposer} is in flight`)
   const unreachable = obstacleBetween(view, client, proposer)
   if (unreachable !== null) return obstacle(unreachable)
-  if (kit.isOnTheWay(view, client, proposer, isThisRequest))
+  if (kit.isMessageInFlight(view, client, proposer, isThisRequest))
     return progress(`The request is on its way to ${proposer}`)
   return explainProposer(view, proposer, client, key)
 }
@@ -62,7 +62,7 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
 }
 
 function obstacleBetween(view: PictureView, from: kit.NodeId, to: kit.NodeId): string | null {
-  const halt = kit.haltOf(view, to)
+  const halt = kit.haltText(view, to)
   if (halt !== null) return `${to} ${halt}`
-  return kit.isApart(view, from, to) ? `${from} is cut off from ${to}` : null
+  return kit.isDisconnected(view, from, to) ? `${from} is cut off from ${to}` : null
 }

@@ -5,15 +5,15 @@
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
 import type { Level } from '../protocol/messages.ts'
-import { needsOf, versionsAt } from '../protocol/state.ts'
-import { type Conflicts, covers, hasAll, textOf, type Version } from '../protocol/versions.ts'
+import { quorumSizesOf, versionsAt } from '../protocol/state.ts'
+import { type ConflictMode, covers, hasAll, valueText, type Version } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkLost } from './copies.ts'
 import { conflictsSince } from './knows.ts'
-import { oblige } from './liveness.ts'
+import { expectReadRepair } from './liveness.ts'
 import { judgeRead } from './reads.ts'
 import { sideOf } from './sides.ts'
-import { type ClientMemo, type Put, putOf, remember, rememberShown, type Truth } from './truth.ts'
+import { type ClientMemo, type WriteRecord, putOf, recordWrite, recordRead, type Truth } from './truth.ts'
 
 export function watchClient(
   truth: Truth,
@@ -27,22 +27,22 @@ export function watchClient(
   if (memory.finished !== memo.finished) {
     memo.finished = memory.finished
     const { answer } = memory
-    noteEnd(truth, world, view.id, memo)
+    recordOperationEnd(truth, world, view.id, memo)
     if (answer !== null && answer.operation === memory.finished)
       onAnswered(truth, world, answer, memo, report)
   }
   if (memory.operation >= 0 && memory.operation !== memo.operation) {
-    noteAsked(truth, world, view.id, memo, memory.operation)
-    memo.isStrict = leastFor(world, memory.task!.level, 1) > 0
+    recordOperationStart(truth, world, view.id, memo, memory.operation)
+    memo.isStrict = minReplicasFor(world, memory.task!.level, 1) > 0
   }
   if (memory.version !== null && memory.operation >= 0 && memory.operation !== memo.put) {
     memo.put = memory.operation
-    remember(truth, putBy(truth, world, memory, memory.task!, memory.version))
+    recordWrite(truth, createWriteRecord(truth, world, memory, memory.task!, memory.version))
   }
 }
 
 /** Records the start of an operation. During a partition, it is counted for the client's side. */
-function noteAsked(
+function recordOperationStart(
   truth: Truth,
   world: WorldView,
   client: string,
@@ -55,7 +55,7 @@ function noteAsked(
 }
 
 /** Counts a successful operation for its side of the partition, unless it completed after the heal. */
-function noteEnd(
+function recordOperationEnd(
   truth: Truth,
   world: WorldView,
   client: string,
@@ -66,11 +66,11 @@ function noteEnd(
 }
 
 /** Builds the record of a write when the client sends its version. From then on, reads may return it. */
-function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task, version: Version): Put {
+function createWriteRecord(truth: Truth, world: WorldView, memory: ClientMemory, task: Task, version: Version): WriteRecord {
   const { operation, asked } = memory
   const read =
     task.merges === null ? null : truth.shown.findLast((each) => each.operation === task.merges?.read)
-  const needs = needsOf(task.level, countReplicas(world), world.settings)
+  const needs = quorumSizesOf(task.level, countReplicas(world), world.settings)
   const byLevel = asked ?? { need: needs.r, copies: needs.copies, isSloppy: !needs.isStrict }
   return Object.freeze({
     operation,
@@ -90,7 +90,7 @@ function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task,
  * The minimum number of replicas that a consistency level requires, or 0 if it allows a sloppy quorum. Deliberately
  * independent of the store's code, so that a store that misinterprets a level is caught.
  */
-function leastFor(world: WorldView, level: Level, copies: number): number {
+function minReplicasFor(world: WorldView, level: Level, copies: number): number {
   if (level === 'all') return copies
   if (level === 'quorum') return Math.floor(copies / 2) + 1
   const isStrict = level === 'one' || (level === 'default' && world.settings.whenCutOff === 'refuse')
@@ -108,8 +108,8 @@ function onAnswered(truth: Truth, world: WorldView, answer: Answer, memo: Client
   if (operation.f === 'write') return onAcknowledged(truth, world, operation, answer, report)
   const { versions, backing, stores } = answer
   judgeRead(truth, world, operation, answer, report)
-  oblige(truth, world, operation.key, versions, operation.invokedUs)
-  rememberShown(
+  expectReadRepair(truth, world, operation.key, versions, operation.invokedUs)
+  recordRead(
     truth,
     Object.freeze({
       operation: operation.id,
@@ -134,7 +134,7 @@ function checkStrict(
   memo: ClientMemo,
   report: Report,
 ): void {
-  const least = leastFor(world, level as Level, backing.copies)
+  const least = minReplicasFor(world, level as Level, backing.copies)
   if (!memo.isStrict || least === 0) return
   for (const each of [backing, asked])
     if (each !== null && (each.isSloppy || each.need < least))
@@ -155,11 +155,11 @@ function checkCopies(
   const need = backing.isSloppy ? 0 : f === 'write' ? backing.need : stores
   for (const version of versions) {
     const holders = holdersOf(world, key, version, conflictsSince(truth, invokedRow)).length
-    if (holders < need) report.violate('onCopies', client, `${key}=${textOf(version.value)}`, holders, need)
+    if (holders < need) report.violate('onCopies', client, `${key}=${valueText(version.value)}`, holders, need)
   }
 }
 
-function holdersOf({ nodes }: WorldView, key: string, version: Version, conflicts: Conflicts): NodeId[] {
+function holdersOf({ nodes }: WorldView, key: string, version: Version, conflicts: ConflictMode): NodeId[] {
   const has = ({ process, disk }: NodeView) =>
     process === 'replica' && hasAll(versionsAt(disk, key), [version], conflicts)
   return nodes.filter(has).map(({ id }) => id)
@@ -176,7 +176,7 @@ function onAcknowledged(
   const version = versions[0]!
   const put = putOf(truth, version)
   if (put === undefined) return
-  const acked: Put = Object.freeze({
+  const acked: WriteRecord = Object.freeze({
     ...put,
     version,
     ackedRow: world.row,
@@ -187,6 +187,6 @@ function onAcknowledged(
   })
   truth.puts[truth.puts.indexOf(put)] = acked
   truth.live = [...truth.live.filter((each) => each.key !== key || !covers(version, each.version)), acked]
-  report.note('truth', key, textOf(version.value))
+  report.note('truth', key, valueText(version.value))
   checkLost(truth, world, key, report)
 }

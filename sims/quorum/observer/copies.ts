@@ -4,19 +4,19 @@
 import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
 import { type Disk, versionsAt } from '../protocol/state.ts'
 import {
-  type Conflicts,
+  type ConflictMode,
   covers,
-  inStampOrder,
-  isSame,
-  nameOf,
+  compareByStamp,
+  isSameWrite,
+  versionName,
   replaces,
-  shown,
-  textOf,
+  versionsText,
+  valueText,
   type Version,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { conflictsSince } from './knows.ts'
-import { isBefore, type Put, putOf, type ReplicaMemo, type Truth } from './truth.ts'
+import { isBefore, type WriteRecord, putOf, type ReplicaMemo, type Truth } from './truth.ts'
 
 export function watchReplica(
   truth: Truth,
@@ -44,7 +44,7 @@ function keysThatChanged(before: Disk['data'], after: Disk['data']): readonly st
   return changed
 }
 
-function conflictsIn(world: WorldView): Conflicts {
+function conflictsIn(world: WorldView): ConflictMode {
   return world.settings.conflicts
 }
 
@@ -60,7 +60,7 @@ function checkForward(
   const after = versionsAt(view.disk, key)
   for (const version of versionsAt({ data: memo.data, hints: [] }, key)) {
     if (after.some((each) => replaces(each, version, conflicts) || covers(each, version))) continue
-    report.violate('forwardOnly', view.id, key, textOf(version.value), shown(after))
+    report.violate('forwardOnly', view.id, key, valueText(version.value), versionsText(after))
   }
 }
 
@@ -81,7 +81,7 @@ function checkSiblings(
   for (const a of puts)
     for (const b of puts)
       if (isBefore(a, b) && a.w + b.r > Math.max(a.copies, b.copies) && a.w > 0 && b.r > 0)
-        report.violate('trueSiblings', view.id, key, textOf(a.version.value), textOf(b.version.value))
+        report.violate('trueSiblings', view.id, key, valueText(a.version.value), valueText(b.version.value))
 }
 
 /** Checks that some disk holds each acknowledged write of the key, or a version whose writer had seen it. */
@@ -95,14 +95,14 @@ export function checkLost(truth: Truth, world: WorldView, key: string, report: R
   }
 }
 
-function markVanished(truth: Truth, world: WorldView, put: Put, text: string): void {
+function markVanished(truth: Truth, world: WorldView, put: WriteRecord, text: string): void {
   truth.vanished.push(put)
   markWrong(truth, world, { operation: put.operation, word: 'lost', truth: text }, ALL_COPIES_LOST)
 }
 
 function restoreVanished(truth: Truth, world: WorldView, key: string): void {
   for (const put of truth.vanished) {
-    if (put.key !== key || !versionsHeld(world, key).some((version) => isSame(version, put.version))) continue
+    if (put.key !== key || !versionsHeld(world, key).some((version) => isSameWrite(version, put.version))) continue
     truth.vanished = truth.vanished.filter((each) => each !== put)
     truth.live.push(put)
     markRecovered(truth, (operation) => operation === put.operation)
@@ -121,13 +121,13 @@ function versionsHeld({ nodes }: WorldView, key: string): readonly Version[] {
   })
 }
 
-function judgeLoss(truth: Truth, world: WorldView, put: Put, held: readonly Version[], report: Report): void {
-  const winner = [...held].sort(inStampOrder).at(-1)
-  const text = `${put.key}=${textOf(put.version.value)}`
+function judgeLoss(truth: Truth, world: WorldView, put: WriteRecord, held: readonly Version[], report: Report): void {
+  const winner = [...held].sort(compareByStamp).at(-1)
+  const text = `${put.key}=${valueText(put.version.value)}`
   if (winner !== undefined && conflictsSince(truth, put.sinceRow) === 'lww')
-    return judgeWinner(truth, world, put, winner, text, report)
+    return checkLwwWinner(truth, world, put, winner, text, report)
   markVanished(truth, world, put, text)
-  report.violate('noLostWrite', text, winner === undefined ? 'nothing' : nameOf(winner), put.operation)
+  report.violate('noLostWrite', text, winner === undefined ? 'nothing' : versionName(winner), put.operation)
 }
 
 /**
@@ -135,33 +135,33 @@ function judgeLoss(truth: Truth, world: WorldView, put: Put, held: readonly Vers
  * to a later write with an overlapping quorum. Any other case counts as a lost write. It violates the guarantee only if
  * an earlier write won although the quorums overlapped.
  */
-function judgeWinner(
+function checkLwwWinner(
   truth: Truth,
   world: WorldView,
-  put: Put,
+  put: WriteRecord,
   winner: Version,
   text: string,
   report: Report,
 ): void {
   const other = putOf(truth, winner)
   // A lower stamp did not win: the write itself was destroyed.
-  if (inStampOrder(winner, put.version) < 0) markVanished(truth, world, put, text)
+  if (compareByStamp(winner, put.version) < 0) markVanished(truth, world, put, text)
   if (other === undefined) return
   const isLater = isBefore(put, other)
   if (!isLater && !isBefore(other, put)) return
-  const isMet = isPromised(put, other)
+  const isMet = quorumsOverlap(put, other)
   if (isLater && isMet) return
   const answer = {
     operation: put.operation,
     word: 'lost',
-    truth: `${put.key}=${textOf(winner.value)} in its place`,
+    truth: `${put.key}=${valueText(winner.value)} in its place`,
   }
   markWrong(truth, world, answer, 'Last write wins discards the write with the lower timestamp.')
-  if (isMet) report.violate('noLostWrite', text, nameOf(winner), put.operation)
+  if (isMet) report.violate('noLostWrite', text, versionName(winner), put.operation)
 }
 
 /** Whether the later write's context read had a full quorum that overlaps the earlier write's quorum. */
-function isPromised(a: Put, b: Put): boolean {
+function quorumsOverlap(a: WriteRecord, b: WriteRecord): boolean {
   const [earlier, later] = isBefore(a, b) ? [a, b] : [b, a]
   return earlier.w > 0 && later.r > 0 && earlier.w + later.r > Math.max(a.copies, b.copies)
 }

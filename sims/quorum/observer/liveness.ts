@@ -1,16 +1,16 @@
 // Liveness checks. After a long enough fault-free period, replicas that a read contacted must be repaired, and every
 // acknowledged write must be on all its replicas. Nothing is checked during a fault or shortly after one.
 
-import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
+import { withMaxLatency, nodesRunning } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { versionsAt } from '../protocol/state.ts'
-import { textOf, type Version } from '../protocol/versions.ts'
+import { valueText, type Version } from '../protocol/versions.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { knowsVersion } from './knows.ts'
-import type { Duty, Truth } from './truth.ts'
+import { reflectsVersion } from './knows.ts'
+import type { RepairDeadline, Truth } from './truth.ts'
 
-const LOOK_EVERY_US = 100_000
+const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
 
 /** A grace period: one second, plus ten times the maximum message latency and disk sync time. */
@@ -22,59 +22,59 @@ function slackUs({ latencyMinUs, latencyMaxUs, diskSyncUs }: QuorumSettings): nu
  * The time within which anti-entropy must converge: long enough for every node to compare trees with each of its peers
  * in turn.
  */
-export function agreementUs(settings: QuorumSettings, nodes: number): number {
+export function convergenceTimeUs(settings: QuorumSettings, nodes: number): number {
   return (nodes + 1) * settings.exchangeEveryUs + slackUs(settings)
 }
 
 /** Whether the settings ensure that every message arrives, and well within the coordinator's timeout. */
-function isKind(settings: QuorumSettings): boolean {
+function isNetworkReliable(settings: QuorumSettings): boolean {
   const { lossProbability, latencies, giveUpAfterUs, latencyMinUs, latencyMaxUs, diskSyncUs } = settings
   const longestUs = Math.max(latencyMinUs, latencyMaxUs) + diskSyncUs
   return lossProbability === 0 && latencies === 'uniform' && giveUpAfterUs >= 4 * longestUs
 }
 
 /** Sets a deadline by which read repair must have brought a read's result to every replica. */
-export function oblige(
+export function expectReadRepair(
   truth: Truth,
   world: WorldView,
   key: string,
   versions: readonly Version[],
   sinceUs: number,
 ): void {
-  const { settings } = atFarthest(world)
-  if (versions.length === 0 || settings.asks !== 'all' || !isKind(settings)) return
+  const { settings } = withMaxLatency(world)
+  if (versions.length === 0 || settings.asks !== 'all' || !isNetworkReliable(settings)) return
   truth.duties.push(Object.freeze({ key, versions, sinceUs, dueUs: world.nowUs + slackUs(settings) }))
 }
 
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
-  truth.nextLookUs = world.nowUs + LOOK_EVERY_US
+  truth.nextLookUs = world.nowUs + CHECK_INTERVAL_US
   const due = truth.duties.filter(({ dueUs }) => dueUs <= world.nowUs)
   truth.duties = truth.duties.filter(({ dueUs }) => dueUs > world.nowUs)
   if (world.faults.length > 0) return
-  for (const duty of due) if (duty.sinceUs > world.disturbedUs) checkDuty(world, duty, report)
+  for (const duty of due) if (duty.sinceUs > world.disturbedUs) checkRepairDeadline(world, duty, report)
   checkAgreement(truth, world, report)
 }
 
-function checkDuty(world: WorldView, { key, versions }: Duty, report: Report): void {
-  const lacking = lacks(world, key, versions)
-  if (lacking !== null) report.violate('repairs', lacking.id, key, shownAt(lacking, key), valuesOf(versions))
+function checkRepairDeadline(world: WorldView, { key, versions }: RepairDeadline, report: Report): void {
+  const lacking = findStaleReplica(world, key, versions)
+  if (lacking !== null) report.violate('repairs', lacking.id, key, storedValuesText(lacking, key), valuesOf(versions))
 }
 
 function checkAgreement({ live }: Truth, world: WorldView, report: Report): void {
-  const { settings } = atFarthest(world)
-  const calmUs = world.nowUs - agreementUs(settings, nodesRunning(world.nodes, 'replica').length)
-  if (settings.exchangeEveryUs === 0 || !isKind(settings) || world.disturbedUs > calmUs) return
+  const { settings } = withMaxLatency(world)
+  const calmUs = world.nowUs - convergenceTimeUs(settings, nodesRunning(world.nodes, 'replica').length)
+  if (settings.exchangeEveryUs === 0 || !isNetworkReliable(settings) || world.disturbedUs > calmUs) return
   for (const { key, version, ackedUs } of live) {
     if (ackedUs > calmUs) continue
-    const lacking = lacks(world, key, [version])
+    const lacking = findStaleReplica(world, key, [version])
     if (lacking !== null)
-      report.violate('converges', lacking.id, key, shownAt(lacking, key), textOf(version.value))
+      report.violate('converges', lacking.id, key, storedValuesText(lacking, key), valueText(version.value))
   }
 }
 
 /** The first home replica of the key that is missing one of these versions and has no successor to it, or null. */
-function lacks(world: WorldView, key: string, versions: readonly Version[]): NodeView<'replica'> | null {
+function findStaleReplica(world: WorldView, key: string, versions: readonly Version[]): NodeView<'replica'> | null {
   const { n, conflicts } = world.settings
   const replicas = nodesRunning(world.nodes, 'replica')
   const home = preferenceList(
@@ -85,15 +85,15 @@ function lacks(world: WorldView, key: string, versions: readonly Version[]): Nod
   const lacking = replicas.find(
     ({ id, disk }) =>
       home.includes(id) &&
-      !versions.every((version) => knowsVersion(versionsAt(disk, key), version, conflicts)),
+      !versions.every((version) => reflectsVersion(versionsAt(disk, key), version, conflicts)),
   )
   return lacking ?? null
 }
 
-function shownAt({ disk }: NodeView<'replica'>, key: string): string {
+function storedValuesText({ disk }: NodeView<'replica'>, key: string): string {
   return valuesOf(versionsAt(disk, key))
 }
 
 function valuesOf(versions: readonly Version[]): string {
-  return versions.length === 0 ? 'nothing' : versions.map(({ value }) => textOf(value)).join(' | ')
+  return versions.length === 0 ? 'nothing' : versions.map(({ value }) => valueText(value)).join(' | ')
 }

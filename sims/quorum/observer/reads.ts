@@ -2,10 +2,10 @@
 
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
 import type { Answer } from '../protocol/client.ts'
-import { inStampOrder, shown, textOf, type Version } from '../protocol/versions.ts'
+import { compareByStamp, versionsText, valueText, type Version } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
-import { conflictsSince, knows, knowsVersion } from './knows.ts'
-import { isBefore, type Put, putOf, type Shown, type Truth } from './truth.ts'
+import { conflictsSince, reflectsWrite, reflectsVersion } from './knows.ts'
+import { isBefore, type WriteRecord, putOf, type ReadRecord, type Truth } from './truth.ts'
 
 export function judgeRead(
   truth: Truth,
@@ -15,24 +15,24 @@ export function judgeRead(
   report: Report,
 ): void {
   const { conflicts } = world.settings
-  const missed = missedBy(truth, operation, answer.versions)
-  const passed = passedBy(truth, world, operation, answer.versions)
+  const missed = findMissedWrites(truth, operation, answer.versions)
+  const passed = findNewerEarlierReads(truth, world, operation, answer.versions)
   for (const put of missed)
-    if (isPromised(truth, put, answer)) {
+    if (isFreshnessGuaranteed(truth, put, answer)) {
       const { key, invokedUs } = operation
-      const text = textOf(put.version.value)
-      report.violate('freshReads', key, shown(answer.versions), text, invokedUs - put.ackedUs)
+      const text = valueText(put.version.value)
+      report.violate('freshReads', key, versionsText(answer.versions), text, invokedUs - put.ackedUs)
     }
   for (const before of passed)
-    if (isPromisedAgain(before, answer))
+    if (isMonotonicityGuaranteed(before, answer))
       report.violate(
         'noInversion',
         operation.key,
-        shown(answer.versions),
-        shown(before.versions),
+        versionsText(answer.versions),
+        versionsText(before.versions),
         before.client,
       )
-  const fault = faultOf(world, operation, missed, passed)
+  const fault = readAnomalyOf(world, operation, missed, passed)
   if (fault !== null)
     markWrong(truth, world, { operation: operation.id, ...fault }, explainStale(missed.at(-1), answer))
   if (answer.versions.length > 1 && conflicts !== 'rule')
@@ -43,7 +43,7 @@ export function judgeRead(
     )
 }
 
-function explainStale(missed: Put | undefined, { backing }: Answer): string | null {
+function explainStale(missed: WriteRecord | undefined, { backing }: Answer): string | null {
   if (missed === undefined) return 'An earlier read saw a write that had not reached a quorum yet.'
   if (backing.isSloppy || missed.w === 0) return 'Sloppy quorums stay available but need not overlap.'
   if (backing.need + missed.w > backing.copies) return null
@@ -51,30 +51,30 @@ function explainStale(missed: Put | undefined, { backing }: Answer): string | nu
 }
 
 /** The writes that were acknowledged before the read began but are not reflected in its result. */
-function missedBy(
+function findMissedWrites(
   truth: Truth,
   { key, invokedRow }: Operation,
   versions: readonly Version[],
-): readonly Put[] {
+): readonly WriteRecord[] {
   return truth.puts.filter(
     (put) =>
-      put.key === key && put.ackedRow >= 0 && put.ackedRow < invokedRow && !knows(truth, versions, put),
+      put.key === key && put.ackedRow >= 0 && put.ackedRow < invokedRow && !reflectsWrite(truth, versions, put),
   )
 }
 
 /** The reads that completed before this one began and returned a version that its result does not reflect. */
-function passedBy(
+function findNewerEarlierReads(
   truth: Truth,
   { history }: WorldView,
   { key, invokedRow }: Operation,
   versions: readonly Version[],
-): readonly Shown[] {
+): readonly ReadRecord[] {
   return truth.shown.filter(
     (read) =>
       read.key === key &&
       read.completedRow < invokedRow &&
       !read.versions.every((version) =>
-        knowsVersion(versions, version, conflictsSince(truth, history[read.operation]!.invokedRow)),
+        reflectsVersion(versions, version, conflictsSince(truth, history[read.operation]!.invokedRow)),
       ),
   )
 }
@@ -83,9 +83,9 @@ function passedBy(
  * Whether the read is guaranteed to see this write: both had full quorums and R + W > N. If an older write won by
  * timestamp, this write's context read must also have overlapped the older write's quorum.
  */
-function isPromised(truth: Truth, put: Put, { versions, backing }: Answer): boolean {
+function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backing }: Answer): boolean {
   const isMet = !backing.isSloppy && put.w > 0 && backing.need + put.w > Math.max(backing.copies, put.copies)
-  const winner = versions.find((version) => inStampOrder(version, put.version) > 0)
+  const winner = versions.find((version) => compareByStamp(version, put.version) > 0)
   const older = winner === undefined ? undefined : putOf(truth, winner)
   if (older === undefined || !isBefore(older, put)) return isMet
   return isMet && older.w > 0 && put.r > 0 && older.w + put.r > Math.max(older.copies, put.copies)
@@ -95,7 +95,7 @@ function isPromised(truth: Truth, put: Put, { versions, backing }: Answer): bool
  * Whether the earlier read wrote its result back to a quorum that overlaps this read's quorum. Both must use
  * write-back.
  */
-function isPromisedAgain(before: Shown, { backing, stores }: Answer): boolean {
+function isMonotonicityGuaranteed(before: ReadRecord, { backing, stores }: Answer): boolean {
   if (backing.isSloppy || before.w === 0 || stores === 0) return false
   return backing.need + before.w > Math.max(backing.copies, before.copies)
 }
@@ -104,11 +104,11 @@ function isPromisedAgain(before: Shown, { backing, stores }: Answer): boolean {
  * Classifies a wrong result, in order of priority: it misses the client's own write, goes back in time, or is stale.
  * Null if the result is correct.
  */
-function faultOf(
+function readAnomalyOf(
   { history }: WorldView,
   { client, key, invokedUs }: Operation,
-  missed: readonly Put[],
-  passed: readonly Shown[],
+  missed: readonly WriteRecord[],
+  passed: readonly ReadRecord[],
 ): WrongAnswer | null {
   const newest = missed.at(-1)
   const isOwn = missed.some((put) => history[put.operation]!.client === client)
@@ -116,13 +116,13 @@ function faultOf(
   if (newest !== undefined) {
     return {
       word: isOwn ? 'lacks its own write' : isBack ? 'goes back' : 'stale',
-      truth: `${key}=${textOf(newest.version.value)}`,
+      truth: `${key}=${valueText(newest.version.value)}`,
       versions: missed.length,
       behindUs: invokedUs - missed[0]!.ackedUs,
     }
   }
   const before = passed.at(-1)
   if (before === undefined) return null
-  const truth = `${key}=${shown(before.versions)}, read before by ${before.client}`
+  const truth = `${key}=${versionsText(before.versions)}, read before by ${before.client}`
   return { word: 'goes back', truth }
 }

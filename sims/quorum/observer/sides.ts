@@ -1,6 +1,6 @@
 // Computes the sides of a partition, clients included, and which side a client is on.
 
-import { isApart, type NodeId } from '../../../src/kit/index.ts'
+import { isDisconnected, type NodeId } from '../../../src/kit/index.ts'
 import type { WorldView } from '../system.ts'
 
 type Network = Pick<WorldView, 'nodes' | 'faults'>
@@ -24,7 +24,7 @@ export function sidesOf(view: Network): readonly (readonly NodeId[])[] {
 /** Whether two nodes can communicate directly. Clients never communicate with each other. */
 function isLinked(view: Network, a: NodeId, b: NodeId): boolean {
   const isClient = (id: NodeId) => view.nodes.some((node) => node.id === id && node.process === 'client')
-  return !(isClient(a) && isClient(b)) && !isApart(view, a, b)
+  return !(isClient(a) && isClient(b)) && !isDisconnected(view, a, b)
 }
 
 export type Side = 'larger' | 'smaller'

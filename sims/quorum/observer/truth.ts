@@ -4,11 +4,11 @@
 import type { Incidents, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Data } from '../protocol/merkle.ts'
 import type { Hint } from '../protocol/state.ts'
-import { isSame, type Version } from '../protocol/versions.ts'
+import { isSameWrite, type Version } from '../protocol/versions.ts'
 import type { Side } from './sides.ts'
 
 /** A write whose version the client has sent. Immutable. */
-export interface Put {
+export interface WriteRecord {
   readonly operation: number
   readonly key: string
   readonly version: Version
@@ -30,7 +30,7 @@ export interface Put {
 }
 
 /** A successful read. Immutable. */
-export interface Shown {
+export interface ReadRecord {
   readonly operation: number
   readonly client: NodeId
   readonly key: string
@@ -42,7 +42,7 @@ export interface Shown {
 }
 
 /** Versions that a read returned, which every replica must hold by `dueUs`. Immutable. */
-export interface Duty {
+export interface RepairDeadline {
   readonly key: string
   readonly versions: readonly Version[]
   readonly sinceUs: number
@@ -77,14 +77,14 @@ export interface Truth {
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
   /** The latest writes and reads, oldest first. */
-  puts: Put[]
-  shown: Shown[]
+  puts: WriteRecord[]
+  shown: ReadRecord[]
   /** Acknowledged writes that no acknowledged write has replaced. */
-  live: Put[]
+  live: WriteRecord[]
   /** Acknowledged writes that vanished from every disk. A message in flight may still restore one. */
-  vanished: Put[]
+  vanished: WriteRecord[]
   conflictingReads: Incidents
-  duties: Duty[]
+  duties: RepairDeadline[]
   nextLookUs: number
   /** The latest event at which last write wins was in effect; -1 for none. */
   lastLwwRow: number
@@ -93,24 +93,24 @@ export interface Truth {
 }
 
 const MAX_PUTS = 300
-const MAX_SHOWN = 100
+const MAX_READS = 100
 
-export function remember(truth: Truth, put: Put): void {
+export function recordWrite(truth: Truth, put: WriteRecord): void {
   truth.puts.push(put)
   if (truth.puts.length > MAX_PUTS) truth.puts.shift()
 }
 
-export function rememberShown(truth: Truth, shown: Shown): void {
+export function recordRead(truth: Truth, shown: ReadRecord): void {
   truth.shown.push(shown)
-  if (truth.shown.length > MAX_SHOWN) truth.shown.shift()
+  if (truth.shown.length > MAX_READS) truth.shown.shift()
 }
 
 /** The write that created a version. Undefined if its record has been evicted, or the version is initial data. */
-export function putOf({ puts }: Truth, version: Version): Put | undefined {
-  return puts.findLast((put) => isSame(put.version, version))
+export function putOf({ puts }: Truth, version: Version): WriteRecord | undefined {
+  return puts.findLast((put) => isSameWrite(put.version, version))
 }
 
 /** Whether `a` was acknowledged before the context read of `b` began. */
-export function isBefore(a: Put, b: Put): boolean {
+export function isBefore(a: WriteRecord, b: WriteRecord): boolean {
   return a.ackedRow >= 0 && a.ackedRow < b.sinceRow
 }

@@ -8,28 +8,28 @@ import {
   type NodeId,
   type NodeState,
   type Order,
-  ownValue,
-  think,
+  uniqueWriteValue,
+  scheduleNextOperation,
 } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
-import { type Backing, type GetReply, LEVELS, type Level, type PutReply } from './messages.ts'
+import { type QuorumInfo, type GetReply, LEVELS, type Level, type PutReply } from './messages.ts'
 import {
   highestStamp,
   mergedValue,
   resultOf,
-  type Seen,
-  seenIn,
-  textOf,
+  type VersionVector,
+  mergeVectors,
+  valueText,
   type Version,
-  versionOf,
+  freezeVersion,
 } from './versions.ts'
 
 /** A client has no durable state. After a restart it is a new session with a new name. */
 export type ClientDisk = Record<string, never>
 
 /** The causal context of a key: the writes seen, and their highest timestamp. */
-export interface Known {
-  readonly seen: Seen
+export interface KeyContext {
+  readonly seen: VersionVector
   readonly stamp: number
 }
 
@@ -42,15 +42,15 @@ export interface Task {
   /**
    * For a write that merges siblings: their combined context and the id of the read that returned them. Otherwise null.
    */
-  readonly merges: { readonly known: Known; readonly read: number } | null
+  readonly merges: { readonly known: KeyContext; readonly read: number } | null
 }
 
 /** Details of a successful operation, recorded for the observer. */
 export interface Answer {
   readonly operation: number
-  readonly backing: Backing
+  readonly backing: QuorumInfo
   /** The quorum that answered the context read before a write. Null if there was no such read. */
-  readonly asked: Backing | null
+  readonly asked: QuorumInfo | null
   /** The versions that were read or written. */
   readonly versions: readonly Version[]
   /** For a read: the number of replicas confirmed to store the result. */
@@ -67,7 +67,7 @@ export interface ClientMemory {
   /** The current operation's id in the history, or -1 if idle. */
   operation: number
   /** For a write in progress: the quorum that answered its context read, and the version being put. */
-  asked: Backing | null
+  asked: QuorumInfo | null
   version: Version | null
   /** The id of the last completed operation (-1 if none), and its details if it succeeded. */
   finished: number
@@ -75,7 +75,7 @@ export interface ClientMemory {
   queue: Task[]
   coordinator: NodeId
   /** The client's causal context for each key, including its own writes. */
-  known: Record<string, Known>
+  known: Record<string, KeyContext>
   /** Counter for generating unique workload values. */
   made: number
 }
@@ -85,7 +85,7 @@ type ClientCtx = Ctx<ClientDisk>
 
 /** The result recorded in the history for a refused request, to distinguish it from a timeout. */
 export const REFUSED = 'refused'
-const NOTHING: Known = { seen: {}, stamp: 0 }
+const EMPTY_CONTEXT: KeyContext = { seen: {}, stamp: 0 }
 
 export const client: Process<ClientDisk, ClientMemory> = {
   name: 'client',
@@ -94,7 +94,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
 
   boot(_disk, ctx) {
     const nowUs = ctx.now()
-    think(ctx)
+    scheduleNextOperation(ctx)
     const nodes = ctx.nearest('replica')
     return {
       session: nowUs === 0 ? ctx.id : `${ctx.id}@${nowUs}`,
@@ -121,7 +121,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
   },
 
   onTimer(state, timer, ctx) {
-    if (timer === 'answer') onSilence(state, ctx)
+    if (timer === 'answer') onReplyTimeout(state, ctx)
     if (timer === 'workload') onWorkloadTimer(state, ctx)
   },
 
@@ -129,7 +129,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
     if (ctx.group('replica').some((node) => node === order.to)) state.memory.coordinator = String(order.to)
-    accept(state, task, ctx)
+    startOrQueue(state, task, ctx)
   },
 }
 
@@ -142,11 +142,11 @@ function taskOf({ name, key = '', value = null, level = 'default' }: Order): Tas
 }
 
 /** Starts the task, or queues it if another one is in progress. */
-function accept(state: State, task: Task, ctx: ClientCtx): void {
+function startOrQueue(state: State, task: Task, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return begin(state, task, ctx)
   memory.queue.push(task)
-  ctx.note('queued', task.op, task.key, textOf(task.value))
+  ctx.note('queued', task.op, task.key, valueText(task.value))
 }
 
 function begin(state: State, task: Task, ctx: ClientCtx): void {
@@ -158,16 +158,16 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   memory.version = null
   memory.operation = ctx.invoke({ f: op, key, value, ...(level === 'default' ? {} : { level }) })
   if (ctx.settings.anyCoordinator) drawCoordinator(state, ctx)
-  ctx.note('invoked', op, key, textOf(value), memory.coordinator)
+  ctx.note('invoked', op, key, valueText(value), memory.coordinator)
   ctx.setTimer('answer', ctx.settings.clientTimeoutUs)
   if (op === 'read') return get(state, 'reading', ctx)
   if (merges !== null) return put(state, merges.known, ctx)
-  if (isByClock(ctx)) return put(state, NOTHING, ctx)
+  if (usesWallClock(ctx)) return put(state, EMPTY_CONTEXT, ctx)
   get(state, 'asking', ctx)
 }
 
 /** Whether last write wins uses wall-clock timestamps, in which case a write needs no context read. */
-function isByClock(ctx: ClientCtx): boolean {
+function usesWallClock(ctx: ClientCtx): boolean {
   return ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
 }
 
@@ -184,34 +184,34 @@ function get({ memory }: State, stage: 'reading' | 'asking', ctx: ClientCtx): vo
 }
 
 /** §4.4: the new version records which versions its writer has seen. */
-function put({ memory }: State, found: Known, ctx: ClientCtx): void {
+function put({ memory }: State, found: KeyContext, ctx: ClientCtx): void {
   const { key, level, value } = memory.task!
   const { session, serial } = memory
-  const own = knownOf(memory, key)
-  const seen = ctx.broken.forgetsContext === true ? {} : seenIn([found, own])
+  const own = keyContextOf(memory, key)
+  const seen = ctx.broken.forgetsContext === true ? {} : mergeVectors([found, own])
   const stamp = Math.max(found.stamp, own.stamp) + 1
-  const version = versionOf({
+  const version = freezeVersion({
     value,
     writer: session,
     n: serial,
     stamp,
     seen: { ...seen, [session]: serial },
   })
-  learn(memory, key, [version])
+  updateKeyContext(memory, key, [version])
   memory.stage = 'putting'
   memory.version = version
-  const shows = textOf(value)
+  const shows = valueText(value)
   ctx.send(memory.coordinator, { type: 'Put', serial, key, level, shows, stamp, writer: session, version })
 }
 
-function knownOf({ known }: ClientMemory, key: string): Known {
-  return Object.hasOwn(known, key) ? known[key]! : NOTHING
+function keyContextOf({ known }: ClientMemory, key: string): KeyContext {
+  return Object.hasOwn(known, key) ? known[key]! : EMPTY_CONTEXT
 }
 
-function learn(memory: ClientMemory, key: string, versions: readonly Version[]): void {
-  const own = knownOf(memory, key)
+function updateKeyContext(memory: ClientMemory, key: string, versions: readonly Version[]): void {
+  const own = keyContextOf(memory, key)
   memory.known[key] = {
-    seen: seenIn([own, ...versions]),
+    seen: mergeVectors([own, ...versions]),
     stamp: Math.max(own.stamp, highestStamp(versions)),
   }
 }
@@ -223,18 +223,18 @@ function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): vo
   if (m.serial !== memory.serial || memory.stage !== (m.isAsk ? 'asking' : 'reading'))
     return ctx.note('replyIgnored', from)
   if (m.status === 'REFUSED') return fail(state, from, m, ctx)
-  learn(memory, m.key, m.versions)
+  updateKeyContext(memory, m.key, m.versions)
   const { task } = memory
   if (m.isAsk) {
-    memory.asked = backingOf(m)
-    ctx.note('asked', m.key, m.shows, textOf(task!.value))
-    return put(state, knownOf(memory, m.key), ctx)
+    memory.asked = quorumInfoOf(m)
+    ctx.note('asked', m.key, m.shows, valueText(task!.value))
+    return put(state, keyContextOf(memory, m.key), ctx)
   }
   const result = resultOf(m.versions, ctx.settings.conflicts)
   ctx.note(
     m.versions.length === 0 ? 'foundNothing' : 'readDone',
     m.key,
-    result === null ? 'nothing' : textOf(result),
+    result === null ? 'nothing' : valueText(result),
     from,
   )
   const read = memory.operation
@@ -242,29 +242,29 @@ function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): vo
     state,
     'ok',
     result,
-    { backing: backingOf(m), versions: m.versions, stores: m.stores, asked: null },
+    { backing: quorumInfoOf(m), versions: m.versions, stores: m.stores, asked: null },
     ctx,
   )
   if (ctx.settings.conflicts === 'client' && m.versions.length > 1)
-    mergeThem(state, task!, m.versions, read, ctx)
+    writeMergedSiblings(state, task!, m.versions, read, ctx)
 }
 
 function onPutReply(state: State, from: NodeId, m: PutReply, ctx: ClientCtx): void {
   const { memory } = state
   if (m.serial !== memory.serial || memory.stage !== 'putting') return ctx.note('replyIgnored', from)
   if (m.status === 'REFUSED') return fail(state, from, m, ctx)
-  const version = versionOf({ ...memory.version!, stamp: m.stamp })
-  learn(memory, m.key, [version])
-  ctx.note('writeDone', m.key, textOf(version.value), from)
-  end(state, 'ok', null, { backing: backingOf(m), versions: [version], stores: 0, asked: memory.asked }, ctx)
+  const version = freezeVersion({ ...memory.version!, stamp: m.stamp })
+  updateKeyContext(memory, m.key, [version])
+  ctx.note('writeDone', m.key, valueText(version.value), from)
+  end(state, 'ok', null, { backing: quorumInfoOf(m), versions: [version], stores: 0, asked: memory.asked }, ctx)
 }
 
-function backingOf({ status, copies, need, isSloppy }: Backing): Backing {
+function quorumInfoOf({ status, copies, need, isSloppy }: QuorumInfo): QuorumInfo {
   return Object.freeze({ status, copies, need, isSloppy })
 }
 
 /** A client that has read siblings has seen all of them, so it can write their merged value to supersede them. */
-function mergeThem(
+function writeMergedSiblings(
   state: State,
   { key, level }: Task,
   versions: readonly Version[],
@@ -272,8 +272,8 @@ function mergeThem(
   ctx: ClientCtx,
 ): void {
   const value = mergedValue(versions.map((version) => version.value))
-  ctx.note('merges', key, versions.length, textOf(value))
-  const known = { seen: seenIn(versions), stamp: highestStamp(versions) }
+  ctx.note('merges', key, versions.length, valueText(value))
+  const known = { seen: mergeVectors(versions), stamp: highestStamp(versions) }
   const task: Task = { op: 'write', key, value, level, merges: { known, read } }
   if (state.memory.task === null) begin(state, task, ctx)
   else state.memory.queue.unshift(task)
@@ -282,13 +282,13 @@ function mergeThem(
 // Completion.
 
 /** A refusal before the Put is a definite failure. After the Put, the write may or may not have taken effect. */
-function fail(state: State, from: NodeId, { need, copies }: Backing, ctx: ClientCtx): void {
+function fail(state: State, from: NodeId, { need, copies }: QuorumInfo, ctx: ClientCtx): void {
   const outcome = state.memory.stage === 'putting' ? 'unknown' : 'fail'
   ctx.note('refused', from, need, copies, outcome)
   end(state, outcome, REFUSED, null, ctx)
 }
 
-function onSilence(state: State, ctx: ClientCtx): void {
+function onReplyTimeout(state: State, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return
   const outcome = memory.stage === 'putting' ? 'unknown' : 'fail'
@@ -321,9 +321,9 @@ function onWorkloadTimer(state: State, ctx: ClientCtx): void {
   const { key, isRead } = drawOperation(ctx)
   const task = { key, level: drawLevel(ctx), merges: null } as const
   if (state.memory.task !== null) ctx.note('stillBusy')
-  else if (isRead) accept(state, { ...task, op: 'read', value: null }, ctx)
-  else accept(state, { ...task, op: 'write', value: freshValue(state, ctx) }, ctx)
-  think(ctx)
+  else if (isRead) startOrQueue(state, { ...task, op: 'read', value: null }, ctx)
+  else startOrQueue(state, { ...task, op: 'write', value: freshValue(state, ctx) }, ctx)
+  scheduleNextOperation(ctx)
 }
 
 function drawLevel(ctx: ClientCtx): Level {
@@ -333,5 +333,5 @@ function drawLevel(ctx: ClientCtx): Level {
 
 function freshValue({ memory }: State, ctx: ClientCtx): number {
   memory.made++
-  return ownValue(memory.made, ctx)
+  return uniqueWriteValue(memory.made, ctx)
 }

@@ -10,41 +10,41 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Get, Put, ReadReply, WriteReply } from './messages.ts'
 import { repair } from './repair.ts'
 import { replyToGet, replyToPut } from './replies.ts'
-import { forget, remember } from './requests.ts'
-import { homeOf, type Needs, needsIn, type QuorumCtx, type Request, type State } from './state.ts'
+import { removeRequest, addRequest } from './requests.ts'
+import { homeOf, type QuorumSizes, quorumSizesIn, type QuorumCtx, type Request, type State } from './state.ts'
 import { readLocally } from './store.ts'
-import { isEnough, isFull, readsNeeded, readsOf, writesOf } from './tally.ts'
-import { hasAll, merged, NO_VERSIONS, type Version } from './versions.ts'
+import { hasQuorum, hasHomeQuorum, readsNeeded, tallyReads, tallyWrites } from './tally.ts'
+import { hasAll, mergeVersions, NO_VERSIONS, type Version } from './versions.ts'
 import { sendWrites } from './writes.ts'
 
-type Asked = Get | Put
+type ClientRequest = Get | Put
 
 export function onGet(state: State, client: NodeId, m: Get, ctx: QuorumCtx): void {
   const request = begin(state, client, m, ctx)
-  ctx.note('coordinatesGet', client, m.key, needsIn(ctx, m.level).r, request.asked.length)
+  ctx.note('coordinatesGet', client, m.key, quorumSizesIn(ctx, m.level).r, request.asked.length)
   for (const node of request.asked)
     if (node !== ctx.id) ctx.send(node, { type: 'Read', request: request.id, key: m.key })
-  if (request.asked.includes(ctx.id)) hear(state, request, ctx.id, readLocally(state, m.key, ctx), ctx)
+  if (request.asked.includes(ctx.id)) recordReadReply(state, request, ctx.id, readLocally(state, m.key, ctx), ctx)
 }
 
 export function onPut(state: State, client: NodeId, m: Put, ctx: QuorumCtx): void {
   const request = begin(state, client, m, ctx)
-  request.versions = Object.freeze([stamped(m.version, ctx)])
+  request.versions = Object.freeze([withWallClockStamp(m.version, ctx)])
   request.stage = 'writing'
-  ctx.note('coordinatesPut', client, m.key, needsIn(ctx, m.level).w, m.shows)
+  ctx.note('coordinatesPut', client, m.key, quorumSizesIn(ctx, m.level).w, m.shows)
   sendWrites(state, request, request.asked, 'put', ctx)
   advance(state, request, ctx)
 }
 
 /** With wall-clock last write wins, stamps the version with the coordinator's clock. Otherwise returns it unchanged. */
-function stamped(version: Version, ctx: QuorumCtx): Version {
+function withWallClockStamp(version: Version, ctx: QuorumCtx): Version {
   const isByClock = ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
   return isByClock ? Object.freeze({ ...version, stamp: ctx.wallNow() }) : version
 }
 
-function begin(state: State, client: NodeId, m: Asked, ctx: QuorumCtx): Request {
+function begin(state: State, client: NodeId, m: ClientRequest, ctx: QuorumCtx): Request {
   const home = homeOf(ctx, m.key)
-  const needs = needsIn(ctx, m.level)
+  const needs = quorumSizesIn(ctx, m.level)
   const request: Request = {
     id: state.memory.nextId++,
     kind: m.type === 'Get' ? 'get' : 'put',
@@ -54,7 +54,7 @@ function begin(state: State, client: NodeId, m: Asked, ctx: QuorumCtx): Request 
     level: m.level,
     isAsk: m.type === 'Get' && m.isAsk,
     home,
-    asked: ctx.settings.asks === 'all' ? home : drawn(home, m.type === 'Get' ? needs.r : needs.w, ctx),
+    asked: ctx.settings.asks === 'all' ? home : pickRandomNodes(home, m.type === 'Get' ? needs.r : needs.w, ctx),
     startedUs: ctx.now(),
     stage: 'reading',
     versions: NO_VERSIONS,
@@ -65,12 +65,12 @@ function begin(state: State, client: NodeId, m: Asked, ctx: QuorumCtx): Request 
     hasStandIns: false,
     isSloppy: false,
   }
-  remember(state, request, ctx)
+  addRequest(state, request, ctx)
   return request
 }
 
 /** Picks `count` distinct nodes at random. */
-function drawn(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonly NodeId[] {
+function pickRandomNodes(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonly NodeId[] {
   const left = [...nodes]
   return Array.from(
     { length: count },
@@ -83,11 +83,11 @@ function drawn(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonl
 export function onReadReply(state: State, from: NodeId, m: ReadReply, ctx: QuorumCtx): void {
   const request = state.memory.requests.find(({ id }) => id === m.request)
   if (request === undefined) return ctx.note('tooLate', from, m.key)
-  if (!Object.hasOwn(request.heard, from)) hear(state, request, from, m.versions, ctx)
+  if (!Object.hasOwn(request.heard, from)) recordReadReply(state, request, from, m.versions, ctx)
 }
 
 /** Records a node's reply to a read, and advances the request. */
-export function hear(
+export function recordReadReply(
   state: State,
   request: Request,
   node: NodeId,
@@ -96,7 +96,7 @@ export function hear(
 ): void {
   const { conflicts } = ctx.settings
   request.heard[node] = versions
-  request.newest = merged(request.newest, versions, conflicts)
+  request.newest = mergeVersions(request.newest, versions, conflicts)
   if (request.stage === 'reading') request.versions = request.newest
   if (
     request.stage === 'writing' &&
@@ -120,48 +120,48 @@ export function onWriteReply(state: State, from: NodeId, m: WriteReply, ctx: Quo
 
 /** Moves the request through as many stages as the replies so far allow. */
 export function advance(state: State, request: Request, ctx: QuorumCtx): void {
-  const needs = needsIn(ctx, request.level)
-  if (request.stage === 'reading' && isEnough(readsOf(request), readsNeeded(needs, ctx), needs, ctx))
+  const needs = quorumSizesIn(ctx, request.level)
+  if (request.stage === 'reading' && hasQuorum(tallyReads(request), readsNeeded(needs, ctx), needs, ctx))
     finishReading(state, request, needs, ctx)
-  if (request.stage === 'writing' && isEnough(writesOf(request), needs.w, needs, ctx)) {
-    if (!isFull(writesOf(request), needs.w, ctx)) request.isSloppy = true
+  if (request.stage === 'writing' && hasQuorum(tallyWrites(request), needs.w, needs, ctx)) {
+    if (!hasHomeQuorum(tallyWrites(request), needs.w, ctx)) request.isSloppy = true
     finish(request, needs, ctx)
   }
-  if (request.stage === 'done') tidyUp(state, request, ctx)
+  if (request.stage === 'done') repairAndCleanUp(state, request, ctx)
 }
 
 /**
  * Called when R replicas have replied. A context read is then complete. With write-back, a read first ensures that W
  * replicas store its result.
  */
-function finishReading(state: State, request: Request, needs: Needs, ctx: QuorumCtx): void {
+function finishReading(state: State, request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { conflicts, writeBack } = ctx.settings
   // The result comes from the replies received so far, so later replies cannot make this a full quorum.
-  if (!isFull(readsOf(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
+  if (!hasHomeQuorum(tallyReads(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
   if (request.isAsk || !writeBack) return finish(request, needs, ctx)
   for (const node of request.home) {
     const has = request.heard[node]
     if (has !== undefined && hasAll(has, request.versions, conflicts)) request.stored[node] = true
   }
   request.stage = 'writing'
-  if (writesOf(request).home >= needs.w) return
+  if (tallyWrites(request).home >= needs.w) return
   if (ctx.broken.unawaitedWriteBack !== true)
-    ctx.note('writesBack', request.key, request.client, writesOf(request).home, needs.w)
+    ctx.note('writesBack', request.key, request.client, tallyWrites(request).home, needs.w)
   sendWrites(state, request, request.home, 'writeBack', ctx)
   if (ctx.broken.unawaitedWriteBack === true) finish(request, needs, ctx)
 }
 
 /** Marks the request as done and replies to the client. */
-export function finish(request: Request, needs: Needs, ctx: QuorumCtx): void {
+export function finish(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   request.stage = 'done'
   if (request.kind === 'get') replyToGet(request, needs, ctx)
   else replyToPut(request, needs, ctx)
 }
 
 /** Repairs stale replicas after a read, and removes the request once every contacted replica has replied. */
-function tidyUp(state: State, request: Request, ctx: QuorumCtx): void {
+function repairAndCleanUp(state: State, request: Request, ctx: QuorumCtx): void {
   if (request.kind === 'get') repair(state, request, ctx)
   const { asked, heard, stored } = request
   const isOver = asked.every((node) => Object.hasOwn(request.kind === 'get' ? heard : stored, node))
-  if (isOver) forget(state, request, ctx)
+  if (isOver) removeRequest(state, request, ctx)
 }

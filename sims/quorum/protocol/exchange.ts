@@ -13,7 +13,7 @@ import { hasAll } from './versions.ts'
  * Starts the anti-entropy timer unless it is already running or disabled. The interval is jittered so that nodes do not
  * run in lockstep.
  */
-export function windExchange({ memory }: State, ctx: QuorumCtx): void {
+export function armExchangeTimer({ memory }: State, ctx: QuorumCtx): void {
   const { exchangeEveryUs } = ctx.settings
   if (exchangeEveryUs === 0 || memory.isExchanging) return
   memory.isExchanging = true
@@ -23,17 +23,17 @@ export function windExchange({ memory }: State, ctx: QuorumCtx): void {
 export function onExchangeTimer(state: State, ctx: QuorumCtx): void {
   const { memory } = state
   memory.isExchanging = false
-  windExchange(state, ctx)
-  const partners = ctx.peers.filter((peer) => Object.keys(sharedWith(state, peer, ctx)).length > 0)
+  armExchangeTimer(state, ctx)
+  const partners = ctx.peers.filter((peer) => Object.keys(dataSharedWith(state, peer, ctx)).length > 0)
   if (!memory.isExchanging || partners.length === 0) return
   memory.partner = (memory.partner + 1) % partners.length
   const partner = partners[memory.partner]!
   ctx.note('compares', partner)
-  sendHashes(sharedWith(state, partner, ctx), '', partner, ctx)
+  sendHashes(dataSharedWith(state, partner, ctx), '', partner, ctx)
 }
 
 /** This node's data for the keys that both it and `other` replicate. */
-function sharedWith({ disk }: State, other: NodeId, ctx: QuorumCtx): Data {
+function dataSharedWith({ disk }: State, other: NodeId, ctx: QuorumCtx): Data {
   return Object.fromEntries(
     Object.entries(disk.data).filter(([key]) => {
       const home = homeOf(ctx, key)
@@ -54,7 +54,7 @@ function sendHashes(data: Data, path: string, to: NodeId, ctx: QuorumCtx): void 
 
 /** Descends into the subtrees whose hashes differ. At a leaf, sends this node's entries. */
 export function onCompare(state: State, from: NodeId, m: Compare, ctx: QuorumCtx): void {
-  const data = sharedWith(state, from, ctx)
+  const data = dataSharedWith(state, from, ctx)
   const own = hashesOf(data, m.path, ctx)
   const different = childrenOf(m.path).filter((_, i) => own[i] !== m.hashes[i])
   if (m.path === '') ctx.note(different.length === 0 ? 'treesAgree' : 'treesDiffer', from, different.length)
@@ -75,7 +75,7 @@ export function onExchange(state: State, from: NodeId, m: Exchange, ctx: QuorumC
   persist(ctx)
   if (m.isBack) return
   const theirs: Data = Object.fromEntries(m.entries.map(({ key, versions }) => [key, versions]))
-  const data = sharedWith(state, from, ctx)
+  const data = dataSharedWith(state, from, ctx)
   const { conflicts } = ctx.settings
   const lacks = keysUnder(data, m.path).some(
     (key) => !hasAll(versionsAt({ data: theirs, hints: [] }, key), data[key]!, conflicts),

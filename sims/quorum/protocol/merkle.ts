@@ -6,7 +6,7 @@ import { hashOf } from './ring.ts'
 import type { Version } from './versions.ts'
 
 const DIGITS = [0, 1, 2, 3]
-const FAN = DIGITS.length
+const FAN_OUT = DIGITS.length
 const DEPTH = 2
 
 export type Data = Readonly<Record<string, readonly Version[]>>
@@ -23,7 +23,7 @@ export function childrenOf(path: string): readonly string[] {
 /** The path of the key's leaf. "31" is child 1 of the root's child 3. */
 function leafOf(key: string): string {
   const hash = hashOf(key)
-  return `${Math.floor(hash / FAN) % FAN}${hash % FAN}`
+  return `${Math.floor(hash / FAN_OUT) % FAN_OUT}${hash % FAN_OUT}`
 }
 
 export function keysUnder(data: Data, path: string): readonly string[] {
@@ -50,13 +50,13 @@ export function hashesUnder(
 /** Hashes a key and its versions. Fingerprints are summed, so those of similar keys must be uncorrelated. */
 export function fingerprintOf(key: string, versions: readonly Version[]): number {
   return versions.reduce(
-    (hash, { writer, n, stamp }) => spread(hash ^ hashOf(`${writer}:${n}:${stamp}`)),
-    spread(hashOf(key)),
+    (hash, { writer, n, stamp }) => mixBits(hash ^ hashOf(`${writer}:${n}:${stamp}`)),
+    mixBits(hashOf(key)),
   )
 }
 
 /** The MurmurHash3 finalizer: each input bit affects about half of the output bits. */
-function spread(hash: number): number {
+function mixBits(hash: number): number {
   const first = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35)
   return (second ^ (second >>> 16)) >>> 0

@@ -13,7 +13,7 @@ export const LEVELS = ['default', 'any', 'one', 'quorum', 'all'] as const
 export type Level = (typeof LEVELS)[number]
 
 /** A scalar summary of a list of versions, for display. */
-export interface Glimpse {
+export interface VersionSummary {
   /** "7", "1 | 2", "nothing" */
   readonly shows: string
   /** The timestamp and writer of the newest version; 0 and "" if there is none. */
@@ -32,7 +32,7 @@ export interface Get {
 }
 
 /** Describes the quorum behind a reply, for the client and the observer. */
-export interface Backing {
+export interface QuorumInfo {
   readonly status: 'OK' | 'REFUSED'
   /** The operation required `need` replies from `copies` replicas. */
   readonly copies: number
@@ -41,7 +41,7 @@ export interface Backing {
   readonly isSloppy: boolean
 }
 
-export interface GetReply extends Glimpse, Backing {
+export interface GetReply extends VersionSummary, QuorumInfo {
   readonly type: 'GetReply'
   readonly serial: number
   readonly key: string
@@ -51,7 +51,7 @@ export interface GetReply extends Glimpse, Backing {
   readonly versions: readonly Version[]
 }
 
-export interface Put extends Glimpse {
+export interface Put extends VersionSummary {
   readonly type: 'Put'
   readonly serial: number
   readonly key: string
@@ -59,7 +59,7 @@ export interface Put extends Glimpse {
   readonly version: Version
 }
 
-export interface PutReply extends Backing {
+export interface PutReply extends QuorumInfo {
   readonly type: 'PutReply'
   readonly serial: number
   readonly key: string
@@ -75,7 +75,7 @@ export interface Read {
 }
 
 /** S in the WARS model: a node's response to a read. */
-export interface ReadReply extends Glimpse {
+export interface ReadReply extends VersionSummary {
   readonly type: 'ReadReply'
   readonly request: number
   readonly key: string
@@ -83,14 +83,14 @@ export interface ReadReply extends Glimpse {
 }
 
 /** The reason for a Write: a client's write, a read's write-back, read repair or hinted handoff. */
-export type Why = 'put' | 'writeBack' | 'repair' | 'handoff'
+export type WriteReason = 'put' | 'writeBack' | 'repair' | 'handoff'
 
 /** W in the WARS model: sends versions for a node to store. */
-export interface Write extends Glimpse {
+export interface Write extends VersionSummary {
   readonly type: 'Write'
   readonly request: number
   readonly key: string
-  readonly why: Why
+  readonly why: WriteReason
   /** The intended replica if the receiver is a fallback node, otherwise null. */
   readonly hintFor: NodeId | null
   readonly versions: readonly Version[]
@@ -101,7 +101,7 @@ export interface WriteReply {
   readonly type: 'WriteReply'
   readonly request: number
   readonly key: string
-  readonly why: Why
+  readonly why: WriteReason
   readonly hintFor: NodeId | null
 }
 

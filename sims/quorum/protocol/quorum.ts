@@ -26,9 +26,9 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import { onGet, onPut, onReadReply, onWriteReply } from './coordinate.ts'
-import { onCompare, onExchange, onExchangeTimer, windExchange } from './exchange.ts'
+import { onCompare, onExchange, onExchangeTimer, armExchangeTimer } from './exchange.ts'
 import type { QuorumMessage } from './messages.ts'
-import { onPatienceTimer } from './silence.ts'
+import { onRequestTimer } from './silence.ts'
 import type { Disk, Memory, QuorumCtx, State } from './state.ts'
 import { HANDOFF_EVERY_US, onHandedOff, onHandoffTimer, onRead, onWrite } from './store.ts'
 
@@ -42,18 +42,18 @@ export const replica: Process<Disk, Memory> = {
     if (nowUs > 0) ctx.note('restarted', Object.keys(disk.data).length, disk.hints.length)
     if (disk.hints.length > 0) ctx.setTimer('handoff', HANDOFF_EVERY_US)
     const memory: Memory = { nextId: nowUs + 1, requests: [], partner: -1, isExchanging: false }
-    windExchange({ disk, memory }, ctx)
+    armExchangeTimer({ disk, memory }, ctx)
     return memory
   },
 
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
-    windExchange(state, ctx)
+    armExchangeTimer(state, ctx)
     ctx.sync() // also flush writes that no reply is waiting for
   },
 
   onTimer(state, timer, ctx) {
-    if (timer === 'patience') onPatienceTimer(state, ctx)
+    if (timer === 'patience') onRequestTimer(state, ctx)
     if (timer === 'handoff') onHandoffTimer(state, ctx)
     if (timer === 'exchange') onExchangeTimer(state, ctx)
     ctx.sync()

@@ -1,7 +1,7 @@
 // Read repair (§5): after replying to the client, the coordinator sends the newest versions to each replica that
 // returned stale ones.
 
-import { glimpse, type QuorumCtx, type Request, type State, versionsAt } from './state.ts'
+import { summarizeVersions, type QuorumCtx, type Request, type State, versionsAt } from './state.ts'
 import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 import { sendWrite } from './writes.ts'
@@ -17,7 +17,7 @@ export function repair(state: State, request: Request, ctx: QuorumCtx): void {
     heard[node] = newest
     if (node === ctx.id) store(state, key, newest, 'repair', ctx.id, ctx)
     else {
-      ctx.note('repairs', node, key, glimpse(has).shows, glimpse(newest).shows)
+      ctx.note('repairs', node, key, summarizeVersions(has).shows, summarizeVersions(newest).shows)
       sendWrite(request, node, newest, 'repair', null, ctx)
     }
   }

@@ -1,38 +1,38 @@
 // Replies from a coordinator to its client, including the quorum size and whether the quorum was sloppy.
 
-import type { Backing } from './messages.ts'
-import { glimpse, type Needs, type QuorumCtx, type Request } from './state.ts'
+import type { QuorumInfo } from './messages.ts'
+import { summarizeVersions, type QuorumSizes, type QuorumCtx, type Request } from './state.ts'
 import { NO_VERSIONS } from './versions.ts'
 
-export function replyToGet(request: Request, needs: Needs, ctx: QuorumCtx): void {
+export function replyToGet(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { client, serial, key, isAsk, isSloppy, versions } = request
-  const { shows } = glimpse(versions)
+  const { shows } = summarizeVersions(versions)
   ctx.note(isSloppy ? 'answersSloppily' : 'answers', client, key, shows)
   ctx.send(client, {
     type: 'GetReply',
     serial,
     key,
     isAsk,
-    ...backing(needs, needs.r, isSloppy),
+    ...okQuorumInfo(needs, needs.r, isSloppy),
     stores: !isAsk && ctx.settings.writeBack ? needs.w : 0,
-    ...glimpse(versions),
+    ...summarizeVersions(versions),
     versions,
   })
 }
 
-export function replyToPut(request: Request, needs: Needs, ctx: QuorumCtx): void {
+export function replyToPut(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { client, serial, key, isSloppy, versions } = request
-  const { shows, stamp } = glimpse(versions)
+  const { shows, stamp } = summarizeVersions(versions)
   ctx.note(isSloppy ? 'takesSloppily' : 'takes', client, key, shows, needs.w)
-  ctx.send(client, { type: 'PutReply', serial, key, ...backing(needs, needs.w, isSloppy), stamp })
+  ctx.send(client, { type: 'PutReply', serial, key, ...okQuorumInfo(needs, needs.w, isSloppy), stamp })
 }
 
-function backing({ copies }: Needs, need: number, isSloppy: boolean): Backing {
+function okQuorumInfo({ copies }: QuorumSizes, need: number, isSloppy: boolean): QuorumInfo {
   return { status: 'OK', copies, need, isSloppy }
 }
 
 /** Rejects the request because too few home replicas replied. */
-export function refuse(request: Request, needs: Needs, ctx: QuorumCtx): void {
+export function refuse(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { client, serial, key, isAsk, kind, heard, stored, stage } = request
   const isReading = stage === 'reading'
   const need = isReading ? needs.r : needs.w
@@ -46,7 +46,7 @@ export function refuse(request: Request, needs: Needs, ctx: QuorumCtx): void {
     isAsk,
     ...refusal,
     stores: 0,
-    ...glimpse(NO_VERSIONS),
+    ...summarizeVersions(NO_VERSIONS),
     versions: NO_VERSIONS,
   })
 }

@@ -2,12 +2,12 @@
 
 import type { QuorumCtx, Request, State } from './state.ts'
 
-export function remember({ memory }: State, request: Request, ctx: QuorumCtx): void {
+export function addRequest({ memory }: State, request: Request, ctx: QuorumCtx): void {
   memory.requests.push(request)
-  if (memory.requests.length === 1) armPatience(memory.requests, ctx)
+  if (memory.requests.length === 1) armRequestTimer(memory.requests, ctx)
 }
 
-export function forget({ memory }: State, request: Request, ctx: QuorumCtx): void {
+export function removeRequest({ memory }: State, request: Request, ctx: QuorumCtx): void {
   memory.requests = memory.requests.filter((each) => each !== request)
   if (memory.requests.length === 0) ctx.clearTimer('patience')
 }
@@ -18,7 +18,7 @@ export function nextStepUs({ startedUs, hasStandIns }: Request, ctx: QuorumCtx):
   return startedUs + (hasStandIns ? giveUpAfterUs : Math.min(handoffAfterUs, giveUpAfterUs))
 }
 
-export function armPatience(requests: readonly Request[], ctx: QuorumCtx): void {
+export function armRequestTimer(requests: readonly Request[], ctx: QuorumCtx): void {
   const nextUs = Math.min(...requests.map((request) => nextStepUs(request, ctx)))
   ctx.setTimer('patience', Math.max(1, nextUs - ctx.now()))
 }

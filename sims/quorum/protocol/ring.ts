@@ -13,17 +13,17 @@ export function hashOf(text: string): number {
 /**
  * The ring, rotated to start at the key's position. The first N nodes are its home replicas and the rest are fallbacks.
  */
-function fromPlace(ring: readonly NodeId[], key: string): readonly NodeId[] {
+function ringFromKey(ring: readonly NodeId[], key: string): readonly NodeId[] {
   const place = hashOf(key) % ring.length
   return ring.map((_, i) => ring[(place + i) % ring.length]!)
 }
 
 /** §4.3: the key's home replicas. */
 export function preferenceList(ring: readonly NodeId[], key: string, copies: number): readonly NodeId[] {
-  return fromPlace(ring, key).slice(0, copies)
+  return ringFromKey(ring, key).slice(0, copies)
 }
 
 /** §4.6: the key's fallback nodes, in order of preference. */
-export function standInsFor(ring: readonly NodeId[], key: string, copies: number): readonly NodeId[] {
-  return fromPlace(ring, key).slice(copies)
+export function fallbackNodesFor(ring: readonly NodeId[], key: string, copies: number): readonly NodeId[] {
+  return ringFromKey(ring, key).slice(copies)
 }

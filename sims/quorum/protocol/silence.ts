@@ -3,84 +3,84 @@
 // availability.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { advance, finish, hear } from './coordinate.ts'
+import { advance, finish, recordReadReply } from './coordinate.ts'
 import { refuse } from './replies.ts'
-import { armPatience, forget, nextStepUs } from './requests.ts'
-import { needsIn, persist, type QuorumCtx, type Request, type State, standInsOf } from './state.ts'
-import { keepHint, readLocally } from './store.ts'
-import { readsOf, writesOf } from './tally.ts'
+import { armRequestTimer, removeRequest, nextStepUs } from './requests.ts'
+import { quorumSizesIn, persist, type QuorumCtx, type Request, type State, fallbackNodesOf } from './state.ts'
+import { storeHint, readLocally } from './store.ts'
+import { tallyReads, tallyWrites } from './tally.ts'
 import { sendHint, sendWrites } from './writes.ts'
 
-export function onPatienceTimer(state: State, ctx: QuorumCtx): void {
+export function onRequestTimer(state: State, ctx: QuorumCtx): void {
   const isDue = (request: Request) => nextStepUs(request, ctx) <= ctx.now()
   const due = state.memory.requests.filter(isDue)
-  for (const request of due) if (!request.hasStandIns) callStandIns(state, request, ctx)
+  for (const request of due) if (!request.hasStandIns) tryFallbackNodes(state, request, ctx)
   for (const request of state.memory.requests.filter(isDue)) giveUp(state, request, ctx)
-  if (state.memory.requests.length > 0) armPatience(state.memory.requests, ctx)
+  if (state.memory.requests.length > 0) armRequestTimer(state.memory.requests, ctx)
 }
 
 /** Sends the request to the next nodes on the ring, in place of the home replicas that have not replied. */
-function callStandIns(state: State, request: Request, ctx: QuorumCtx): void {
+function tryFallbackNodes(state: State, request: Request, ctx: QuorumCtx): void {
   request.hasStandIns = true
   if (!ctx.settings.hints) return
   const { asked, heard, stored } = request
-  const standIns = standInsOf(ctx, request.key)
+  const standIns = fallbackNodesOf(ctx, request.key)
   const answered = request.kind === 'put' ? stored : heard
   const silent = asked.filter((node) => !Object.hasOwn(answered, node)).slice(0, standIns.length)
   for (const [i, owner] of silent.entries()) {
     if (request.kind === 'put') sendHint(state, request, owner, standIns[i]!, ctx)
     else if (request.stage === 'reading' && mayBeSloppy(request, ctx))
-      askStandIn(state, request, standIns[i]!, ctx)
+      readFromFallback(state, request, standIns[i]!, ctx)
   }
   advance(state, request, ctx)
 }
 
 /** Whether replies from fallback nodes count. They do not for strict operations. */
 function mayBeSloppy({ level }: Request, ctx: QuorumCtx): boolean {
-  return !needsIn(ctx, level).isStrict || ctx.broken.countsStandIns === true
+  return !quorumSizesIn(ctx, level).isStrict || ctx.broken.countsStandIns === true
 }
 
-function askStandIn(state: State, request: Request, node: NodeId, ctx: QuorumCtx): void {
+function readFromFallback(state: State, request: Request, node: NodeId, ctx: QuorumCtx): void {
   ctx.note('asksStandIn', node, request.key)
-  if (node === ctx.id) hear(state, request, node, readLocally(state, request.key, ctx), ctx)
+  if (node === ctx.id) recordReadReply(state, request, node, readLocally(state, request.key, ctx), ctx)
   else ctx.send(node, { type: 'Read', request: request.id, key: request.key })
 }
 
 /** Handles the final timeout: rejects an unfinished request or completes it as sloppy, and removes it. */
 function giveUp(state: State, request: Request, ctx: QuorumCtx): void {
-  const needs = needsIn(ctx, request.level)
-  if (request.stage !== 'done' && !needs.isStrict) doAlone(state, request, ctx)
+  const needs = quorumSizesIn(ctx, request.level)
+  if (request.stage !== 'done' && !needs.isStrict) serveLocally(state, request, ctx)
   if (request.stage !== 'done') {
-    if (needs.isStrict || !hasSomething(request)) refuse(request, needs, ctx)
+    if (needs.isStrict || !hasAnyReply(request)) refuse(request, needs, ctx)
     else {
       request.isSloppy = true
       finish(request, needs, ctx)
     }
   }
-  forget(state, request, ctx)
+  removeRequest(state, request, ctx)
 }
 
 /** As a last resort, the coordinator serves a read from its own data, or stores the hints that no other node took. */
-function doAlone(state: State, request: Request, ctx: QuorumCtx): void {
+function serveLocally(state: State, request: Request, ctx: QuorumCtx): void {
   const { kind, key, heard } = request
-  if (kind === 'put' && ctx.settings.hints) keepTheRest(state, request, ctx)
+  if (kind === 'put' && ctx.settings.hints) storeRemainingHints(state, request, ctx)
   if (kind === 'get' && Object.keys(heard).length === 0)
-    hear(state, request, ctx.id, readLocally(state, key, ctx), ctx)
+    recordReadReply(state, request, ctx.id, readLocally(state, key, ctx), ctx)
 }
 
 /** Whether at least one node has replied to the read or stored the write. */
-function hasSomething(request: Request): boolean {
-  const { home, standIns } = request.kind === 'put' ? writesOf(request) : readsOf(request)
+function hasAnyReply(request: Request): boolean {
+  const { home, standIns } = request.kind === 'put' ? tallyWrites(request) : tallyReads(request)
   return home + standIns > 0
 }
 
-function keepTheRest(state: State, request: Request, ctx: QuorumCtx): void {
+function storeRemainingHints(state: State, request: Request, ctx: QuorumCtx): void {
   const { home, asked, stored, kept, key, versions } = request
   // A coordinator that is a home replica stores the write itself, even if it was not among the replicas picked for it.
   if (home.includes(ctx.id)) sendWrites(state, request, [ctx.id], 'put', ctx)
   for (const owner of asked) {
     if (owner === ctx.id || Object.hasOwn(stored, owner) || Object.hasOwn(kept, owner)) continue
-    keepHint(state, owner, key, versions, ctx)
+    storeHint(state, owner, key, versions, ctx)
     kept[owner] = true
   }
   persist(ctx)

@@ -4,9 +4,9 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { Ctx } from '../system.ts'
-import type { Glimpse, Level } from './messages.ts'
-import { preferenceList, standInsFor } from './ring.ts'
-import { inStampOrder, NO_VERSIONS, shown, type Version } from './versions.ts'
+import type { VersionSummary, Level } from './messages.ts'
+import { preferenceList, fallbackNodesFor } from './ring.ts'
+import { compareByStamp, NO_VERSIONS, versionsText, type Version } from './versions.ts'
 
 /** §4.6: versions stored on behalf of an unreachable replica. */
 export interface Hint {
@@ -77,7 +77,7 @@ export function versionsAt({ data }: Disk, key: string): readonly Version[] {
 }
 
 /** The quorum sizes of an operation. If `isStrict`, only the key's home replicas count toward them. */
-export interface Needs {
+export interface QuorumSizes {
   readonly copies: number
   readonly r: number
   readonly w: number
@@ -85,7 +85,7 @@ export interface Needs {
 }
 
 /** The quorum sizes for a consistency level in a cluster with this many nodes. */
-export function needsOf(level: Level, nodes: number, settings: QuorumSettings): Needs {
+export function quorumSizesOf(level: Level, nodes: number, settings: QuorumSettings): QuorumSizes {
   const copies = Math.min(settings.n, nodes)
   const most = (need: number) => Math.min(need, copies)
   switch (level) {
@@ -106,8 +106,8 @@ export function needsOf(level: Level, nodes: number, settings: QuorumSettings): 
   }
 }
 
-export function needsIn(ctx: QuorumCtx, level: Level): Needs {
-  return needsOf(level, ringOf(ctx).length, ctx.settings)
+export function quorumSizesIn(ctx: QuorumCtx, level: Level): QuorumSizes {
+  return quorumSizesOf(level, ringOf(ctx).length, ctx.settings)
 }
 
 export function ringOf(ctx: QuorumCtx): readonly NodeId[] {
@@ -116,17 +116,17 @@ export function ringOf(ctx: QuorumCtx): readonly NodeId[] {
 
 /** The key's home replicas. */
 export function homeOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
-  return preferenceList(ringOf(ctx), key, needsIn(ctx, 'default').copies)
+  return preferenceList(ringOf(ctx), key, quorumSizesIn(ctx, 'default').copies)
 }
 
-export function standInsOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
-  return standInsFor(ringOf(ctx), key, needsIn(ctx, 'default').copies)
+export function fallbackNodesOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
+  return fallbackNodesFor(ringOf(ctx), key, quorumSizesIn(ctx, 'default').copies)
 }
 
 /** Summarizes versions as scalars, for display. */
-export function glimpse(versions: readonly Version[]): Glimpse {
-  const newest = versions.length === 0 ? null : [...versions].sort(inStampOrder).at(-1)!
-  return { shows: shown(versions), stamp: newest?.stamp ?? 0, writer: newest?.writer ?? '' }
+export function summarizeVersions(versions: readonly Version[]): VersionSummary {
+  const newest = versions.length === 0 ? null : [...versions].sort(compareByStamp).at(-1)!
+  return { shows: versionsText(versions), stamp: newest?.stamp ?? 0, writer: newest?.writer ?? '' }
 }
 
 /** Syncs the disk. Messages sent after this call are held until all earlier writes are durable. */

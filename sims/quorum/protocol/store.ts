@@ -2,9 +2,9 @@
 // replies reflect durable data, because a reply waits for any sync requested before it.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { Read, Why, Write, WriteReply } from './messages.ts'
-import { glimpse, type Hint, homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
-import { hasAll, merged, NO_VERSIONS, toneOf, type Version } from './versions.ts'
+import type { Read, WriteReason, Write, WriteReply } from './messages.ts'
+import { summarizeVersions, type Hint, homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
+import { hasAll, mergeVersions, NO_VERSIONS, toneOf, type Version } from './versions.ts'
 
 /** The interval between hinted handoff attempts. */
 export const HANDOFF_EVERY_US = 250_000
@@ -12,8 +12,8 @@ export const HANDOFF_EVERY_US = 250_000
 /** Replies to a read with this node's versions or, on a fallback node, with the hints that it holds for the key. */
 export function onRead(state: State, from: NodeId, m: Read, ctx: QuorumCtx): void {
   const versions = readLocally(state, m.key, ctx)
-  ctx.note('readAnswered', from, m.key, glimpse(versions).shows)
-  ctx.send(from, { type: 'ReadReply', request: m.request, key: m.key, ...glimpse(versions), versions })
+  ctx.note('readAnswered', from, m.key, summarizeVersions(versions).shows)
+  ctx.send(from, { type: 'ReadReply', request: m.request, key: m.key, ...summarizeVersions(versions), versions })
 }
 
 /**
@@ -25,13 +25,13 @@ export function readLocally({ disk }: State, key: string, ctx: QuorumCtx): reado
   if (homeOf(ctx, key).includes(ctx.id)) return versionsAt(disk, key)
   return disk.hints
     .filter((hint) => hint.key === key)
-    .reduce((versions, hint) => merged(versions, hint.versions, conflicts), versionsAt(disk, key))
+    .reduce((versions, hint) => mergeVersions(versions, hint.versions, conflicts), versionsAt(disk, key))
 }
 
 /** Stores a write or a hint, and acknowledges it once it is on disk. */
 export function onWrite(state: State, from: NodeId, m: Write, ctx: QuorumCtx): void {
   if (m.hintFor === null) store(state, m.key, m.versions, m.why, from, ctx)
-  else keepHint(state, m.hintFor, m.key, m.versions, ctx)
+  else storeHint(state, m.hintFor, m.key, m.versions, ctx)
   persist(ctx)
   const { request, key, why, hintFor } = m
   ctx.send(from, { type: 'WriteReply', request, key, why, hintFor })
@@ -42,25 +42,25 @@ export function store(
   state: State,
   key: string,
   versions: readonly Version[],
-  why: Why | 'exchange',
+  why: WriteReason | 'exchange',
   from: NodeId,
   ctx: QuorumCtx,
 ): void {
   const before = versionsAt(state.disk, key)
   const { conflicts } = ctx.settings
-  const after = ctx.broken.lastArrivalWins === true ? versions : merged(before, versions, conflicts)
+  const after = ctx.broken.lastArrivalWins === true ? versions : mergeVersions(before, versions, conflicts)
   if (after === before) {
-    if (why !== 'exchange') ctx.note('hadIt', key, glimpse(versions).shows, glimpse(before).shows, from)
+    if (why !== 'exchange') ctx.note('hadIt', key, summarizeVersions(versions).shows, summarizeVersions(before).shows, from)
     return
   }
   ctx.put('data', key, Object.freeze(after))
-  const { shows, stamp, writer } = glimpse(after)
+  const { shows, stamp, writer } = summarizeVersions(after)
   ctx.note('stored', key, shows, why, toneOf(stamp, writer))
   if (after.length > 1) ctx.note('siblings', key, shows, after.length)
 }
 
 /** §4.6: "the replica will have a hint in its metadata that suggests which node was the intended recipient". */
-export function keepHint(
+export function storeHint(
   state: State,
   owner: NodeId,
   key: string,
@@ -71,10 +71,10 @@ export function keepHint(
   const { conflicts } = ctx.settings
   const old = hints.find((hint) => hint.owner === owner && hint.key === key)
   if (old !== undefined && hasAll(old.versions, versions, conflicts)) return
-  const kept = merged(old?.versions ?? NO_VERSIONS, versions, conflicts)
+  const kept = mergeVersions(old?.versions ?? NO_VERSIONS, versions, conflicts)
   const hint: Hint = { id: state.memory.nextId++, owner, key, versions: kept }
   ctx.write('hints', [...hints.filter((each) => each !== old), hint])
-  ctx.note('hintKept', owner, key, glimpse(versions).shows)
+  ctx.note('hintKept', owner, key, summarizeVersions(versions).shows)
   if (hints.length === 0) ctx.setTimer('handoff', HANDOFF_EVERY_US)
 }
 
@@ -89,7 +89,7 @@ export function onHandoffTimer(state: State, ctx: QuorumCtx): void {
       key,
       why: 'handoff',
       hintFor: null,
-      ...glimpse(versions),
+      ...summarizeVersions(versions),
       versions,
     })
   }

@@ -1,6 +1,6 @@
 // Counts replies from home replicas and from fallback nodes, and decides whether they form a quorum (§4.5, §4.6).
 
-import type { Needs, QuorumCtx, Request } from './state.ts'
+import type { QuorumSizes, QuorumCtx, Request } from './state.ts'
 
 export interface Tally {
   readonly home: number
@@ -8,31 +8,31 @@ export interface Tally {
 }
 
 /** Counts the replies to a read. */
-export function readsOf({ home, heard }: Request): Tally {
+export function tallyReads({ home, heard }: Request): Tally {
   const all = Object.keys(heard)
   const isHome = all.filter((node) => home.includes(node)).length
   return { home: isHome, standIns: all.length - isHome }
 }
 
 /** Counts the home replicas that have stored a write, and those for which only a hint is stored. */
-export function writesOf({ stored, kept }: Request): Tally {
+export function tallyWrites({ stored, kept }: Request): Tally {
   const standIns = Object.keys(kept).filter((owner) => !Object.hasOwn(stored, owner)).length
   return { home: Object.keys(stored).length, standIns }
 }
 
 /** The read quorum R. With `quorumsMiss`, it is lowered so that it need not overlap a write quorum. */
-export function readsNeeded({ copies, r, w }: Needs, ctx: QuorumCtx): number {
+export function readsNeeded({ copies, r, w }: QuorumSizes, ctx: QuorumCtx): number {
   return ctx.broken.quorumsMiss === true ? Math.max(1, Math.min(r, copies - w)) : r
 }
 
 /**
  * Whether the tally is a quorum. A strict quorum counts only home replicas; a sloppy one also counts fallback nodes.
  */
-export function isEnough(tally: Tally, need: number, { isStrict }: Needs, ctx: QuorumCtx): boolean {
-  return isStrict ? isFull(tally, need, ctx) : tally.home + tally.standIns >= need
+export function hasQuorum(tally: Tally, need: number, { isStrict }: QuorumSizes, ctx: QuorumCtx): boolean {
+  return isStrict ? hasHomeQuorum(tally, need, ctx) : tally.home + tally.standIns >= need
 }
 
 /** Whether home replicas alone form the quorum. Only such quorums are guaranteed to overlap. */
-export function isFull({ home, standIns }: Tally, need: number, ctx: QuorumCtx): boolean {
+export function hasHomeQuorum({ home, standIns }: Tally, need: number, ctx: QuorumCtx): boolean {
   return home + (ctx.broken.countsStandIns === true ? standIns : 0) >= need
 }

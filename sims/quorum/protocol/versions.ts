@@ -10,7 +10,7 @@
 import type { Json } from '../../../src/kit/index.ts'
 
 /** A version vector: the sequence number of the latest write seen from each session. */
-export type Seen = Readonly<Record<string, number>>
+export type VersionVector = Readonly<Record<string, number>>
 
 /** One written value of a key. Immutable. */
 export interface Version {
@@ -21,17 +21,17 @@ export interface Version {
   /** One higher than the highest timestamp that the writer had seen. With `trustsClock`, wall-clock time in µs. */
   readonly stamp: number
   /** The writes that the writer had seen, including this one. */
-  readonly seen: Seen
+  readonly seen: VersionVector
 }
 
 /**
  * How conflicts are resolved: not at all (readers get siblings), by the reading client, by the store's merge function,
  * or by timestamp.
  */
-export type Conflicts = 'siblings' | 'client' | 'rule' | 'lww'
+export type ConflictMode = 'siblings' | 'client' | 'rule' | 'lww'
 
 /** Returns a frozen deep copy that shares no state with its source, so that it is safe to send. */
-export function versionOf(made: Version): Version {
+export function freezeVersion(made: Version): Version {
   const { value, seen, ...rest } = made
   return Object.freeze(
     Object.assign({}, rest, { value: frozenCopy(value), seen: Object.freeze({ ...seen }) }),
@@ -45,16 +45,16 @@ function frozenCopy(value: Json): Json {
 export const NO_VERSIONS: readonly Version[] = Object.freeze([])
 
 /** Identifies a write by session and sequence number, such as "c1:3". */
-export function nameOf({ writer, n }: Pick<Version, 'writer' | 'n'>): string {
+export function versionName({ writer, n }: Pick<Version, 'writer' | 'n'>): string {
   return `${writer}:${n}`
 }
 
-export function isSame(a: Version, b: Version): boolean {
+export function isSameWrite(a: Version, b: Version): boolean {
   return a.writer === b.writer && a.n === b.n
 }
 
 /** Whether the writer of `a` had seen `b`, or the two are the same write. */
-export function covers(a: { readonly seen: Seen }, b: Pick<Version, 'writer' | 'n'>): boolean {
+export function covers(a: { readonly seen: VersionVector }, b: Pick<Version, 'writer' | 'n'>): boolean {
   return Object.hasOwn(a.seen, b.writer) && a.seen[b.writer]! >= b.n
 }
 
@@ -62,41 +62,41 @@ export function covers(a: { readonly seen: Seen }, b: Pick<Version, 'writer' | '
  * Comparator for last write wins: by timestamp, then writer, then sequence number, so that there are no ties. Negative
  * if `a` loses.
  */
-export function inStampOrder(a: Version, b: Version): number {
+export function compareByStamp(a: Version, b: Version): number {
   if (a.stamp !== b.stamp) return a.stamp - b.stamp
   if (a.writer !== b.writer) return a.writer < b.writer ? -1 : 1
   return a.n - b.n
 }
 
 /** Merges two version lists, dropping superseded versions. Returns `into` itself if `more` adds nothing. */
-export function merged(
+export function mergeVersions(
   into: readonly Version[],
   more: readonly Version[],
-  conflicts: Conflicts,
+  conflicts: ConflictMode,
 ): readonly Version[] {
   let result = into
   for (const version of more) result = withVersion(result, version, conflicts)
   return result
 }
 
-function withVersion(list: readonly Version[], version: Version, conflicts: Conflicts): readonly Version[] {
+function withVersion(list: readonly Version[], version: Version, conflicts: ConflictMode): readonly Version[] {
   if (list.some((each) => replaces(each, version, conflicts))) return list
   const kept = list.filter((each) => !replaces(version, each, conflicts))
-  return [...kept, version].sort(inStampOrder)
+  return [...kept, version].sort(compareByStamp)
 }
 
 /** Whether `a` supersedes `b` or is the same version. */
-export function replaces(a: Version, b: Version, conflicts: Conflicts): boolean {
-  return conflicts === 'lww' ? inStampOrder(a, b) >= 0 : covers(a, b)
+export function replaces(a: Version, b: Version, conflicts: ConflictMode): boolean {
+  return conflicts === 'lww' ? compareByStamp(a, b) >= 0 : covers(a, b)
 }
 
 /** Whether `list` contains or supersedes every version in `others`. */
-export function hasAll(list: readonly Version[], others: readonly Version[], conflicts: Conflicts): boolean {
+export function hasAll(list: readonly Version[], others: readonly Version[], conflicts: ConflictMode): boolean {
   return others.every((other) => list.some((each) => replaces(each, other, conflicts)))
 }
 
 /** Merges version vectors by taking the maximum for each session. */
-export function seenIn(versions: readonly { readonly seen: Seen }[]): Seen {
+export function mergeVectors(versions: readonly { readonly seen: VersionVector }[]): VersionVector {
   const seen: Record<string, number> = {}
   for (const version of versions)
     for (const writer of Object.keys(version.seen))
@@ -125,7 +125,7 @@ function union(sets: readonly Json[][]): Json {
 /**
  * The result of a read: null, a single value, or an array of siblings. The `rule` mode merges siblings into one value.
  */
-export function resultOf(versions: readonly Version[], conflicts: Conflicts): Json {
+export function resultOf(versions: readonly Version[], conflicts: ConflictMode): Json {
   if (versions.length === 0) return null
   const values = versions.map(({ value }) => value)
   if (conflicts === 'rule') return mergedValue(values)
@@ -133,13 +133,13 @@ export function resultOf(versions: readonly Version[], conflicts: Conflicts): Js
 }
 
 /** Formats a value: "7", "[eggs milk]". */
-export function textOf(value: Json): string {
-  return Array.isArray(value) ? `[${value.map(textOf).join(' ')}]` : String(value)
+export function valueText(value: Json): string {
+  return Array.isArray(value) ? `[${value.map(valueText).join(' ')}]` : String(value)
 }
 
 /** Formats the values of a version list: "7", "1 | 2", "nothing". */
-export function shown(versions: readonly Version[]): string {
-  return versions.length === 0 ? 'nothing' : versions.map(({ value }) => textOf(value)).join(' | ')
+export function versionsText(versions: readonly Version[]): string {
+  return versions.length === 0 ? 'nothing' : versions.map(({ value }) => valueText(value)).join(' | ')
 }
 
 /** A color index that differs between consecutive writes and between writers. 0 if there is no version. */

@@ -1,9 +1,9 @@
 // Sends versions from a coordinator to the key's home replicas, which may include itself, and to fallback nodes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { Why } from './messages.ts'
-import { glimpse, persist, type QuorumCtx, type Request, type State } from './state.ts'
-import { keepHint, store } from './store.ts'
+import type { WriteReason } from './messages.ts'
+import { summarizeVersions, persist, type QuorumCtx, type Request, type State } from './state.ts'
+import { storeHint, store } from './store.ts'
 import type { Version } from './versions.ts'
 
 /**
@@ -14,7 +14,7 @@ export function sendWrites(
   state: State,
   request: Request,
   nodes: readonly NodeId[],
-  why: Why,
+  why: WriteReason,
   ctx: QuorumCtx,
 ): void {
   const missing = nodes.filter((node) => !Object.hasOwn(request.stored, node))
@@ -29,11 +29,11 @@ export function sendWrite(
   { id, key }: Request,
   to: NodeId,
   versions: readonly Version[],
-  why: Why,
+  why: WriteReason,
   hintFor: NodeId | null,
   ctx: QuorumCtx,
 ): void {
-  ctx.send(to, { type: 'Write', request: id, key, why, hintFor, ...glimpse(versions), versions })
+  ctx.send(to, { type: 'Write', request: id, key, why, hintFor, ...summarizeVersions(versions), versions })
 }
 
 /** §4.6: has a fallback node store the write as a hint for `owner`. */
@@ -47,7 +47,7 @@ export function sendHint(
   const { key, versions } = request
   ctx.note('sendsHint', owner, standIn, key)
   if (standIn !== ctx.id) return sendWrite(request, standIn, versions, 'put', owner, ctx)
-  keepHint(state, owner, key, versions, ctx)
+  storeHint(state, owner, key, versions, ctx)
   persist(ctx)
   request.kept[owner] = true
 }

@@ -9,16 +9,16 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copiesOf, copyAt, isAsking, isTwoOfThree, noted, stocked } from './store.ts'
+import { countCopies, finalValueAt, isAwaitingReply, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
 
 /** The two sides of the partition. y is stored on n2, n3 and n4: one replica on c1's side and two on c2's. */
-const HERE = ['n1', 'n2', 'c1']
-const THERE = ['n3', 'n4', 'n5', 'c2']
+const MINORITY_SIDE = ['n1', 'n2', 'c1']
+const MAJORITY_SIDE = ['n3', 'n4', 'n5', 'c2']
 const COPIES = ['n2', 'n3', 'n4']
 const HEAL_US = 1_500 * MS
 
@@ -31,15 +31,15 @@ const readAfter = (story: Story) => operation(story, 'c1', 2)
  * The note at which n1 starts the context read for c1's write, which needs two of three replicas but can reach only
  * one.
  */
-function isShort(story: Story): StoryNote<'coordinatesGet'> | null {
+function findReadWithoutQuorum(story: Story): StoryNote<'coordinatesGet'> | null {
   if (!isTwoOfThree(story)) return null
-  return noted(
+  return firstNoteAt(
     story,
     'coordinatesGet',
     'n1',
     0,
     ({ row, atUs, fields }) =>
-      fields.client === 'c1' && isAsking(story, 'c1', row) && atUs > 200 * MS && atUs < 900 * MS,
+      fields.client === 'c1' && isAwaitingReply(story, 'c1', row) && atUs > 200 * MS && atUs < 900 * MS,
   )
 }
 
@@ -85,11 +85,11 @@ export const answerOrRefuse: Scenario = {
     'With strict quorums, a node that reaches too few replicas rejects requests. The store stays consistent but gives up availability.',
   minutes: 5,
   seed: '2',
-  topology: stocked(5, 2, { y: 1 }),
+  topology: preloadedTopology(5, 2, { y: 1 }),
   settings: { conflicts: 'siblings' },
   rules: [],
   interventions: [
-    cut('cut', 200, { name: 'n1, n2 cut off', links: between(HERE, THERE) }),
+    cut('cut', 200, { name: 'n1, n2 cut off', links: between(MINORITY_SIDE, MAJORITY_SIDE) }),
     write('y2', 300, 'c1', 'y', 2, { to: 'n1' }),
     write('y3', 340, 'c2', 'y', 3, { to: 'n4' }),
     read('here', 900, 'c1', 'y', { to: 'n1' }),
@@ -110,65 +110,65 @@ export const answerOrRefuse: Scenario = {
       say: 'A network partition separates n2 from the other two replicas of y.',
     },
     {
-      at: isShort,
+      at: findReadWithoutQuorum,
       say: '{client} asks {node} to write y=2. {node} needs the current version from {need} replicas but can reach only n2.',
     },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'writeDone',
           'c2',
           0,
-          ({ row, atUs }) => atUs < HEAL_US && copiesOf(story, row, 'y', 3) >= 2,
+          ({ row, atUs }) => atUs < HEAL_US && countCopies(story, row, 'y', 3) >= 2,
         ),
       say: '{server} acknowledges {key}={value}: at least two of three replicas have it.',
     },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'refused',
           'c1',
           0,
           ({ row, fields }) =>
             fields.outcome === 'fail' &&
-            copiesOf(story, row, 'y', 2) === 0 &&
+            countCopies(story, row, 'y', 2) === 0 &&
             writeHere(story)?.completedRow === row,
         ),
       say: '{server} cannot reach {need} replicas, so it rejects {node}’s write. This store reads before it writes, so nothing was written.',
     },
     {
       at: (story) =>
-        noted(story, 'readDone', 'c2', 0, ({ atUs, fields }) => atUs < HEAL_US && fields.value === '3'),
+        firstNoteAt(story, 'readDone', 'c2', 0, ({ atUs, fields }) => atUs < HEAL_US && fields.value === '3'),
       say: 'On the other side {node} reads {value}.',
     },
     {
       at: (story) =>
-        noted(story, 'refused', 'c1', 900 * MS, ({ row }) => readHere(story)?.completedRow === row),
+        firstNoteAt(story, 'refused', 'c1', 900 * MS, ({ row }) => readHere(story)?.completedRow === row),
       say: '{server} also rejects a read of y, because n2’s copy alone might be stale.',
     },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'stored',
           'n2',
           HEAL_US,
-          ({ row, fields }) => fields.value === '3' && copiesOf(story, row, 'y', 2) === 0,
+          ({ row, fields }) => fields.value === '3' && countCopies(story, row, 'y', 2) === 0,
         ),
       say: 'The partition has healed, and {node} gets {key}={value}. There is no conflict: only one side has written.',
     },
     {
       at: (story) =>
         readHere(story)?.outcome === 'fail'
-          ? noted(story, 'readDone', 'c1', HEAL_US, ({ fields }) => fields.value === '3')
+          ? firstNoteAt(story, 'readDone', 'c1', HEAL_US, ({ fields }) => fields.value === '3')
           : null,
       say: '{node} reads {value}. The store stayed consistent, but during the partition it was not available to c1.',
     },
   ],
   predict: {
-    at: isShort,
+    at: findReadWithoutQuorum,
     question: 'c1 asks n1 to write y=2, but n1 can reach only one of three replicas. What does c1 get?',
     options: [
       {
@@ -188,7 +188,7 @@ export const answerOrRefuse: Scenario = {
   },
   contrast,
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'What c1 asks during the partition is refused',
       holds: (story) => writeHere(story)?.outcome === 'fail' && readHere(story)?.outcome === 'fail',
@@ -197,10 +197,10 @@ export const answerOrRefuse: Scenario = {
       text: 'What c2 asks is answered',
       holds: (story) => operation(story, 'c2', 0)?.outcome === 'ok' && readThere(story)?.result === 3,
     },
-    { text: 'No replica has y=2', holds: (story) => COPIES.every((id) => copyAt(story, id, 'y') !== 2) },
+    { text: 'No replica has y=2', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'y') !== 2) },
     {
       text: 'In the end all replicas have 3, and c1 reads it',
-      holds: (story) => COPIES.every((id) => copyAt(story, id, 'y') === 3) && readAfter(story)?.result === 3,
+      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'y') === 3) && readAfter(story)?.result === 3,
     },
   ],
 }

@@ -1,19 +1,19 @@
 // Anti-entropy: a node misses a write while it is down, no hint is stored, and the key is never read. Its peers detect
 // the stale value by comparing Merkle trees, and exchange only the leaf that differs.
 
-import { breaks, count, crash, MS, promisesHold, type Row, restart, write } from '../../../src/kit/index.ts'
+import { breaks, count, crash, MS, guaranteesHold, type Row, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copyAt, copyIn, noteAfter, noted, stocked } from './store.ts'
+import { finalValueAt, valueAtRow, noteAfter, firstNoteAt, preloadedTopology } from './store.ts'
 
-const BACK_US = 800 * MS
+const RESTART_US = 800 * MS
 
 /** The row at which n3 restarts with the stale value, provided that the run has no reads. Otherwise null. */
-function isBehind(story: Story): Row | null {
+function staleRestartRow(story: Story): Row | null {
   const row = story.intervention('back')
   const isUnread = story.history.every(({ f }) => f !== 'read')
   return row !== null &&
-    copyIn(story, 'n3', row, 'x') === 1 &&
-    copyIn(story, 'n1', row, 'x') === 2 &&
+    valueAtRow(story, 'n3', row, 'x') === 1 &&
+    valueAtRow(story, 'n1', row, 'x') === 2 &&
     isUnread
     ? row
     : null
@@ -32,7 +32,7 @@ export const antiEntropy: Scenario = {
   minutes: 3,
   after: 'quorum/two-operations',
   seed: '4',
-  topology: stocked(5, 1, { w: 8, x: 1, y: 5, z: 9 }),
+  topology: preloadedTopology(5, 1, { w: 8, x: 1, y: 5, z: 9 }),
   settings: { hints: false, exchangeEveryUs: 300 * MS },
   rules: [],
   interventions: [
@@ -53,33 +53,33 @@ export const antiEntropy: Scenario = {
     {
       at: (story) =>
         story.settings.hints === false
-          ? noted(story, 'writeDone', 'c1', 0, ({ row }) => !story.node('n3', row).up)
+          ? firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => !story.node('n3', row).up)
           : null,
       say: '{server} acknowledges {key}={value}. n3 misses the write, and hinted handoff is off.',
     },
     {
-      at: isBehind,
+      at: staleRestartRow,
       say: 'n3 restarts and still has x=1.',
     },
     {
       at: (story) =>
         story.settings.n !== 3
           ? null
-          : story.first('treesDiffer', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', BACK_US),
+          : story.first('treesDiffer', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', RESTART_US),
       say: 'Anti-entropy: {node} and {peer} compare Merkle trees (hashes of their data). They differ in {count} of 4 branches.',
     },
     {
-      at: (story) => (story.settings.n === 3 ? noted(story, 'stored', 'n3', BACK_US, isExchanged) : null),
+      at: (story) => (story.settings.n === 3 ? firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged) : null),
       say: '{node} gets {key}={value}. Only keys that differ were exchanged.',
       show: 'log',
     },
     {
-      at: (story) => noteAfter(story, noted(story, 'stored', 'n3', BACK_US, isExchanged), 'treesAgree'),
+      at: (story) => noteAfter(story, firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged), 'treesAgree'),
       say: '{node} and {peer} now have matching Merkle trees, which takes only one message to confirm.',
     },
   ],
   predict: {
-    at: isBehind,
+    at: staleRestartRow,
     question: 'n3 is back with x=1. No hint was kept, and nobody reads x. When does n3 get x=2?',
     options: [
       {
@@ -95,7 +95,7 @@ export const antiEntropy: Scenario = {
         feedback: 'Matching hashes mean matching data, so only the differences are sent.',
       },
     ],
-    answer: (story) => (noted(story, 'stored', 'n3', BACK_US)?.fields.why === 'exchange' ? 2 : null),
+    answer: (story) => (firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'exchange' ? 2 : null),
   },
   contrast: {
     say: 'The same crash, with Merkle trees that contain keys but not versions',
@@ -105,8 +105,8 @@ export const antiEntropy: Scenario = {
       {
         text: 'n3 compares Merkle trees with a peer. They have the same keys, so the trees match and n3 keeps x=1',
         holds: (story) =>
-          story.first('treesAgree', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', BACK_US) !==
-            null && copyAt(story, 'n3', 'x') === 1,
+          story.first('treesAgree', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', RESTART_US) !==
+            null && finalValueAt(story, 'n3', 'x') === 1,
       },
     ],
     tradeoff: {
@@ -117,7 +117,7 @@ export const antiEntropy: Scenario = {
           measure: (story) =>
             count(
               'Stale replicas at the end',
-              ['n1', 'n2', 'n3'].filter((id) => copyAt(story, id, 'x') === 1).length,
+              ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
               3,
             ),
         },
@@ -125,10 +125,10 @@ export const antiEntropy: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n3 gets x=2 by anti-entropy',
-      holds: (story) => noted(story, 'stored', 'n3', BACK_US)?.fields.why === 'exchange',
+      holds: (story) => firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'exchange',
     },
     {
       text: 'Nobody has read x',

@@ -10,15 +10,15 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copiesOf, copyAt, noted, stocked } from './store.ts'
+import { countCopies, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
 
-const HERE = ['n1', 'n2', 'c1']
-const THERE = ['n3', 'n4', 'n5', 'c2', 'c3']
+const MINORITY_SIDE = ['n1', 'n2', 'c1']
+const MAJORITY_SIDE = ['n3', 'n4', 'n5', 'c2', 'c3']
 const HEAL_US = 1_000 * MS
 /** The cart's home replicas. */
 const COPIES = ['n2', 'n3', 'n4']
@@ -26,18 +26,18 @@ const COPIES = ['n2', 'n3', 'n4']
 const cartRead = (story: Story) => story.history.findLast(({ client, f }) => client === 'c3' && f === 'read')
 const isUnion = (value: unknown) => JSON.stringify(value) === '["bread","eggs","milk"]'
 
-const isEarly = ({ atUs }: StoryNote) => atUs < HEAL_US
+const isBeforeHeal = ({ atUs }: StoryNote) => atUs < HEAL_US
 
 /** Whether each version of the cart is on some replica when the partition heals. */
-function isApart(story: Story): boolean {
+function hasDivergedAtHeal(story: Story): boolean {
   const row = story.intervention('heal') ?? -1
-  return ['eggs', 'bread'].every((item) => copiesOf(story, row, 'y', [item, 'milk']) > 0)
+  return ['eggs', 'bread'].every((item) => countCopies(story, row, 'y', [item, 'milk']) > 0)
 }
 
 /** Whether both writes are acknowledged while the network is partitioned. */
-function isTwice(story: Story): boolean {
+function areBothWritesAcked(story: Story): boolean {
   return (
-    ['c1', 'c2'].every((client) => noted(story, 'writeDone', client, 200 * MS, isEarly) !== null) &&
+    ['c1', 'c2'].every((client) => firstNoteAt(story, 'writeDone', client, 200 * MS, isBeforeHeal) !== null) &&
     story.intervention('cut') !== null
   )
 }
@@ -53,7 +53,7 @@ const contrast: NonNullable<Scenario['contrast']> = {
     {
       text: 'The replicas keep the cart with the higher timestamp and discard the other',
       holds: (story) => {
-        const carts = COPIES.map((id) => JSON.stringify(copyAt(story, id, 'y')))
+        const carts = COPIES.map((id) => JSON.stringify(finalValueAt(story, id, 'y')))
         return new Set(carts).size === 1 && !carts[0]!.includes('eggs') === carts[0]!.includes('bread')
       },
     },
@@ -86,11 +86,11 @@ export const conflictAtHeal: Scenario = {
   minutes: 5,
   after: 'quorum/answer-or-refuse',
   seed: '6',
-  topology: stocked(5, 3, { y: ['milk'] }),
+  topology: preloadedTopology(5, 3, { y: ['milk'] }),
   settings: { whenCutOff: 'answer', conflicts: 'client' },
   rules: [],
   interventions: [
-    cut('cut', 200, { name: 'n1, n2 cut off', links: between(HERE, THERE) }),
+    cut('cut', 200, { name: 'n1, n2 cut off', links: between(MINORITY_SIDE, MAJORITY_SIDE) }),
     write('eggs', 300, 'c1', 'y', ['eggs', 'milk'], { to: 'n1' }),
     write('bread', 340, 'c2', 'y', ['bread', 'milk'], { to: 'n4' }),
     heal('heal', 1_000),
@@ -102,7 +102,7 @@ export const conflictAtHeal: Scenario = {
   press: { label: 'Cut n1 and n2 off', does: 'next' },
   beats: [
     {
-      at: (story) => (copiesOf(story, story.at(190 * MS), 'y', ['milk']) >= 1 ? story.at(190 * MS) : null),
+      at: (story) => (countCopies(story, story.at(190 * MS), 'y', ['milk']) >= 1 ? story.at(190 * MS) : null),
       say: 'y is a shopping cart with milk in it.',
     },
     {
@@ -110,11 +110,11 @@ export const conflictAtHeal: Scenario = {
       say: 'A network partition: c1 on one side, c2 and c3 on the other.',
     },
     {
-      at: (story) => noted(story, 'writeDone', 'c2', 0, isEarly),
+      at: (story) => firstNoteAt(story, 'writeDone', 'c2', 0, isBeforeHeal),
       say: '{node} adds bread to the cart and gets an OK.',
     },
     {
-      at: (story) => (isTwice(story) ? noted(story, 'writeDone', 'c1', 0, isEarly) : null),
+      at: (story) => (areBothWritesAcked(story) ? firstNoteAt(story, 'writeDone', 'c1', 0, isBeforeHeal) : null),
       say: 'On the other side, {node} adds eggs and also gets an OK. Neither client has seen the other’s change.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },
@@ -124,17 +124,17 @@ export const conflictAtHeal: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => noted(story, 'merges', 'c3'),
+      at: (story) => firstNoteAt(story, 'merges', 'c3'),
       say: '{node} reads the cart and gets {count} versions. It writes back their union: {value}.',
     },
     {
-      at: (story) => (isUnion(cartRead(story)?.result) ? noted(story, 'readDone', 'c3', 2_300 * MS) : null),
+      at: (story) => (isUnion(cartRead(story)?.result) ? firstNoteAt(story, 'readDone', 'c3', 2_300 * MS) : null),
       say: '{node} reads {value}. No acknowledged write is lost.',
     },
   ],
   predict: {
     at: (story) =>
-      isTwice(story) && isApart(story) && story.settings.conflicts === 'client'
+      areBothWritesAcked(story) && hasDivergedAtHeal(story) && story.settings.conflicts === 'client'
         ? story.intervention('heal')
         : null,
     question: 'One side has a cart with eggs, the other one with bread. What will be in the cart in the end?',
@@ -156,7 +156,7 @@ export const conflictAtHeal: Scenario = {
   },
   contrast,
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Both shoppers get an OK before the partition heals',
       holds: (story) =>
@@ -167,7 +167,7 @@ export const conflictAtHeal: Scenario = {
     },
     {
       text: 'c3 first gets two carts',
-      holds: (story) => noted(story, 'merges', 'c3')?.fields.count === 2,
+      holds: (story) => firstNoteAt(story, 'merges', 'c3')?.fields.count === 2,
     },
     {
       text: 'In the end the cart has bread, eggs and milk',
@@ -175,7 +175,7 @@ export const conflictAtHeal: Scenario = {
     },
     {
       text: 'and so has every replica',
-      holds: (story) => COPIES.every((id) => isUnion(copyAt(story, id, 'y'))),
+      holds: (story) => COPIES.every((id) => isUnion(finalValueAt(story, id, 'y'))),
     },
   ],
 }

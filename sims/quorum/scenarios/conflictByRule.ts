@@ -9,23 +9,23 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copiesOf, noted, stocked } from './store.ts'
+import { countCopies, firstNoteAt, preloadedTopology } from './store.ts'
 
-const HERE = ['n1', 'n2', 'c1']
-const THERE = ['n3', 'n4', 'n5', 'c2', 'c3']
+const MINORITY_SIDE = ['n1', 'n2', 'c1']
+const MAJORITY_SIDE = ['n3', 'n4', 'n5', 'c2', 'c3']
 const HEAL_US = 1_000 * MS
 
 const lastRead = (story: Story) => operation(story, 'c3', 0)
 
 /** The acknowledgement of c2's lower bid, if it follows c1's higher bid during the partition. Otherwise null. */
-function isOutbid(story: Story): StoryNote<'writeDone'> | null {
-  const high = noted(story, 'writeDone', 'c1')
-  const low = noted(story, 'writeDone', 'c2', 0, ({ atUs }) => atUs < HEAL_US)
+function findLowerBidAck(story: Story): StoryNote<'writeDone'> | null {
+  const high = firstNoteAt(story, 'writeDone', 'c1')
+  const low = firstNoteAt(story, 'writeDone', 'c2', 0, ({ atUs }) => atUs < HEAL_US)
   return high !== null && low !== null && high.row < low.row && story.intervention('cut') !== null
     ? low
     : null
@@ -42,11 +42,11 @@ export const conflictByRule: Scenario = {
   minutes: 3,
   after: 'quorum/conflict-at-heal',
   seed: '7',
-  topology: stocked(5, 3, { y: 100 }),
+  topology: preloadedTopology(5, 3, { y: 100 }),
   settings: { whenCutOff: 'answer', conflicts: 'rule' },
   rules: [],
   interventions: [
-    cut('cut', 200, { name: 'n1, n2 cut off', links: between(HERE, THERE) }),
+    cut('cut', 200, { name: 'n1, n2 cut off', links: between(MINORITY_SIDE, MAJORITY_SIDE) }),
     write('high', 300, 'c1', 'y', 150, { to: 'n1' }),
     write('low', 600, 'c2', 'y', 120, { to: 'n4' }),
     heal('heal', 1_000),
@@ -57,7 +57,7 @@ export const conflictByRule: Scenario = {
   press: { label: 'Cut n1 and n2 off', does: 'next' },
   beats: [
     {
-      at: (story) => (copiesOf(story, story.at(190 * MS), 'y', 100) >= 1 ? story.at(190 * MS) : null),
+      at: (story) => (countCopies(story, story.at(190 * MS), 'y', 100) >= 1 ? story.at(190 * MS) : null),
       say: 'y is the highest bid in an auction: 100 so far.',
     },
     {
@@ -65,11 +65,11 @@ export const conflictByRule: Scenario = {
       say: 'A network partition: c1 on one side, c2 and c3 on the other.',
     },
     {
-      at: (story) => noted(story, 'writeDone', 'c1', 0, ({ atUs }) => atUs < HEAL_US),
+      at: (story) => firstNoteAt(story, 'writeDone', 'c1', 0, ({ atUs }) => atUs < HEAL_US),
       say: '{node} bids {value} and gets an OK.',
     },
     {
-      at: isOutbid,
+      at: findLowerBidAck,
       say: 'On the other side {node} bids {value}. It cannot know about the higher bid.',
     },
     {
@@ -79,13 +79,13 @@ export const conflictByRule: Scenario = {
     {
       at: (story) =>
         story.settings.conflicts === 'rule'
-          ? noted(story, 'readDone', 'c3', 0, ({ fields }) => fields.value === '150')
+          ? firstNoteAt(story, 'readDone', 'c3', 0, ({ fields }) => fields.value === '150')
           : null,
       say: '{node} reads {value}. The store’s merge function takes the maximum, so no client has to resolve the conflict.',
     },
   ],
   predict: {
-    at: isOutbid,
+    at: findLowerBidAck,
     question:
       'Both bids were accepted: first 150 on one side, then 120 on the other. What will a client read after the partition?',
     options: [
@@ -133,7 +133,7 @@ export const conflictByRule: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Both bids are accepted',
       holds: (story) => operation(story, 'c1')?.outcome === 'ok' && operation(story, 'c2')?.outcome === 'ok',

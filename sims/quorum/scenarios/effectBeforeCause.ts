@@ -2,17 +2,17 @@
 // half a second slow. Ordered by wall clock, x=2 looks older and is discarded. Ordered by causal context, it supersedes
 // x=1.
 
-import { breaks, clientRows, MS, operation, promisesHold, read, write } from '../../../src/kit/index.ts'
+import { breaks, clientRows, MS, operation, guaranteesHold, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, copyAt, noted, stocked } from './store.ts'
+import { at, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
 
 const COPIES = ['n1', 'n2', 'n3']
 const answerOf = (story: Story) => operation(story, 'c2', 1)
 const readBack = (story: Story) => operation(story, 'c2', 2)
 
 /** The note at which c2's context read returns x=1, just before it writes x=2. */
-function replaces(story: Story): StoryNote<'asked'> | null {
-  return noted(story, 'asked', 'c2', 0, ({ fields }) => fields.old === '1' && fields.value === '2')
+function findOverwriteStart(story: Story): StoryNote<'asked'> | null {
+  return firstNoteAt(story, 'asked', 'c2', 0, ({ fields }) => fields.old === '1' && fields.value === '2')
 }
 
 export const effectBeforeCause: Scenario = {
@@ -25,7 +25,7 @@ export const effectBeforeCause: Scenario = {
   minutes: 4,
   after: 'quorum/older-wins',
   seed: '5',
-  topology: stocked(3, 2, { x: 0 }),
+  topology: preloadedTopology(3, 2, { x: 0 }),
   settings: {},
   rules: [],
   interventions: [
@@ -44,34 +44,34 @@ export const effectBeforeCause: Scenario = {
       say: 'n2’s clock is half a second slow.',
     },
     {
-      at: (story) => noted(story, 'writeDone', 'c1'),
+      at: (story) => firstNoteAt(story, 'writeDone', 'c1'),
       say: '{node} posts a question by writing {key}={value} to {server}.',
     },
     {
-      at: (story) => noted(story, 'readDone', 'c2', 0, ({ fields }) => fields.value === '1'),
+      at: (story) => firstNoteAt(story, 'readDone', 'c2', 0, ({ fields }) => fields.value === '1'),
       say: '{node} reads {key}={value} at {server}.',
     },
     {
-      at: replaces,
+      at: findOverwriteStart,
       say: '{node} answers by overwriting {key}={old} with {value}. The new version records which version it replaces.',
     },
     {
       at: (story) =>
-        story.follows('trustsClock') && replaces(story) !== null
-          ? noted(story, 'writeDone', 'c2', 0, ({ fields }) => fields.value === '2')
+        story.follows('trustsClock') && findOverwriteStart(story) !== null
+          ? firstNoteAt(story, 'writeDone', 'c2', 0, ({ fields }) => fields.value === '2')
           : null,
       say: '{node} gets an OK. Every replica can see that {key}=2 comes after {key}=1, whatever the clocks say.',
     },
     {
       at: (story) =>
-        replaces(story) === null
+        findOverwriteStart(story) === null
           ? null
-          : noted(story, 'readDone', 'c2', 1_300 * MS, ({ fields }) => fields.value === '2'),
+          : firstNoteAt(story, 'readDone', 'c2', 1_300 * MS, ({ fields }) => fields.value === '2'),
       say: '{node} reads {value}. The order comes from what c2 had seen, not from a clock.',
     },
   ],
   predict: {
-    at: (story) => (story.intervention('skew') === null ? null : replaces(story)),
+    at: (story) => (story.intervention('skew') === null ? null : findOverwriteStart(story)),
     question:
       'c2 reads x=1, then writes x=2 through a node whose clock is half a second slow. What happens to x=2?',
     options: [
@@ -107,8 +107,8 @@ export const effectBeforeCause: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c2 reads 2', holds: (story) => readBack(story)?.result === 2 },
-    { text: 'All replicas have 2', holds: (story) => COPIES.every((id) => copyAt(story, id, 'x') === 2) },
+    { text: 'All replicas have 2', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 2) },
   ],
 }

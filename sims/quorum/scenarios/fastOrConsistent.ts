@@ -5,21 +5,21 @@ import {
   clientRows,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, copiesOf, isTwoOfThree, noted, stocked, tookUs } from './store.ts'
+import { at, countCopies, isTwoOfThree, firstNoteAt, preloadedTopology, tookUs } from './store.ts'
 
 const START_US = 90 * MS
 
 const readBack = (story: Story) => operation(story, 'c1', 1)
 
 function quorumWrite(story: Story): StoryNote<'writeDone'> | null {
-  const done = noted(story, 'writeDone', 'c1', 0, ({ row }) => copiesOf(story, row, 'x', 2) >= 2)
+  const done = firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => countCopies(story, row, 'x', 2) >= 2)
   return done !== null && isTwoOfThree(story)
     ? withFields(done, { tookUs: tookUs(operation(story, 'c1')) })
     : null
@@ -35,7 +35,7 @@ export const fastOrConsistent: Scenario = {
     'With R + W > N, every read overlaps the last acknowledged write. Smaller quorums are faster but allow stale reads.',
   minutes: 3,
   seed: '1',
-  topology: stocked(3, 1, { x: 1 }),
+  topology: preloadedTopology(3, 1, { x: 1 }),
   settings: {
     latencyMinUs: 4 * MS,
     latencyMaxUs: 4 * MS,
@@ -67,17 +67,17 @@ export const fastOrConsistent: Scenario = {
       say: 'x is stored on N=3 replicas. A write waits for W=2 of them, and a read for R=2.',
     },
     {
-      at: (story) => noted(story, 'coordinatesPut', 'n1'),
+      at: (story) => firstNoteAt(story, 'coordinatesPut', 'n1'),
       say: 'c1 writes x=2 through n1, which waits for {need:replicas} to store it.',
     },
     { at: quorumWrite, say: 'A second replica has confirmed the write, so c1 gets an OK after {tookUs:ms}.' },
     {
-      at: (story) => noted(story, 'coordinatesGet', 'n3'),
+      at: (story) => firstNoteAt(story, 'coordinatesGet', 'n3'),
       say: 'c1 reads x through n3, which waits for {need:replicas} to respond.',
     },
     {
       at: (story) =>
-        quorumWrite(story) && noted(story, 'readDone', 'c1', 0, ({ fields }) => fields.value === '2'),
+        quorumWrite(story) && firstNoteAt(story, 'readDone', 'c1', 0, ({ fields }) => fields.value === '2'),
       say: 'c1 reads x=2. Any two of the three replicas include one that has the write.',
     },
   ],
@@ -103,7 +103,7 @@ export const fastOrConsistent: Scenario = {
       {
         text: 'n1 counts its own copy and replies OK before any other replica has x=2',
         holds: (story) =>
-          noted(story, 'writeDone', 'c1', 0, ({ row }) => copiesOf(story, row, 'x', 2) === 1) !== null,
+          firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => countCopies(story, row, 'x', 2) === 1) !== null,
       },
       {
         text: 'n3 answers from its own copy, so c1 reads the stale x=1 after writing x=2',
@@ -131,5 +131,5 @@ export const fastOrConsistent: Scenario = {
       ],
     },
   },
-  claims: [promisesHold, { text: 'c1 reads its own write', holds: (story) => readBack(story)?.result === 2 }],
+  claims: [guaranteesHold, { text: 'c1 reads its own write', holds: (story) => readBack(story)?.result === 2 }],
 }

@@ -8,19 +8,19 @@ import {
   isWaiting,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   type Row,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, copiesOf, isTwoOfThree, noted, stocked } from './store.ts'
+import { at, countCopies, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
 
-const first = (story: Story) => operation(story, 'c2', 0)
-const second = (story: Story) => operation(story, 'c3', 0)
+const firstRead = (story: Story) => operation(story, 'c2', 0)
+const secondRead = (story: Story) => operation(story, 'c3', 0)
 
-function lose(id: string, atMs: number, nth: number): Intervention {
+function dropMessageToN2(id: string, atMs: number, nth: number): Intervention {
   return at(id, atMs, { kind: 'message', act: 'drop', message: { from: 'n1', to: 'n2', nth } })
 }
 
@@ -30,9 +30,9 @@ function isUnfinished(story: Story, row: Row): boolean {
 }
 
 /** The note at which n3 starts c3's read, if c2's read has completed and the write is still in progress. */
-function secondBegins(story: Story): StoryNote<'coordinatesGet'> | null {
-  const answeredRow = first(story)?.completedRow ?? Number.POSITIVE_INFINITY
-  return noted(
+function findSecondReadStart(story: Story): StoryNote<'coordinatesGet'> | null {
+  const answeredRow = firstRead(story)?.completedRow ?? Number.POSITIVE_INFINITY
+  return firstNoteAt(
     story,
     'coordinatesGet',
     'n3',
@@ -53,7 +53,7 @@ export const newThenOld: Scenario = {
   minutes: 5,
   after: 'quorum/two-operations',
   seed: '1',
-  topology: stocked(3, 3, { x: 1 }),
+  topology: preloadedTopology(3, 3, { x: 1 }),
   settings: {
     writeBack: false,
     hints: false,
@@ -69,22 +69,22 @@ export const newThenOld: Scenario = {
     at('slow', 140, { kind: 'latency', links: [['n1', 'n3']], latency: { kind: 'constant', us: 300 * MS } }),
     // Messages from n1 to n2, counted from 0: the context read, the write, c2's read, and the read repair that follows
     // it.
-    lose('write', 155, 1),
+    dropMessageToN2('write', 155, 1),
     read('first', 200, 'c2', 'x', { to: 'n1' }),
-    lose('repair', 235, 3),
+    dropMessageToN2('repair', 235, 3),
     read('second', 260, 'c3', 'x', { to: 'n3' }),
   ],
   durationUs: 900 * MS,
-  opensAt: (story) => noted(story, 'coordinatesPut', 'n1')?.row ?? null,
+  opensAt: (story) => firstNoteAt(story, 'coordinatesPut', 'n1')?.row ?? null,
   press: { label: 'Let c2 read', does: 'next' },
   beats: [
     {
-      at: (story) => noted(story, 'coordinatesPut', 'n1'),
+      at: (story) => firstNoteAt(story, 'coordinatesPut', 'n1'),
       say: '{client} writes {key}={value}. {node} sends it to the replicas and waits until {need} have it.',
     },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'readDone',
           'c2',
@@ -94,32 +94,32 @@ export const newThenOld: Scenario = {
       say: '{node} reads {value}, the new value, although the write is not finished yet.',
     },
     {
-      at: secondBegins,
+      at: findSecondReadStart,
       say: 'Now {client} reads at {node}, which waits for {need} replicas. The write is still not finished.',
     },
     {
       at: (story) =>
-        secondBegins(story) === null || first(story)?.result !== 2
+        findSecondReadStart(story) === null || firstRead(story)?.result !== 2
           ? null
-          : noted(story, 'readDone', 'c3', 0, ({ fields }) => fields.value === '1'),
+          : firstNoteAt(story, 'readDone', 'c3', 0, ({ fields }) => fields.value === '1'),
       say: '{node} reads the old value, {value}, after c2 already read 2. Its quorum does not have the write yet.',
       show: 'sequence',
     },
-    { at: (story) => noted(story, 'stored', 'n3'), say: '{node} stores {key}={value}.' },
+    { at: (story) => firstNoteAt(story, 'stored', 'n3'), say: '{node} stores {key}={value}.' },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'writeDone',
           'c1',
           0,
-          ({ row }) => copiesOf(story, row, 'x', 2) >= 2 && isTwoOfThree(story),
+          ({ row }) => countCopies(story, row, 'x', 2) >= 2 && isTwoOfThree(story),
         ),
       say: '{node} gets an OK. Two of three replicas have {key}={value}, so from now on every quorum read finds it.',
     },
   ],
   predict: {
-    at: (story) => (first(story)?.result === 2 ? secondBegins(story) : null),
+    at: (story) => (firstRead(story)?.result === 2 ? findSecondReadStart(story) : null),
     question: 'c2 just read 2. Now c3 reads from two of the three replicas. What does it get?',
     options: [
       {
@@ -135,7 +135,7 @@ export const newThenOld: Scenario = {
         feedback: 'There is no conflict: x=2 replaces x=1. c3 just does not find it.',
       },
     ],
-    answer: (story) => (second(story)?.result === 1 ? 1 : null),
+    answer: (story) => (secondRead(story)?.result === 1 ? 1 : null),
   },
   contrast: {
     say: 'The same reads, but each writes its result back to a quorum before returning',
@@ -144,11 +144,11 @@ export const newThenOld: Scenario = {
       {
         text: 'c2’s read returns 2 only now that a quorum has it, so no later read can return 1',
         holds: (story) =>
-          first(story)?.result === 2 &&
-          second(story)?.result === 1 &&
-          (first(story)?.completedUs ?? 0) > (second(story)?.completedUs ?? 1e12),
+          firstRead(story)?.result === 2 &&
+          secondRead(story)?.result === 1 &&
+          (firstRead(story)?.completedUs ?? 0) > (secondRead(story)?.completedUs ?? 1e12),
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'Write-back stops reads from going backward, but slows them down.',
@@ -160,15 +160,15 @@ export const newThenOld: Scenario = {
     },
   },
   claims: [
-    { text: 'c2 reads 2', holds: (story) => first(story)?.result === 2 },
-    { text: 'c3, who asks after that, reads 1', holds: (story) => second(story)?.result === 1 },
+    { text: 'c2 reads 2', holds: (story) => firstRead(story)?.result === 2 },
+    { text: 'c3, who asks after that, reads 1', holds: (story) => secondRead(story)?.result === 1 },
     {
       text: 'c2 had its answer before c3 asked',
-      holds: (story) => (first(story)?.completedUs ?? 1e12) < (second(story)?.invokedUs ?? 0),
+      holds: (story) => (firstRead(story)?.completedUs ?? 1e12) < (secondRead(story)?.invokedUs ?? 0),
     },
     {
       text: 'The write was not acknowledged until both had read',
-      holds: (story) => (operation(story, 'c1')?.completedUs ?? 0) > (second(story)?.completedUs ?? 1e12),
+      holds: (story) => (operation(story, 'c1')?.completedUs ?? 0) > (secondRead(story)?.completedUs ?? 1e12),
     },
     {
       text: 'Nothing that was promised broke: a quorum sees every finished write',

@@ -10,28 +10,28 @@ import {
   type Intervention,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   withFields,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { noted, stocked } from './store.ts'
+import { firstNoteAt, preloadedTopology } from './store.ts'
 
-const HERE = ['n1', 'c1']
-const THERE = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
+const MINORITY_SIDE = ['n1', 'c1']
+const MAJORITY_SIDE = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
 const FROM_MS = 300
 const EVERY_MS = 80
 const READS = 25
 
 /** Alternating reads by c2 and c3. */
-const busy: readonly Intervention[] = Array.from({ length: READS }, (_, i) => [
+const backgroundReads: readonly Intervention[] = Array.from({ length: READS }, (_, i) => [
   read(`c2-${i}`, FROM_MS + i * EVERY_MS, 'c2', 'x', { to: 'n2' }),
   read(`c3-${i}`, FROM_MS + 40 + i * EVERY_MS, 'c3', 'x', { to: 'n3' }),
 ]).flat()
 
-const over = (story: Story) => story.history.filter(({ outcome }) => outcome !== 'pending')
-const answered = (story: Story) => over(story).filter(({ outcome }) => outcome === 'ok').length
-const lonely = (story: Story) => operation(story, 'c1')
+const completedOperations = (story: Story) => story.history.filter(({ outcome }) => outcome !== 'pending')
+const countSucceeded = (story: Story) => completedOperations(story).filter(({ outcome }) => outcome === 'ok').length
+const partitionedRead = (story: Story) => operation(story, 'c1')
 
 export const notUptime: Scenario = {
   id: 'quorum/not-uptime',
@@ -44,12 +44,12 @@ export const notUptime: Scenario = {
   minutes: 3,
   after: 'quorum/answer-or-refuse',
   seed: '8',
-  topology: stocked(5, 3, { x: 1 }),
+  topology: preloadedTopology(5, 3, { x: 1 }),
   settings: { exchangeEveryUs: 0 },
   rules: [],
   interventions: [
-    cut('cut', 200, { name: 'n1 cut off', links: between(HERE, THERE) }),
-    ...busy,
+    cut('cut', 200, { name: 'n1 cut off', links: between(MINORITY_SIDE, MAJORITY_SIDE) }),
+    ...backgroundReads,
     read('lonely', 1_200, 'c1', 'x', { to: 'n1' }),
   ],
   durationUs: 2_700 * MS,
@@ -63,20 +63,20 @@ export const notUptime: Scenario = {
     { at: (story) => story.intervention('cut'), say: 'A network partition: n1 and client c1 are cut off.' },
     {
       at: (story) =>
-        noted(story, 'readDone', 'c2', 1_000 * MS, ({ row }) =>
-          over(story).every((one) => one.outcome === 'ok' || Number(one.completedRow) > row),
+        firstNoteAt(story, 'readDone', 'c2', 1_000 * MS, ({ row }) =>
+          completedOperations(story).every((one) => one.outcome === 'ok' || Number(one.completedRow) > row),
         ),
       say: 'c2 and c3 keep reading, and every request succeeds.',
     },
     {
-      at: (story) => noted(story, 'refused', 'c1'),
+      at: (story) => firstNoteAt(story, 'refused', 'c1'),
       say: '{server} rejects {node}’s read. It has a copy of x but cannot tell whether it is current.',
     },
     {
       at: (story) => {
         const last = story.last('readDone')
-        if (last === null || lonely(story)?.outcome !== 'fail') return null
-        const done = over(story).filter(({ completedRow }) => Number(completedRow) <= last.row)
+        if (last === null || partitionedRead(story)?.outcome !== 'fail') return null
+        const done = completedOperations(story).filter(({ completedRow }) => Number(completedRow) <= last.row)
         return withFields(
           { row: last.row },
           { succeeded: done.filter(({ outcome }) => outcome === 'ok').length, total: done.length },
@@ -87,7 +87,7 @@ export const notUptime: Scenario = {
   ],
   predict: {
     at: (story) =>
-      noted(story, 'readDone', 'c2', 1_000 * MS, ({ atUs }) => atUs < 1_200 * MS && story.settings.n === 3),
+      firstNoteAt(story, 'readDone', 'c2', 1_000 * MS, ({ atUs }) => atUs < 1_200 * MS && story.settings.n === 3),
     question: 'c1 is going to read x at n1, which is up and has a copy. What does it get?',
     options: [
       {
@@ -99,7 +99,7 @@ export const notUptime: Scenario = {
         feedback: 'The store chooses consistency. One rejection by a live node breaks CAP availability.',
       },
     ],
-    answer: (story) => (lonely(story)?.outcome === 'fail' ? 1 : null),
+    answer: (story) => (partitionedRead(story)?.outcome === 'fail' ? 1 : null),
   },
   contrast: {
     say: 'The same partition, but nodes respond even without a quorum',
@@ -107,7 +107,7 @@ export const notUptime: Scenario = {
     claims: [
       {
         text: 'n1 returns its own copy to c1. It is current only because nobody has written x',
-        holds: (story) => answered(story) === over(story).length,
+        holds: (story) => countSucceeded(story) === completedOperations(story).length,
       },
     ],
     tradeoff: {
@@ -127,11 +127,11 @@ export const notUptime: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 is refused', holds: (story) => lonely(story)?.outcome === 'fail' },
+    guaranteesHold,
+    { text: 'c1 is refused', holds: (story) => partitionedRead(story)?.outcome === 'fail' },
     {
       text: 'All other requests are answered: 50 of 51',
-      holds: (story) => answered(story) === 2 * READS && over(story).length === 2 * READS + 1,
+      holds: (story) => countSucceeded(story) === 2 * READS && completedOperations(story).length === 2 * READS + 1,
     },
   ],
 }

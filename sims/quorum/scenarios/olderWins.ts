@@ -3,19 +3,19 @@
 
 import { breaks, clientRows, MS, operation, read, withFields, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { at, copiesOf, copyAt, noted, stocked } from './store.ts'
+import { at, countCopies, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
 
 const COPIES = ['n1', 'n2', 'n3']
 const readBack = (story: Story) => operation(story, 'c3', 0)
 
 /** Whether x=2 was written after x=1 was acknowledged, and yet every replica ends with x=1. */
-function isBeaten(story: Story): boolean {
+function hasOlderWriteWon(story: Story): boolean {
   const isInOrder = (operation(story, 'c1')?.completedUs ?? 1e12) < (operation(story, 'c2')?.invokedUs ?? 0)
   return (
     isInOrder &&
     operation(story, 'c1')?.outcome === 'ok' &&
     operation(story, 'c2')?.outcome === 'ok' &&
-    COPIES.every((id) => copyAt(story, id, 'x') === 1)
+    COPIES.every((id) => finalValueAt(story, id, 'x') === 1)
   )
 }
 
@@ -29,7 +29,7 @@ export const olderWins: Scenario = {
     'Last write wins compares timestamps. With clock skew, the newer write can be the one that is lost.',
   minutes: 4,
   seed: '1',
-  topology: stocked(3, 3, { x: 0 }),
+  topology: preloadedTopology(3, 3, { x: 0 }),
   settings: {},
   rules: ['trustsClock'],
   interventions: [
@@ -48,7 +48,7 @@ export const olderWins: Scenario = {
     },
     {
       at: (story) => {
-        const done = noted(story, 'writeDone', 'c1')
+        const done = firstNoteAt(story, 'writeDone', 'c1')
         if (done === null || story.follows('trustsClock')) return null
         const stampUs: number = story.node('n1', done.row, 'replica').disk.data.x?.[0]?.stamp ?? 0
         return stampUs > done.atUs ? withFields(done, { stampUs, atUs: done.atUs }) : null
@@ -56,29 +56,29 @@ export const olderWins: Scenario = {
       say: '{node} has written {key}={value} at {server}. The timestamp says {stampUs:ms}, but the real time is {atUs:ms}.',
     },
     {
-      at: (story) => (isBeaten(story) ? noted(story, 'coordinatesPut', 'n2') : null),
+      at: (story) => (hasOlderWriteWon(story) ? firstNoteAt(story, 'coordinatesPut', 'n2') : null),
       say: '{client} writes {key}={value} through {node}, whose clock is accurate, so it gets a lower timestamp than x=1.',
     },
     {
-      at: (story) => noted(story, 'writeDone', 'c2', 0, ({ row }) => copiesOf(story, row, 'x', 2) === 0),
+      at: (story) => firstNoteAt(story, 'writeDone', 'c2', 0, ({ row }) => countCopies(story, row, 'x', 2) === 0),
       say: '{node} gets an OK for {key}={value}, but no replica keeps it: last write wins, by timestamp.',
     },
     {
       at: (story) =>
-        isBeaten(story)
-          ? noted(
+        hasOlderWriteWon(story)
+          ? firstNoteAt(
               story,
               'readDone',
               'c3',
               0,
-              ({ row, fields }) => fields.value === '1' && copiesOf(story, row, 'x', 1) === 3,
+              ({ row, fields }) => fields.value === '1' && countCopies(story, row, 'x', 1) === 3,
             )
           : null,
       say: '{node} reads {value}. All replicas have converged on the older write.',
     },
   ],
   predict: {
-    at: (story) => (isBeaten(story) ? noted(story, 'coordinatesPut', 'n2') : null),
+    at: (story) => (hasOlderWriteWon(story) ? firstNoteAt(story, 'coordinatesPut', 'n2') : null),
     question: 'x=1 was acknowledged. Now c2 writes x=2. What will x be on all replicas in the end?',
     options: [
       {
@@ -94,7 +94,7 @@ export const olderWins: Scenario = {
         feedback: 'For a moment, perhaps. In the end all replicas agree: eventual consistency.',
       },
     ],
-    answer: (story) => (isBeaten(story) ? 1 : null),
+    answer: (story) => (hasOlderWriteWon(story) ? 1 : null),
   },
   contrast: {
     say: 'The same two writes, with correct clocks',
@@ -123,7 +123,7 @@ export const olderWins: Scenario = {
         (operation(story, 'c1')?.completedUs ?? 1e12) < (operation(story, 'c2')?.invokedUs ?? 0),
     },
     { text: 'Both get an OK', holds: (story) => story.history.every(({ outcome }) => outcome === 'ok') },
-    { text: 'All replicas have 1', holds: (story) => COPIES.every((id) => copyAt(story, id, 'x') === 1) },
+    { text: 'All replicas have 1', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 1) },
     { text: 'and so is what c3 reads', holds: (story) => readBack(story)?.result === 1 },
   ],
 }

@@ -7,19 +7,19 @@ import {
   MS,
   type Operation,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { copiesOf, isTwoOfThree, noted, stocked, tookUs } from './store.ts'
+import { countCopies, isTwoOfThree, firstNoteAt, preloadedTopology, tookUs } from './store.ts'
 
 const theWrite = (story: Story) => operation(story, 'c1')
 const theRead = (story: Story) => operation(story, 'c2')
 
-const lasts = (asked: Operation | null) => tookUs(asked) ?? Number.POSITIVE_INFINITY
+const latencyOrInfinity = (asked: Operation | null) => tookUs(asked) ?? Number.POSITIVE_INFINITY
 
 export const quickOrFresh: Scenario = {
   id: 'quorum/quick-or-fresh',
@@ -33,7 +33,7 @@ export const quickOrFresh: Scenario = {
     'PACELC: even without a partition, waiting for more replicas costs latency, and waiting for fewer risks stale reads.',
   minutes: 4,
   seed: '4',
-  topology: stocked(3, 2, { x: 1 }),
+  topology: preloadedTopology(3, 2, { x: 1 }),
   settings: { latencyMinUs: 38 * MS, latencyMaxUs: 42 * MS, hints: false },
   rules: [],
   interventions: [write('x2', 100, 'c1', 'x', 2, { to: 'n1' }), read('read', 350, 'c2', 'x', { to: 'n2' })],
@@ -52,19 +52,19 @@ export const quickOrFresh: Scenario = {
       say: 'Nothing is broken. Every message takes at least {latencyUs:ms}, and the settings are R={r}, W={w}.',
     },
     {
-      at: (story) => noted(story, 'coordinatesPut', 'n1'),
+      at: (story) => firstNoteAt(story, 'coordinatesPut', 'n1'),
       say: '{node} sends {key}={value} to the replicas and waits until {need} have it.',
     },
     {
       at: (story) =>
         story.settings.w === 2
-          ? noted(story, 'stored', 'n2', 0, ({ row }) => isWaiting(theWrite(story) ?? null, row))
+          ? firstNoteAt(story, 'stored', 'n2', 0, ({ row }) => isWaiting(theWrite(story) ?? null, row))
           : null,
       say: '{node} stores the write. Its answer still has to travel back to n1.',
     },
     {
       at: (story) => {
-        const [done, took] = [noted(story, 'writeDone', 'c1'), tookUs(theWrite(story))]
+        const [done, took] = [firstNoteAt(story, 'writeDone', 'c1'), tookUs(theWrite(story))]
         return done === null || took === null
           ? null
           : withFields({ row: done.row, node: done.node }, { tookUs: took })
@@ -74,7 +74,7 @@ export const quickOrFresh: Scenario = {
     {
       at: (story) => {
         const [done, took] = [
-          noted(story, 'readDone', 'c2', 0, ({ fields }) => fields.value === '2'),
+          firstNoteAt(story, 'readDone', 'c2', 0, ({ fields }) => fields.value === '2'),
           tookUs(theRead(story)),
         ]
         return done === null || took === null || !isTwoOfThree(story)
@@ -87,7 +87,7 @@ export const quickOrFresh: Scenario = {
   predict: {
     at: (story) =>
       isTwoOfThree(story)
-        ? noted(story, 'coordinatesPut', 'n1', 0, ({ row }) => isWaiting(theWrite(story) ?? null, row))
+        ? firstNoteAt(story, 'coordinatesPut', 'n1', 0, ({ row }) => isWaiting(theWrite(story) ?? null, row))
         : null,
     question: 'Nothing is broken, and n1 has c1’s write. When does c1 get an OK?',
     options: [
@@ -108,11 +108,11 @@ export const quickOrFresh: Scenario = {
     claims: [
       {
         text: 'The write finishes in under 180 ms, but n1 acknowledged it with only one copy',
-        holds: (story) => lasts(theWrite(story)) < 180 * MS,
+        holds: (story) => latencyOrInfinity(theWrite(story)) < 180 * MS,
       },
       {
         text: 'The read takes under 90 ms. It checks one replica, so it would be stale if that replica lagged',
-        holds: (story) => lasts(theRead(story)) < 90 * MS,
+        holds: (story) => latencyOrInfinity(theRead(story)) < 90 * MS,
       },
     ],
     tradeoff: {
@@ -128,7 +128,7 @@ export const quickOrFresh: Scenario = {
           measure: (story) =>
             count(
               'Copies when the write is acknowledged',
-              copiesOf(story, story.first('takes')?.row ?? -1, 'x', 2),
+              countCopies(story, story.first('takes')?.row ?? -1, 'x', 2),
             ),
           better: 'higher',
         },
@@ -136,9 +136,9 @@ export const quickOrFresh: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'The write takes more than 300 ms', holds: (story) => lasts(theWrite(story)) > 300 * MS },
-    { text: 'The read takes more than 150 ms', holds: (story) => lasts(theRead(story)) > 150 * MS },
+    guaranteesHold,
+    { text: 'The write takes more than 300 ms', holds: (story) => latencyOrInfinity(theWrite(story)) > 300 * MS },
+    { text: 'The read takes more than 150 ms', holds: (story) => latencyOrInfinity(theRead(story)) > 150 * MS },
     { text: 'c2 reads 2', holds: (story) => theRead(story)?.result === 2 },
   ],
 }

@@ -7,25 +7,25 @@ import {
   crash,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   restart,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copyAt, copyIn, isAsking, noted, stocked } from './store.ts'
+import { finalValueAt, valueAtRow, isAwaitingReply, firstNoteAt, preloadedTopology } from './store.ts'
 
-const BACK_US = 600 * MS
+const RESTART_US = 600 * MS
 
 /** The note at which n2 sends c2's read to all three replicas while n3 still has the old value. */
-function readsOld(story: Story): StoryNote<'coordinatesGet'> | null {
-  return noted(
+function findReadOfStaleReplica(story: Story): StoryNote<'coordinatesGet'> | null {
+  return firstNoteAt(
     story,
     'coordinatesGet',
     'n2',
-    BACK_US,
+    RESTART_US,
     ({ row, fields }) =>
-      fields.asked === 3 && isAsking(story, 'c2', row) && copyIn(story, 'n3', row, 'x') === 1,
+      fields.asked === 3 && isAwaitingReply(story, 'c2', row) && valueAtRow(story, 'n3', row, 'x') === 1,
   )
 }
 
@@ -39,7 +39,7 @@ export const readRepair: Scenario = {
   minutes: 3,
   after: 'quorum/two-operations',
   seed: '3',
-  topology: stocked(3, 2, { x: 1 }),
+  topology: preloadedTopology(3, 2, { x: 1 }),
   settings: { hints: false, exchangeEveryUs: 0, writeBack: false },
   rules: [],
   interventions: [
@@ -62,29 +62,29 @@ export const readRepair: Scenario = {
     },
     { at: (story) => story.intervention('crash'), say: 'n3 crashes.' },
     {
-      at: (story) => noted(story, 'writeDone', 'c1', 0, ({ row }) => !story.node('n3', row).up),
+      at: (story) => firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => !story.node('n3', row).up),
       say: '{server} acknowledges {key}={value}. n3 misses it.',
     },
     {
       at: (story) =>
-        copyIn(story, 'n3', story.intervention('back') ?? -1, 'x') === 1 ? story.intervention('back') : null,
+        valueAtRow(story, 'n3', story.intervention('back') ?? -1, 'x') === 1 ? story.intervention('back') : null,
       say: 'n3 restarts and still has x=1.',
     },
     {
-      at: readsOld,
+      at: findReadOfStaleReplica,
       say: '{client} reads at {node}, which asks {asked} replicas and waits for {need} responses.',
     },
     {
-      at: (story) => noted(story, 'repairs', 'n2', 0, ({ fields }) => fields.replica === 'n3'),
+      at: (story) => firstNoteAt(story, 'repairs', 'n2', 0, ({ fields }) => fields.replica === 'n3'),
       say: 'Read repair: {replica} returned the stale {key}={value}, so {node} sends it {latest}.',
     },
     {
-      at: (story) => noted(story, 'stored', 'n3', BACK_US, ({ fields }) => fields.why === 'repair'),
+      at: (story) => firstNoteAt(story, 'stored', 'n3', RESTART_US, ({ fields }) => fields.why === 'repair'),
       say: '{node} has {key}={value} now, because a client has read it.',
     },
   ],
   predict: {
-    at: readsOld,
+    at: findReadOfStaleReplica,
     question: 'n2 reads x for c2, and asks n3 too, which has an old value. What happens to that value?',
     options: [
       {
@@ -94,7 +94,7 @@ export const readRepair: Scenario = {
       { text: 'It is repaired', feedback: 'n2 sends n3 the newer value. c2 does not have to wait for that.' },
       { text: 'n3 is no longer queried', feedback: 'n3 stays one of the three replicas of x.' },
     ],
-    answer: (story) => (noted(story, 'stored', 'n3', BACK_US)?.fields.why === 'repair' ? 1 : null),
+    answer: (story) => (firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'repair' ? 1 : null),
   },
   contrast: {
     say: 'The same read, without read repair',
@@ -105,7 +105,7 @@ export const readRepair: Scenario = {
         holds: (story) => operation(story, 'c2')?.result === 2 && story.count('repairs') === 0,
       },
       breaks('repairs', 'the read found a stale replica and did not repair it'),
-      { text: 'n3 keeps x=1', holds: (story) => copyAt(story, 'n3', 'x') === 1 },
+      { text: 'n3 keeps x=1', holds: (story) => finalValueAt(story, 'n3', 'x') === 1 },
     ],
     tradeoff: {
       title: 'Without read repair, a stale replica stays stale.',
@@ -115,7 +115,7 @@ export const readRepair: Scenario = {
           measure: (story) =>
             count(
               'Stale replicas at the end',
-              ['n1', 'n2', 'n3'].filter((id) => copyAt(story, id, 'x') === 1).length,
+              ['n1', 'n2', 'n3'].filter((id) => finalValueAt(story, id, 'x') === 1).length,
               3,
             ),
         },
@@ -123,17 +123,17 @@ export const readRepair: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c2 reads 2', holds: (story) => operation(story, 'c2')?.result === 2 },
     {
       text: 'n3 has x=1 until the read',
       holds: (story) =>
-        noted(story, 'stored', 'n3', BACK_US, ({ fields }) => fields.why !== 'repair') === null,
+        firstNoteAt(story, 'stored', 'n3', RESTART_US, ({ fields }) => fields.why !== 'repair') === null,
     },
     {
       text: 'n3 is repaired, and has x=2',
       holds: (story) =>
-        noted(story, 'stored', 'n3', BACK_US)?.fields.why === 'repair' && copyAt(story, 'n3', 'x') === 2,
+        firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'repair' && finalValueAt(story, 'n3', 'x') === 2,
     },
   ],
 }

@@ -10,23 +10,23 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copyAt, copyIn, isTwoOfThree, noted, stocked } from './store.ts'
+import { finalValueAt, valueAtRow, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
 
 /** The two sides of the partition. The home replicas of x are n1, n2 and n3. */
-const HERE = ['n1', 'n2', 'c2']
-const THERE = ['n3', 'n4', 'n5', 'c1']
+const READER_SIDE = ['n1', 'n2', 'c2']
+const WRITER_SIDE = ['n3', 'n4', 'n5', 'c1']
 const HEAL_US = 1_000 * MS
 
 const staleRead = (story: Story) => operation(story, 'c2', 0)
 
 /** The acknowledgement of c1's write, if neither n1 nor n2 has the write at that point. Otherwise null. */
-function isSloppy(story: Story): StoryNote<'writeDone'> | null {
-  return noted(
+function findSloppyAck(story: Story): StoryNote<'writeDone'> | null {
+  return firstNoteAt(
     story,
     'writeDone',
     'c1',
@@ -34,8 +34,8 @@ function isSloppy(story: Story): StoryNote<'writeDone'> | null {
     ({ row, atUs }) =>
       atUs < HEAL_US &&
       isTwoOfThree(story) &&
-      copyIn(story, 'n3', row, 'x') === 2 &&
-      ['n1', 'n2'].every((id) => copyIn(story, id, row, 'x') === 1),
+      valueAtRow(story, 'n3', row, 'x') === 2 &&
+      ['n1', 'n2'].every((id) => valueAtRow(story, id, row, 'x') === 1),
   )
 }
 
@@ -51,11 +51,11 @@ export const sloppyQuorum: Scenario = {
   minutes: 5,
   after: 'quorum/answer-or-refuse',
   seed: '2',
-  topology: stocked(5, 2, { x: 1 }),
+  topology: preloadedTopology(5, 2, { x: 1 }),
   settings: { whenCutOff: 'answer' },
   rules: [],
   interventions: [
-    cut('cut', 200, { name: 'n1, n2 cut off', links: between(HERE, THERE) }),
+    cut('cut', 200, { name: 'n1, n2 cut off', links: between(READER_SIDE, WRITER_SIDE) }),
     write('x2', 300, 'c1', 'x', 2, { to: 'n3' }),
     read('stale', 700, 'c2', 'x', { to: 'n1' }),
     heal('heal', 1_000),
@@ -74,18 +74,18 @@ export const sloppyQuorum: Scenario = {
       say: 'A network partition: n1 and n2 on one side, n3 on the other.',
     },
     {
-      at: (story) => noted(story, 'sendsHint', 'n3', 0, ({ atUs }) => atUs < HEAL_US),
+      at: (story) => firstNoteAt(story, 'sendsHint', 'n3', 0, ({ atUs }) => atUs < HEAL_US),
       say: '{node} cannot reach {owner}, so the fallback node {fallback} holds the write for it. This is hinted handoff.',
     },
     {
-      at: isSloppy,
+      at: findSloppyAck,
       say: '{node} gets an OK: n3 has {key}={value}, and fallback nodes have it. n1 and n2 do not.',
     },
     {
       at: (story) =>
-        isSloppy(story) === null
+        findSloppyAck(story) === null
           ? null
-          : noted(story, 'readDone', 'c2', 0, ({ atUs, fields }) => fields.value === '1' && atUs < HEAL_US),
+          : firstNoteAt(story, 'readDone', 'c2', 0, ({ atUs, fields }) => fields.value === '1' && atUs < HEAL_US),
       say: '{node} reads the stale value {value} from n1 and n2. The read and write quorums did not overlap.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },
@@ -94,12 +94,12 @@ export const sloppyQuorum: Scenario = {
       say: '{node} delivers {key} to {owner} and deletes the hint.',
     },
     {
-      at: (story) => noted(story, 'readDone', 'c2', HEAL_US, ({ fields }) => fields.value === '2'),
+      at: (story) => firstNoteAt(story, 'readDone', 'c2', HEAL_US, ({ fields }) => fields.value === '2'),
       say: '{node} now reads {value}. The write was delayed, not lost.',
     },
   ],
   predict: {
-    at: isSloppy,
+    at: findSloppyAck,
     question:
       'Two nodes have x=2, and c1 got an OK. Now c2 reads from two replicas on the other side. What does it get?',
     options: [
@@ -129,7 +129,7 @@ export const sloppyQuorum: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'x=2 is acknowledged before c2 asks',
       holds: (story) =>
@@ -144,7 +144,7 @@ export const sloppyQuorum: Scenario = {
     {
       text: 'In the end all three replicas have 2, and no hint is left',
       holds: (story) =>
-        ['n1', 'n2', 'n3'].every((id) => copyAt(story, id, 'x') === 2) &&
+        ['n1', 'n2', 'n3'].every((id) => finalValueAt(story, id, 'x') === 2) &&
         story.nodes.every(({ process, disk }) => process !== 'replica' || disk.hints.length === 0),
     },
   ],

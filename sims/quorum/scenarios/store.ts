@@ -18,11 +18,11 @@ import type { NoteCode, Story, StoryNote } from '../system.ts'
 
 /** Empty nodes and idle clients. */
 export function topology(nodes: number, clients: number): ScenarioNode[] {
-  return stocked(nodes, clients, {})
+  return preloadedTopology(nodes, clients, {})
 }
 
 /** Nodes preloaded with three identical replicas of each of these keys, and idle clients. */
-export function stocked(
+export function preloadedTopology(
   nodes: number,
   clients: number,
   values: Readonly<Record<string, Json>>,
@@ -50,13 +50,13 @@ export function at(id: string, atMs: number, command: Command): Intervention {
 }
 
 /** The node's value for a key at the end of the run, as a read would return it. Null if it has none. */
-export function copyAt(story: Story, id: string, key: string): Json {
+export function finalValueAt(story: Story, id: string, key: string): Json {
   const { disk } = nodeNamed(story, id, 'replica')
   return resultOf(disk.data[key] ?? [], 'siblings')
 }
 
 /** The first note with this code at `node`, from `fromUs` on, that satisfies `where`. Null if there is none. */
-export function noted<Code extends NoteCode>(
+export function firstNoteAt<Code extends NoteCode>(
   story: Story,
   code: Code,
   node: string,
@@ -67,20 +67,20 @@ export function noted<Code extends NoteCode>(
 }
 
 /** The node's value for a key just after `row`. */
-export function copyIn(story: Story, id: string, row: Row, key: string): Json {
+export function valueAtRow(story: Story, id: string, row: Row, key: string): Json {
   const { disk } = story.node(id, row, 'replica')
   return resultOf(disk.data[key] ?? [], 'siblings')
 }
 
 /** Whether the client is still waiting for a reply just after `row`. */
-export function isAsking(story: Story, client: string, row: Row): boolean {
+export function isAwaitingReply(story: Story, client: string, row: Row): boolean {
   return story.history.some((one) => one.client === client && isWaiting(one, row))
 }
 
 /** The number of nodes that hold this value for the key just after `row`. Hints do not count. */
-export function copiesOf(story: Story, row: Row, key: string, value: Json): number {
+export function countCopies(story: Story, row: Row, key: string, value: Json): number {
   const nodes = story.nodes.filter((node) => node.process === 'replica')
-  return nodes.filter(({ id }) => JSON.stringify(copyIn(story, id, row, key)) === JSON.stringify(value))
+  return nodes.filter(({ id }) => JSON.stringify(valueAtRow(story, id, row, key)) === JSON.stringify(value))
     .length
 }
 

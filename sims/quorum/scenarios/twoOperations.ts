@@ -8,12 +8,12 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { copiesOf, isAsking, noted, topology } from './store.ts'
+import { countCopies, isAwaitingReply, firstNoteAt, topology } from './store.ts'
 
 const ALONE = ['n1', 'c1']
 const OTHERS = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
@@ -24,8 +24,8 @@ const strongRead = (story: Story) => operation(story, 'c1', 1)
 const lateRead = (story: Story) => operation(story, 'c1', 2)
 
 /** The note at which the partitioned n1 starts c1's read at level QUORUM. */
-function asksQuorum(story: Story): StoryNote<'coordinatesGet'> | null {
-  return noted(
+function findQuorumReadStart(story: Story): StoryNote<'coordinatesGet'> | null {
+  return firstNoteAt(
     story,
     'coordinatesGet',
     'n1',
@@ -33,8 +33,8 @@ function asksQuorum(story: Story): StoryNote<'coordinatesGet'> | null {
     ({ row, atUs, fields }) =>
       fields.client === 'c1' &&
       fields.need === 2 &&
-      isAsking(story, 'c1', row) &&
-      copiesOf(story, row, 'x', 2) >= 2 &&
+      isAwaitingReply(story, 'c1', row) &&
+      countCopies(story, row, 'x', 2) >= 2 &&
       atUs < HEAL_US &&
       story.intervention('cut') !== null,
   )
@@ -87,24 +87,24 @@ export const twoOperations: Scenario = {
   press: { label: 'Cut n1 off', does: 'next' },
   beats: [
     {
-      at: (story) => (copiesOf(story, story.at(290 * MS), 'x', 1) === 3 ? story.at(290 * MS) : null),
+      at: (story) => (countCopies(story, story.at(290 * MS), 'x', 1) === 3 ? story.at(290 * MS) : null),
       say: 'x=1 is on its three home replicas: n1, n2 and n3.',
     },
     { at: (story) => story.intervention('cut'), say: 'A network partition: n1 and client c1 are cut off.' },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'writeDone',
           'c2',
           500 * MS,
-          ({ row, fields }) => fields.value === '2' && copiesOf(story, row, 'x', 2) === 2,
+          ({ row, fields }) => fields.value === '2' && countCopies(story, row, 'x', 2) === 2,
         ),
       say: 'On the other side, {node} writes {key}={value} to two of the three replicas and gets an OK.',
     },
     {
       at: (story) =>
-        noted(
+        firstNoteAt(
           story,
           'readDone',
           'c1',
@@ -112,16 +112,16 @@ export const twoOperations: Scenario = {
           ({ row, fields }) =>
             fields.value === '1' &&
             quickRead(story)?.completedRow === row &&
-            copiesOf(story, row, 'x', 2) > 0,
+            countCopies(story, row, 'x', 2) > 0,
         ),
       say: '{node} reads at level ONE. {server} returns its stale copy, {value}: available, but not consistent.',
     },
     {
-      at: asksQuorum,
+      at: findQuorumReadStart,
       say: '{client} reads again, at level QUORUM. {node} needs {need} replicas for that.',
     },
     {
-      at: (story) => noted(story, 'refused', 'c1', 0, ({ row }) => strongRead(story)?.completedRow === row),
+      at: (story) => firstNoteAt(story, 'refused', 'c1', 0, ({ row }) => strongRead(story)?.completedRow === row),
       say: '{server} cannot reach {need} replicas and returns an error: consistent, but not available.',
     },
     {
@@ -131,13 +131,13 @@ export const twoOperations: Scenario = {
     {
       at: (story) =>
         strongRead(story)?.outcome === 'fail'
-          ? noted(story, 'readDone', 'c1', HEAL_US, ({ fields }) => fields.value === '2')
+          ? firstNoteAt(story, 'readDone', 'c1', HEAL_US, ({ fields }) => fields.value === '2')
           : null,
       say: '{node} reads {value} at level QUORUM. Each request made its own choice between consistency and availability.',
     },
   ],
   predict: {
-    at: asksQuorum,
+    at: findQuorumReadStart,
     question: 'c1 reads x at n1 again, now at level QUORUM. n1 is still cut off. What does c1 get?',
     options: [
       {
@@ -159,7 +159,7 @@ export const twoOperations: Scenario = {
   },
   contrast,
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'The read at level ONE reads 1', holds: (story) => quickRead(story)?.result === 1 },
     {
       text: 'x=2 had been acknowledged before that',

@@ -15,7 +15,7 @@ export function missedShare(n: number, r: number, w: number): number {
 }
 
 /** The fraction of reads that return one of the latest k versions. */
-export function withinVersions(n: number, r: number, w: number, k: number): number {
+export function fractionWithinVersions(n: number, r: number, w: number, k: number): number {
   let missed = 1
   for (let i = 0; i < k; i++) missed *= missedShare(n, r, w)
   return 1 - missed
@@ -49,7 +49,7 @@ function rowsOf(trials: number, [n, r, w, ks]: (typeof CASES)[number]): readonly
   // Skip the first ten trials, in which there are too few earlier versions to return.
   const settled = behind.slice(10)
   return ks.map((k) => {
-    const expected = 100 * withinVersions(n, r, w, k)
+    const expected = 100 * fractionWithinVersions(n, r, w, k)
     return {
       label: `N=${n} R=${r} W=${w}: within ${k} ${k === 1 ? 'version' : 'versions'}`,
       measured: (100 * settled.filter((versions) => versions < k).length) / settled.length,

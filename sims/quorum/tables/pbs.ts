@@ -2,11 +2,11 @@
 // fits. A read that begins some time after a write completed is consistent if it returns that write or a newer one.
 
 import { type NodeId, percentile, type Table, type TableRow } from '../../../src/kit/index.ts'
-import { type Fit, legsOf } from '../latencyFits.ts'
+import { type LatencyFit, messageLatenciesOf } from '../latencyFits.ts'
 import { type Experiment, measure } from './trials.ts'
 
 /** `wan` uses the spinning-disk fit in three sites that are 75 ms apart, with one replica in each. */
-type Profile = Fit | 'wan'
+type Profile = LatencyFit | 'wan'
 
 /**
  * A row of the paper's table 4: p99.9 read and write latency, and the time after a write at which 99.9% of reads see
@@ -94,13 +94,13 @@ function experimentOf(
   w: number,
 ): Omit<Experiment, 'pairs' | 'moreWrites' | 'moreReads' | 'pauseUs'> {
   const common = { seed: 'pbs', n: 3, r, w, asks: 'all' } as const
-  if (profile !== 'wan') return { ...common, nodes: 4, coordinators: ['n4'], legs: () => legsOf(profile) }
-  const legs = (from: NodeId, to: NodeId) => legsOf('disk', isFar(from, to) ? SITES_APART_US : 0)
+  if (profile !== 'wan') return { ...common, nodes: 4, coordinators: ['n4'], legs: () => messageLatenciesOf(profile) }
+  const legs = (from: NodeId, to: NodeId) => messageLatenciesOf('disk', areInDifferentSites(from, to) ? SITES_APART_US : 0)
   return { ...common, nodes: 6, coordinators: ['n4', 'n5', 'n6'], legs }
 }
 
 /** Whether two nodes are in different sites. n1 and n4 are in the first site, n2 and n5 in the second, and so on. */
-function isFar(a: NodeId, b: NodeId): boolean {
+function areInDifferentSites(a: NodeId, b: NodeId): boolean {
   return Number(a.slice(1)) % 3 !== Number(b.slice(1)) % 3
 }
 

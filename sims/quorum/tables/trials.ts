@@ -35,14 +35,14 @@ export interface Experiment {
 }
 
 /** Results in the order measured. Times are in µs. */
-export interface Measured {
+export interface Measurements {
   readonly writesUs: readonly number[]
   readonly readsUs: readonly number[]
   /** How many versions behind the latest write the read of each pair was. */
   readonly behind: readonly number[]
 }
 
-type Found = { readonly [K in keyof Measured]: number[] }
+type MutableMeasurements = { readonly [K in keyof Measurements]: number[] }
 type Memory = { startedUs: number; written: number }
 type ProberCtx = Ctx<Record<string, never>, QuorumMessage>
 
@@ -50,8 +50,8 @@ type ProberCtx = Ctx<Record<string, never>, QuorumMessage>
 const KEY = 'x'
 const NEVER_US = 60_000_000
 
-export function measure(experiment: Experiment): Measured {
-  const found: Found = { writesUs: [], readsUs: [], behind: [] }
+export function measure(experiment: Experiment): Measurements {
+  const found: MutableMeasurements = { writesUs: [], readsUs: [], behind: [] }
   const { seed, nodes, legs } = experiment
   const network: NetworkOptions = { latency: { kind: 'constant', us: 0 }, loss: 0, duplicate: 0, legs }
   const world = createWorld({
@@ -91,11 +91,11 @@ function settingsFor({ n, r, w, asks }: Experiment): Settings {
   }
 }
 
-function isOver({ pairs, moreWrites, moreReads }: Experiment, { writesUs, readsUs }: Found): boolean {
+function isOver({ pairs, moreWrites, moreReads }: Experiment, { writesUs, readsUs }: MutableMeasurements): boolean {
   return writesUs.length >= pairs + moreWrites && readsUs.length >= pairs + moreReads
 }
 
-function prober(experiment: Experiment, found: Found): Process<Record<string, never>, Memory, QuorumMessage> {
+function prober(experiment: Experiment, found: MutableMeasurements): Process<Record<string, never>, Memory, QuorumMessage> {
   const { pairs, moreWrites, pauseUs } = experiment
   return {
     name: 'prober',

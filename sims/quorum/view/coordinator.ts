@@ -1,9 +1,9 @@
 // Draws the request on a coordinator's card: which nodes have replied, and how many replies are needed.
 
-import { counted, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
-import { needsOf, type Request } from '../protocol/state.ts'
-import { readsOf, writesOf } from '../protocol/tally.ts'
-import { shown } from '../protocol/versions.ts'
+import { pluralize, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
+import { quorumSizesOf, type Request } from '../protocol/state.ts'
+import { tallyReads, tallyWrites } from '../protocol/tally.ts'
+import { versionsText } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 const MAX_VALUE_LENGTH = 4
@@ -34,7 +34,7 @@ function drawReply(request: Request, id: NodeId): PartValue {
   }
   const versions = request.heard[id]
   if (versions === undefined) return { text: id, state: 'pending' }
-  const value = versions.length === 0 ? '–' : shown(versions)
+  const value = versions.length === 0 ? '–' : versionsText(versions)
   // Once the client is answered, read repair overwrites the replies in memory.
   const hidesValue = request.stage === 'done' || value.length > MAX_VALUE_LENGTH
   return { text: hidesValue ? id : `${id}:${value}`, state: 'committed' }
@@ -45,18 +45,18 @@ export function describeRequest(
   request: Request,
   { settings, ring }: Pick<PictureView, 'settings'> & { readonly ring: readonly NodeId[] },
 ): string {
-  const { r, w, isStrict } = needsOf(request.level, ring.length, settings)
+  const { r, w, isStrict } = quorumSizesOf(request.level, ring.length, settings)
   const isWriting = isCountingWrites(request)
-  const { home, standIns } = isWriting ? writesOf(request) : readsOf(request)
+  const { home, standIns } = isWriting ? tallyWrites(request) : tallyReads(request)
   const tally =
     isStrict || standIns === 0
       ? `${home} of ${request.home.length} ${isWriting ? 'acks' : 'replies'}`
-      : `${home} + ${counted(standIns, 'fallback')}`
+      : `${home} + ${pluralize(standIns, 'fallback')}`
   return `${nameRequest(request)}: ${tally}, ${request.stage === 'done' ? 'enough' : `needs ${isWriting ? w : r}`}`
 }
 
 function nameRequest({ kind, stage, key, isAsk, versions }: Request): string {
   if (kind === 'get') return stage === 'writing' ? 'write-back' : isAsk ? 'get version' : `read ${key}`
-  const value = shown(versions)
+  const value = versionsText(versions)
   return value.length > MAX_VALUE_LENGTH ? `write ${key}` : `write ${key}=${value}`
 }

@@ -3,8 +3,8 @@
 
 import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
-import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
-import { type Conflicts, hasAll, merged, NO_VERSIONS, nameOf, type Version } from '../protocol/versions.ts'
+import { type Disk, summarizeVersions, versionsAt } from '../protocol/state.ts'
+import { type ConflictMode, hasAll, mergeVersions, NO_VERSIONS, versionName, type Version } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
@@ -58,14 +58,14 @@ export function tableOf(
 }
 
 /** The newest versions of a key across all nodes, including hints. */
-export function newestOf(replicas: readonly View[], key: string, conflicts: Conflicts): readonly Version[] {
+export function newestOf(replicas: readonly View[], key: string, conflicts: ConflictMode): readonly Version[] {
   return replicas.reduce(
     (all, { disk }) =>
       disk.hints
         .filter((hint) => hint.key === key)
         .reduce(
-          (more, hint) => merged(more, hint.versions, conflicts),
-          merged(all, versionsAt(disk, key), conflicts),
+          (more, hint) => mergeVersions(more, hint.versions, conflicts),
+          mergeVersions(all, versionsAt(disk, key), conflicts),
         ),
     NO_VERSIONS,
   )
@@ -78,12 +78,12 @@ function hueAt({ shows }: KeyPicture, node: string): Hue {
 function cell(
   versions: readonly Version[],
   all: readonly Version[],
-  conflicts: Conflicts,
+  conflicts: ConflictMode,
 ): Omit<CellPicture, 'hue' | 'isMatched'> {
   const isWhole = hasAll(versions, all, conflicts)
   return {
     tag: tagOf(versions, conflicts),
-    text: versions.length === 0 ? '\u2013' : glimpse(versions).shows,
+    text: versions.length === 0 ? '\u2013' : summarizeVersions(versions).shows,
     state: isWhole ? 'committed' : 'appended',
     isApplied: false,
     isOnDisk: true,
@@ -94,11 +94,11 @@ function cell(
  * The cell's tag: the sibling count ("2×") if there are several versions, else the timestamp under last write wins,
  * else the write's name.
  */
-function tagOf(versions: readonly Version[], conflicts: Conflicts): string {
+function tagOf(versions: readonly Version[], conflicts: ConflictMode): string {
   const [first] = versions
   if (first === undefined) return ''
   if (versions.length > 1) return `${versions.length}×`
-  if (conflicts !== 'lww') return nameOf(first)
+  if (conflicts !== 'lww') return versionName(first)
   return first.stamp < 1000 ? String(first.stamp) : String(Math.floor(first.stamp / 1000))
 }
 

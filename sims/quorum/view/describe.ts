@@ -2,8 +2,8 @@
 // `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { Backing, Exchange, QuorumMessage } from '../protocol/messages.ts'
-import { shown, toneOf } from '../protocol/versions.ts'
+import type { QuorumInfo, Exchange, QuorumMessage } from '../protocol/messages.ts'
+import { versionsText, toneOf } from '../protocol/versions.ts'
 
 const MAX_CAPTION_LENGTH = 20
 const WRITE_VERBS = { put: 'replicate', writeBack: 'write back', repair: 'repair', handoff: 'hand off' }
@@ -88,14 +88,14 @@ function withValue(verb: string, { key, shows }: { key: string; shows: string })
 
 function exchangeCaption({ entries }: Exchange): string {
   if (entries.length !== 1) return `sync ${entries.length} keys`
-  return withValue('sync', { key: entries[0]!.key, shows: shown(entries[0]!.versions) })
+  return withValue('sync', { key: entries[0]!.key, shows: versionsText(entries[0]!.versions) })
 }
 
-function refusalCaption({ need }: Backing): string {
+function refusalCaption({ need }: QuorumInfo): string {
   return `no quorum: needs ${need}`
 }
 
-function replyMark({ status }: Backing): 'reply' | 'refusal' {
+function replyMark({ status }: QuorumInfo): 'reply' | 'refusal' {
   return status === 'OK' ? 'reply' : 'refusal'
 }
 

@@ -2,8 +2,8 @@
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
-import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
-import { hasAll, nameOf, toneOf, type Version } from '../protocol/versions.ts'
+import { type Disk, summarizeVersions, versionsAt } from '../protocol/state.ts'
+import { hasAll, versionName, toneOf, type Version } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
@@ -17,7 +17,7 @@ export function keysIn(replicas: readonly View[]): readonly string[] {
   return [...new Set(keys)].sort()
 }
 
-export function keysShown(
+export function compareReplicas(
   { settings }: PictureView,
   replicas: readonly View[],
   keys: readonly string[],
@@ -35,10 +35,10 @@ export function keysShown(
 }
 
 function copyOf(node: string, versions: readonly Version[]): Copy {
-  const { shows, stamp, writer } = glimpse(versions)
+  const { shows, stamp, writer } = summarizeVersions(versions)
   return {
     node,
-    name: versions.map(nameOf).join(' '),
+    name: versions.map(versionName).join(' '),
     text: versions.length === 0 ? '\u2013' : shows,
     // Siblings have no single writer, so they get no color.
     tone: versions.length > 1 ? 0 : toneOf(stamp, writer),

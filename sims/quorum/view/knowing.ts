@@ -1,10 +1,10 @@
 // "See as one node": draws a node's card from its local state. A node cannot know that its copy is stale.
 
-import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { QuorumSystem } from '../system.ts'
 import { drawReplica } from './replicaCard.ts'
 
-export const knowing: Knowing<QuorumSystem> = {
+export const knowing: LocalViewRenderer<QuorumSystem> = {
   self({ self, nodes, settings, broken, nowUs }) {
     if (self.process !== 'replica') return { ...CLIENT, caption: 'client' }
     const ring = nodes.filter(({ process }) => process === 'replica').map(({ id }) => id)

@@ -2,13 +2,13 @@
 // replicas.
 
 import {
-  type Answers,
-  answered,
-  answersTo,
+  type ResponseTimes,
+  answeredMetric,
+  responseTimesOf,
   count,
   duration,
   type Metric,
-  within,
+  latencyPercentile,
 } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -23,24 +23,24 @@ export function metrics(view: PictureView): readonly Metric[] {
   const [reads, writes] = [answersOf(view, 'read'), answersOf(view, 'write')]
   const replicas = view.nodes.filter((node) => node.process === 'replica')
   return [
-    { ...answered('operations answered', answersTo(view.history, view.nowUs)), insteadOf: 'writes answered' },
-    ...sides(view.truth),
-    { ...within('write p50', 0.5, writes), insteadOf: 'slowest write' },
-    within('write p99', 0.99, writes),
+    { ...answeredMetric('operations answered', responseTimesOf(view.history, view.nowUs)), insteadOf: 'writes answered' },
+    ...partitionSideMetrics(view.truth),
+    { ...latencyPercentile('write p50', 0.5, writes), insteadOf: 'slowest write' },
+    latencyPercentile('write p99', 0.99, writes),
     count('divergent keys', divergentKeys(view, replicas)),
     count(
       'pending hints',
       replicas.reduce((sum, { disk }) => sum + disk.hints.length, 0),
     ),
-    ...(view.settings.conflicts === 'lww' ? [] : [count('max siblings per key', siblings(replicas))]),
-    within('read p50', 0.5, reads),
-    within('read p99', 0.99, reads),
+    ...(view.settings.conflicts === 'lww' ? [] : [count('max siblings per key', maxSiblings(replicas))]),
+    latencyPercentile('read p50', 0.5, reads),
+    latencyPercentile('read p99', 0.99, reads),
     ...staleness(wrong),
   ]
 }
 
-function answersOf({ history, nowUs }: PictureView, kind: 'read' | 'write'): Answers {
-  return answersTo(
+function answersOf({ history, nowUs }: PictureView, kind: 'read' | 'write'): ResponseTimes {
+  return responseTimesOf(
     history.filter(({ f }) => f === kind),
     nowUs,
   )
@@ -55,7 +55,7 @@ function staleness(wrong: Truth['wrong']): readonly Metric[] {
 }
 
 /** For each side of a partition, how many of the operations started there succeeded before the heal. */
-function sides({ sides: { larger, smaller } }: Truth): readonly Metric[] {
+function partitionSideMetrics({ sides: { larger, smaller } }: Truth): readonly Metric[] {
   if (larger.asked + smaller.asked === 0) return []
   return [
     count('served, majority side', larger.answered, larger.asked),
@@ -77,7 +77,7 @@ function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>
 }
 
 /** The maximum number of siblings that any replica stores for one key. */
-function siblings(replicas: readonly NodeView<'replica'>[]): number {
+function maxSiblings(replicas: readonly NodeView<'replica'>[]): number {
   const counts = replicas.flatMap(({ disk }) =>
     Object.values(disk.data).map((versions) => (versions.length > 1 ? versions.length : 0)),
   )

@@ -5,16 +5,16 @@ import {
   type DrawnNode,
   type Operation,
   recentWrongAnswers,
-  told,
-  waiting,
+  lastResultCaption,
+  waitingCaption,
 } from '../../../src/kit/index.ts'
-import { answer, label } from '../operations.ts'
+import { operationResultText, operationLabel } from '../operations.ts'
 import { REFUSED } from '../protocol/client.ts'
-import { merged, NO_VERSIONS, textOf, type Version } from '../protocol/versions.ts'
+import { mergeVersions, NO_VERSIONS, valueText, type Version } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
-import { keysIn, keysShown } from './keysShown.ts'
+import { keysIn, compareReplicas } from './keysShown.ts'
 import { explainClient, explainReplica } from './reasons.ts'
 import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
 
@@ -27,7 +27,7 @@ const LOSS_SHOWN_US = 2_000_000
 
 export function picture(view: PictureView) {
   const replicas = view.nodes.filter((node) => node.process === 'replica')
-  const keys = view.isBrief ? [] : keysShown(view, replicas, keysIn(replicas))
+  const keys = view.isBrief ? [] : compareReplicas(view, replicas, keysIn(replicas))
   const cluster = observeCluster(view, replicas)
   return {
     nodes: view.nodes.map((node) => {
@@ -46,7 +46,7 @@ function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluste
   const { conflicts } = settings
   const newest = new Map<string, readonly Version[]>()
   const add = (key: string, versions: readonly Version[]) =>
-    newest.set(key, merged(newest.get(key) ?? NO_VERSIONS, versions, conflicts))
+    newest.set(key, mergeVersions(newest.get(key) ?? NO_VERSIONS, versions, conflicts))
   for (const { disk } of replicas) {
     for (const [key, versions] of Object.entries(disk.data)) add(key, versions)
     for (const { key, versions } of disk.hints) add(key, versions)
@@ -68,12 +68,12 @@ function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluste
 
 function findRecentLoss(view: PictureView): Cluster['loss'] {
   const loss = recentWrongAnswers(view, LOSS_SHOWN_US).findLast(({ word }) => word === 'lost')
-  return loss ? { key: loss.request.key, text: `acknowledged ${label(loss.request)} was lost` } : null
+  return loss ? { key: loss.request.key, text: `acknowledged ${operationLabel(loss.request)} was lost` } : null
 }
 
 /** A write that missed its quorum stays on the replicas that it reached. */
 function captionAnswer(operation: Operation): string {
-  if (operation.outcome !== 'unknown') return answer(operation)
+  if (operation.outcome !== 'unknown') return operationResultText(operation)
   return `${operation.result === REFUSED ? 'error' : 'no answer'}, may be stored`
 }
 
@@ -81,7 +81,7 @@ function drawClient({ memory }: Client, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue, coordinator } = memory
   const node = { ...CLIENT, detail: task === null && finished < 0 ? null : `via ${coordinator}` }
-  if (task === null) return { ...node, ...told(finished, view, label, captionAnswer) }
-  const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${textOf(task.value)}`
-  return { ...node, caption: waiting(what, operation, queue.length, view) }
+  if (task === null) return { ...node, ...lastResultCaption(finished, view, operationLabel, captionAnswer) }
+  const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${valueText(task.value)}`
+  return { ...node, caption: waitingCaption(what, operation, queue.length, view) }
 }

@@ -1,21 +1,21 @@
 // Explanations shown beside a card: the quorum rule that delays or admits a request, or the cause of a wrong result.
 
 import {
-  counted,
+  pluralize,
   describeStaleRead,
-  haltOf,
-  isApart,
+  haltText,
+  isDisconnected,
   listNodes,
   nodesRunning,
   type Operation,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
-import { label } from '../operations.ts'
+import { operationLabel } from '../operations.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS, type Level } from '../protocol/messages.ts'
 import { preferenceList } from '../protocol/ring.ts'
-import { type Needs, needsOf, type Request, versionsAt } from '../protocol/state.ts'
-import { inStampOrder, shown } from '../protocol/versions.ts'
+import { type QuorumSizes, quorumSizesOf, type Request, versionsAt } from '../protocol/state.ts'
+import { compareByStamp, versionsText } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { isCountingWrites } from './coordinator.ts'
@@ -35,18 +35,18 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     return (
       explainClock(id, view) ??
       explainVersionOrder(node, view) ??
-      explainBystander(id, view) ??
+      explainUnusedFallback(id, view) ??
       explainOwnFault(node, view)
     )
-  const needs = needsOf(request.level, nodesRunning(view.nodes, 'replica').length, settings)
+  const needs = quorumSizesOf(request.level, nodesRunning(view.nodes, 'replica').length, settings)
   return request.stage === 'done'
     ? (explainVersionOrder(node, view) ?? explainAnswered(request, needs))
     : explainWaiting(request, needs)
 }
 
-function explainWaiting({ kind, stage, isAsk, kept, level }: Request, { r, w, isStrict }: Needs): string {
+function explainWaiting({ kind, stage, isAsk, kept, level }: Request, { r, w, isStrict }: QuorumSizes): string {
   if (level !== 'default')
-    return `This request’s level “${level}” overrides R and W: it waits for ${counted(stage === 'reading' ? r : w, isStrict ? 'home replica' : 'node')}`
+    return `This request’s level “${level}” overrides R and W: it waits for ${pluralize(stage === 'reading' ? r : w, isStrict ? 'home replica' : 'node')}`
   if (!isStrict)
     return 'A sloppy quorum also counts fallback nodes, and after the timeout settles for fewer replies'
   if (kind === 'put')
@@ -58,7 +58,7 @@ function explainWaiting({ kind, stage, isAsk, kept, level }: Request, { r, w, is
     : `A read needs replies from R=${r} replicas, or it fails at the timeout`
 }
 
-function explainAnswered(request: Request, { r, w, copies }: Needs): string | null {
+function explainAnswered(request: Request, { r, w, copies }: QuorumSizes): string | null {
   const isWrite = isCountingWrites(request)
   const silent = request.asked.filter((id) => !Object.hasOwn(isWrite ? request.stored : request.heard, id))
   if (silent.length === 0 || request.isSloppy) return null
@@ -81,14 +81,14 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
   if (own === undefined) return null
   const replicas = nodesRunning(view.nodes, 'replica')
   const holdsOwn = (other: NodeView<'replica'>) =>
-    versionsAt(other.disk, key).some((each) => inStampOrder(each, own) === 0)
+    versionsAt(other.disk, key).some((each) => compareByStamp(each, own) === 0)
   if (replicas.find(holdsOwn)?.id !== id) return null
   const winner = replicas
-    .filter((other) => isApart(view, id, other.id))
+    .filter((other) => isDisconnected(view, id, other.id))
     .flatMap((other) => versionsAt(other.disk, key))
-    .find((version) => inStampOrder(version, own) > 0)
+    .find((version) => compareByStamp(version, own) > 0)
   if (winner === undefined) return null
-  const [loses, wins] = [own, winner].map((version) => `${key}=${shown([version])}`)
+  const [loses, wins] = [own, winner].map((version) => `${key}=${versionsText([version])}`)
   if (winner.stamp === own.stamp)
     return `${loses} and ${wins} both got version ${own.stamp}. The writer’s ID breaks the tie, in favor of ${wins}`
   return wasAckedAfter(view.truth, own, winner)
@@ -97,7 +97,7 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
 }
 
 /** Explains why a running node that is not a home replica could not help a request that was just refused. */
-function explainBystander(id: string, view: PictureView): string | null {
+function explainUnusedFallback(id: string, view: PictureView): string | null {
   const { n, whenCutOff } = view.settings
   const refused = view.history
     .slice(-RECENT_OPERATIONS)
@@ -109,7 +109,7 @@ function explainBystander(id: string, view: PictureView): string | null {
   if (view.history.slice(-RECENT_OPERATIONS).some(isRecentAtAny)) return null
   const ring = nodesRunning(view.nodes, 'replica').map((node) => node.id)
   const home = preferenceList(ring, refused.key, n)
-  return ring.find((each) => !home.includes(each) && haltOf(view, each) === null) === id
+  return ring.find((each) => !home.includes(each) && haltText(view, each) === null) === id
     ? `A strict quorum counts only the home replicas of ${refused.key} (${listNodes([...home].sort())}), so ${id} cannot stand in`
     : null
 }
@@ -138,7 +138,7 @@ function explainOwnFault({ id, up }: Replica, { faults }: PictureView): string |
 export function explainClient({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
   if (memory === null) return null
   const { coordinator } = memory
-  const isStranded = haltOf(view, coordinator) !== null || isApart(view, id, coordinator)
+  const isStranded = haltText(view, coordinator) !== null || isDisconnected(view, id, coordinator)
   if (isStranded && !view.settings.anyCoordinator)
     return `${id} sends every request to ${coordinator}, and does not fail over to another coordinator`
   const reasons = [explainWrongAnswer(id, view) ?? explainRefusal(id, view), explainOwnLevel(id, view)]
@@ -156,9 +156,9 @@ function explainRefusal(id: string, view: PictureView): string | null {
   if (request === undefined) return null
   const { settings } = view
   const level = LEVELS.find((each) => each === request.level) ?? 'default'
-  const { r, w } = needsOf(level, nodesRunning(view.nodes, 'replica').length, settings)
+  const { r, w } = quorumSizesOf(level, nodesRunning(view.nodes, 'replica').length, settings)
   const { f, key, value, outcome, completedUs } = request
-  const operation = f === 'read' ? `read of ${key}` : `write ${label({ f, key, value })}`
+  const operation = f === 'read' ? `read of ${key}` : `write ${operationLabel({ f, key, value })}`
   const rejection = `${id}’s ${operation} was rejected at ${(Math.floor(completedUs! / 100_000) / 10).toFixed(1)} s`
   if (f === 'read')
     return settings.writeBack && w > r
@@ -170,7 +170,7 @@ function explainRefusal(id: string, view: PictureView): string | null {
 }
 
 function describeNeed(setting: 'R' | 'W', count: number, level: Level): string {
-  const replicas = counted(count, 'replica')
+  const replicas = pluralize(count, 'replica')
   return level === 'default' ? `${setting}=${replicas}` : `the ${replicas} that level “${level}” requires`
 }
 
@@ -189,12 +189,12 @@ function explainOwnLevel(id: string, view: PictureView): string | null {
   const level = LEVELS.find((each) => each === request?.level)
   if (request === undefined || level === undefined || settings.workloadLevels !== 'settings') return null
   const { f, key, value } = request
-  const { r, w } = needsOf(level, nodesRunning(view.nodes, 'replica').length, settings)
+  const { r, w } = quorumSizesOf(level, nodesRunning(view.nodes, 'replica').length, settings)
   const override = `used level “${level}”, which overrides`
   if (f === 'read')
-    return `${id}’s read of ${key} ${override} R=${settings.r}: it needed a reply from ${counted(r, 'node')}`
+    return `${id}’s read of ${key} ${override} R=${settings.r}: it needed a reply from ${pluralize(r, 'node')}`
   const hints = level === 'any' ? ', and even a hint counts' : ''
-  return `${id}’s write ${label({ f, key, value })} ${override} W=${settings.w}: it needed ${counted(w, 'ack')}${hints}`
+  return `${id}’s write ${operationLabel({ f, key, value })} ${override} W=${settings.w}: it needed ${pluralize(w, 'ack')}${hints}`
 }
 
 function explainWrongAnswer(id: string, view: PictureView): string | null {
@@ -204,6 +204,6 @@ function explainWrongAnswer(id: string, view: PictureView): string | null {
     own.findLast(({ incident }) => view.nowUs - incident.atUs <= READ_SHOWN_US)
   if (wrong === undefined) return null
   const { word, request, truth, incident } = wrong
-  const harm = word === 'lost' ? `${id}’s acked ${label(request)} is lost` : describeStaleRead(request, truth)
+  const harm = word === 'lost' ? `${id}’s acked ${operationLabel(request)} is lost` : describeStaleRead(request, truth)
   return incident.explanation === null ? harm : `${harm}. ${incident.explanation.slice(0, -1)}`
 }

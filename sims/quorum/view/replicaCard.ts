@@ -8,13 +8,13 @@ import {
   type NodePart,
   nodeValue,
   type PartValue,
-  PLAIN,
+  PLAIN_NODE,
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, type Request, versionsAt } from '../protocol/state.ts'
-import { replaces, shown, textOf, toneOf, type Version } from '../protocol/versions.ts'
+import { replaces, versionsText, valueText, toneOf, type Version } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'
 import { describeRequest, drawReplies, shownRequest } from './coordinator.ts'
 
@@ -50,13 +50,13 @@ export function drawReplica(node: Replica, cluster: Cluster): DrawnNode {
   const news = isWaiting ? describeRequest(request, cluster) : null
   const [first] = copies
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'follower',
     letter: 'R',
     role,
     hue: items[0]?.hue ?? null,
     caption: node.memory === null ? 'crashed' : role,
-    ...nodeValue(first && { key: first.key, text: first.versions.length > 0 ? shown(first.versions) : '–' }),
+    ...nodeValue(first && { key: first.key, text: first.versions.length > 0 ? versionsText(first.versions) : '–' }),
     parts: [
       queuePart('data', conflicts === 'lww' ? 1 : 2, items),
       ...(hints ? [drawHints(node.disk)] : []),
@@ -92,7 +92,7 @@ function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutran
   return versions.map((version) => {
     const { value, stamp, writer } = version
     return {
-      text: `${key}=${textOf(value)} ${hasClockStamps ? `@${milliseconds(stamp)} ms` : `v${stamp}`}`,
+      text: `${key}=${valueText(value)} ${hasClockStamps ? `@${milliseconds(stamp)} ms` : `v${stamp}`}`,
       hue: hueOf(toneOf(stamp, writer)),
       ...(missing.some((newer) => replaces(newer, version, conflicts) && !isOutranked(version, newer)) && {
         state: 'stale',
@@ -102,7 +102,7 @@ function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutran
 }
 
 function drawHints({ hints }: Disk): NodePart {
-  const items = hints.map(({ key, versions, owner }) => ({ text: `${key}=${shown(versions)} for ${owner}` }))
+  const items = hints.map(({ key, versions, owner }) => ({ text: `${key}=${versionsText(versions)} for ${owner}` }))
   return queuePart('hints', 1, items)
 }
 
@@ -137,7 +137,7 @@ function describeStorage(
 const MAX_VALUE_LENGTH = 12
 
 function describeMissing({ key, versions: [own], missing }: Copy, { isOutranked }: Cluster): string {
-  const text = `${key}=${shown(missing)}`
+  const text = `${key}=${versionsText(missing)}`
   if (own !== undefined && isOutranked(own, missing[0]!))
     return `acked later, but ${text.length > MAX_VALUE_LENGTH ? 'outranked' : `${text} outranks it`}`
   return `has not received ${text.length > MAX_VALUE_LENGTH ? `a write to ${key}` : text}`

@@ -2,7 +2,7 @@
 // election as early as possible. One client writes to the new leader, and others then read from the old one. The old
 // leader may reply only if a majority has confirmed its leadership, or if its lease prevents the others from voting.
 
-import { alone, between, type Dice, mute, type NodeId, oneWay, type Step } from '../../../src/kit/index.ts'
+import { isolateFromServers, between, type RandomSource, cutOutboundLinks, type NodeId, oneWay, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
 import {
   forEachLeader,
@@ -33,8 +33,8 @@ export const deposedLeader: FaultPlan = {
       const cutUs = leadership.fromUs + electionMaxUs + dice.integer(0, electionMaxUs)
       const healUs = cutUs + dice.integer(electionMinUs, 4 * electionMinUs) + 8 * roundTripUs(target)
       const outage = { ...leadership, cutUs, healUs }
-      const slow = dice.unit() < 1 / 2 ? [slowAnswers(dice, target, outage)] : []
-      return [...lostBefore(dice, target, outage), ...slow, ...depose(dice, target, outage)]
+      const slow = dice.unit() < 1 / 2 ? [delayReplies(dice, target, outage)] : []
+      return [...partitionMinorityEarly(dice, target, outage), ...slow, ...depose(dice, target, outage)]
     }),
 }
 
@@ -42,7 +42,7 @@ export const deposedLeader: FaultPlan = {
  * Optionally partitions a minority from the leader earlier, either shortly before or from the start, so that those
  * servers are already free to vote.
  */
-function lostBefore(dice: Dice, target: Target, outage: Outage): readonly Step[] {
+function partitionMinorityEarly(dice: RandomSource, target: Target, outage: Outage): readonly Step[] {
   const { leader, others, fromUs, cutUs, healUs } = outage
   const half = Math.floor(others.length / 2)
   const lost = (atUs: number, followers: readonly NodeId[]): Step => {
@@ -54,7 +54,7 @@ function lostBefore(dice: Dice, target: Target, outage: Outage): readonly Step[]
 }
 
 /** Delays replies to the leader, so that the acknowledgements it receives are old. */
-function slowAnswers(dice: Dice, target: Target, { leader, others, fromUs, healUs }: Outage): Step {
+function delayReplies(dice: RandomSource, target: Target, { leader, others, fromUs, healUs }: Outage): Step {
   const { electionMinUs } = target.settings
   const us = dice.integer(Math.floor(electionMinUs / 4), electionMinUs)
   const latency = { kind: 'constant', us } as const
@@ -66,14 +66,14 @@ function slowAnswers(dice: Dice, target: Target, { leader, others, fromUs, healU
 }
 
 function depose(
-  dice: Dice,
+  dice: RandomSource,
   target: Target,
   { leader, others, value, cutUs, healUs }: Outage,
 ): readonly Step[] {
   const [writer, ...readers] = target.clients
   const next = others[0]!
   const roundUs = roundTripUs(target)
-  const cut = dice.pick([alone, mute])(leader, target.servers)
+  const cut = dice.pick([isolateFromServers, cutOutboundLinks])(leader, target.servers)
   // With leader stickiness, no election can succeed for a while.
   const waitUs = dice.pick([0, dice.integer(0, target.settings.electionMinUs)])
   const writtenUs = cutUs + waitUs + dice.integer(roundUs, 3 * roundUs)

@@ -1,7 +1,7 @@
 // Shared helpers for fault plans that target the leader. Servers are made leader one after another, and each suffers
 // the plan's faults while one client writes and others read.
 
-import type { Dice, NodeId, Order, ScenarioNode, Step } from '../../../src/kit/index.ts'
+import type { RandomSource, NodeId, Order, ScenarioNode, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 
 /** A fast network and little background traffic, because every request makes the leader contact its followers. */
@@ -35,7 +35,7 @@ export interface Leadership {
 
 /** Elects one leader after another and applies `faultsOf` to each, for as long as the faults end before `untilUs`. */
 export function forEachLeader(
-  dice: Dice,
+  dice: RandomSource,
   target: Target,
   faultsOf: (leadership: Leadership) => readonly Step[],
 ): readonly Step[] {

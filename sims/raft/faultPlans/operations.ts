@@ -1,11 +1,11 @@
 // Fault plan with operator actions: adding, removing and replacing servers and transferring leadership, regardless of
 // the current leader and membership. Some actions coincide with a crash or with high one-way latency.
 
-import { type Dice, type Order, oneWay, type Step } from '../../../src/kit/index.ts'
+import { type RandomSource, type Order, oneWay, type Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 import { roundTripUs } from './leaders.ts'
 
-export function operations(dice: Dice, target: Target): readonly Step[] {
+export function operations(dice: RandomSource, target: Target): readonly Step[] {
   const { servers, clients, fromUs, untilUs } = target
   if (clients.length === 0 || servers.length < 2) return []
   const names = dice.pick([
@@ -18,11 +18,11 @@ export function operations(dice: Dice, target: Target): readonly Step[] {
     const atUs = dice.integer(fromUs, untilUs)
     const order = orderOf(dice.pick(names), dice, target)
     const told: Step = { atUs, do: { kind: 'tell', node: dice.pick(clients), order } }
-    return [told, ...mishaps(atUs, dice, target).filter((step) => step.atUs + step.forUs! < untilUs)]
+    return [told, ...drawConcurrentFaults(atUs, dice, target).filter((step) => step.atUs + step.forUs! < untilUs)]
   }).flat()
 }
 
-function orderOf(name: string, dice: Dice, { servers }: Target): Order {
+function orderOf(name: string, dice: RandomSource, { servers }: Target): Order {
   const some = (share: number) => servers.filter(() => dice.unit() < share)
   if (name === 'change') return { name, voters: some(0.6), learners: some(0.2) }
   const server = dice.pick(servers)
@@ -31,7 +31,7 @@ function orderOf(name: string, dice: Dice, { servers }: Target): Order {
     : { name, server }
 }
 
-function mishaps(atUs: number, dice: Dice, target: Target): readonly Step[] {
+function drawConcurrentFaults(atUs: number, dice: RandomSource, target: Target): readonly Step[] {
   const node = dice.pick(target.servers)
   const others = target.servers.filter((id) => id !== node)
   const when = { atUs: atUs + dice.integer(0, 3 * roundTripUs(target)), forUs: dice.integer(2_000, 600_000) }

@@ -1,7 +1,7 @@
 // Fault plan: two servers campaign in the same term. One wins but cannot announce it, and all its voters restart. The
 // other then reaches those voters and requests their votes, so they must remember how they voted.
 
-import { alone, type Dice, mute, type Step } from '../../../src/kit/index.ts'
+import { isolateFromServers, type RandomSource, cutOutboundLinks, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
 import { hasNoSpares, QUIET, roundTripUs, timeout } from './leaders.ts'
 
@@ -21,7 +21,7 @@ export const restartedVoters: FaultPlan = {
   },
 }
 
-function election(dice: Dice, target: Target, atUs: number): readonly Step[] {
+function election(dice: RandomSource, target: Target, atUs: number): readonly Step[] {
   const { servers } = target
   const first = dice.integer(0, servers.length - 1)
   const [winner, rival, ...voters] = [...servers.slice(first), ...servers.slice(0, first)]
@@ -33,10 +33,10 @@ function election(dice: Dice, target: Target, atUs: number): readonly Step[] {
     (node): Step => ({ atUs: restartUs, do: { kind: 'crash', node }, forUs: 1_000 }),
   )
   return [
-    { atUs, do: { kind: 'cut', ...alone(rival!, servers) }, forUs: restartUs - atUs },
+    { atUs, do: { kind: 'cut', ...isolateFromServers(rival!, servers) }, forUs: restartUs - atUs },
     timeout(atUs, winner!),
     timeout(atUs, rival!),
-    { atUs: hasAskedUs, do: { kind: 'cut', ...mute(winner!, servers) }, forUs: 4 * heartbeatUs },
+    { atUs: hasAskedUs, do: { kind: 'cut', ...cutOutboundLinks(winner!, servers) }, forUs: 4 * heartbeatUs },
     ...restarts,
   ]
 }

@@ -2,15 +2,15 @@
 
 import type { Json } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import { countOf, majorityOf } from '../protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from '../protocol/log.ts'
-import { isSame, type Machine, valueAtKey } from '../protocol/machine.ts'
+import { isJsonEqual, type Machine, valueAtKey } from '../protocol/machine.ts'
 import type { Entry } from '../protocol/state.ts'
 import type { Report, RunningServer, WorldView } from '../system.ts'
 import { commit } from './committed.ts'
-import { checkLeadersOfHigherTerms, loseAcked } from './leaderChecks.ts'
-import { at, has, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
+import { checkLeadersOfHigherTerms, reportLostWrite } from './leaderChecks.ts'
+import { indexForKey, containsEntry, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
 /** Called when a server has applied entries. An entry applied on any server counts as committed. */
 export function onApplied(
@@ -52,8 +52,8 @@ function checkStateMachineSafety(
   const first = state.committed[index - 1]!.entry
   if (isSameEntry(first, entry)) return
   state.hasDiverged = true
-  report.violate('stateMachineSafety', view.id, index, ...contrast(entry, first))
-  if (index === state.ackedIndex) loseAcked(state, view, report)
+  report.violate('stateMachineSafety', view.id, index, ...describeDifference(entry, first))
+  if (index === state.ackedIndex) reportLostWrite(state, view, report)
 }
 
 /**
@@ -76,8 +76,8 @@ function checkKey(state: Truth, view: RunningServer, index: number, report: Repo
   const { entry, isExecuted, value } = state.committed[index - 1]!
   if (!isExecuted) return
   const own = valueAtKey(view.memory.machine.values, entry.key)
-  if (!isSame(own, value))
-    report.violate('stateMachineSafety', view.id, index, pair(entry.key, own), pair(entry.key, value))
+  if (!isJsonEqual(own, value))
+    report.violate('stateMachineSafety', view.id, index, keyValueText(entry.key, own), keyValueText(entry.key, value))
 }
 
 /**
@@ -86,9 +86,9 @@ function checkKey(state: Truth, view: RunningServer, index: number, report: Repo
  */
 function checkValues({ latest, committed }: Truth, { id, memory }: RunningServer, report: Report): void {
   for (const key of new Set([...Object.keys(latest), ...Object.keys(memory.machine.values)])) {
-    let index = at(latest, key)
+    let index = indexForKey(latest, key)
     while (index > memory.lastApplied) index = committed[index - 1]!.previous
-    if (!isSame(valueAtKey(memory.machine.values, key), committed[index - 1]?.value ?? null))
+    if (!isJsonEqual(valueAtKey(memory.machine.values, key), committed[index - 1]?.value ?? null))
       report.violate('sameState', id, memory.lastApplied, 'values')
   }
 }
@@ -100,14 +100,14 @@ function checkSessions({ committed }: Truth, { id, memory }: RunningServer, repo
     report.violate('sameState', id, memory.lastApplied, 'sessions')
 }
 
-const OWN_ENTRIES: Readonly<Record<string, string>> = {
+const INTERNAL_ENTRY_NAMES: Readonly<Record<string, string>> = {
   noop: 'the empty entry',
   configure: 'a configuration',
   register: 'a new session',
 }
 
 function textOf({ op, key, value, term }: Entry): string {
-  return `${OWN_ENTRIES[op] ?? pair(key, value)} of term ${term}`
+  return `${INTERNAL_ENTRY_NAMES[op] ?? keyValueText(key, value)} of term ${term}`
 }
 
 /** Entry formatters, from the shortest to one that shows every field. */
@@ -119,13 +119,13 @@ const DESCRIPTIONS: readonly ((entry: Entry) => string)[] = [
 ]
 
 /** Describes two different entries in just enough detail to tell them apart. */
-export function contrast(a: Entry, b: Entry): [string, string] {
+export function describeDifference(a: Entry, b: Entry): [string, string] {
   const describe = DESCRIPTIONS.find((text) => text(a) !== text(b)) ?? textOf
   return [describe(a), describe(b)]
 }
 
-function pair(key: string, value: Json): string {
-  return `${key}=${scalar(value)}`
+function keyValueText(key: string, value: Json): string {
+  return `${key}=${toScalar(value)}`
 }
 
 /** §5.3: "committed once the leader that created the entry has replicated it on a majority of the servers". */
@@ -146,7 +146,7 @@ function checkMajority(
     if (id === view.id) return !isUnsynced
     const { disk } = nodeNamed(world, id, 'server')
     // No leader can know that a disk was lost after it acknowledged.
-    return has(disk, index, entry) || (disk.isReplacement === true && view.memory.matchIndex[id]! >= index)
+    return containsEntry(disk, index, entry) || (disk.isReplacement === true && view.memory.matchIndex[id]! >= index)
   }
   for (const voters of [memo.configuration.voters, memo.configuration.outgoing]) {
     const copies = countOf(voters, hasCopy)

@@ -3,12 +3,12 @@
 // for linearizability of reads and writes.
 
 import { type Json, markWrong, type Operation } from '../../../src/kit/index.ts'
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import type { ClientMemory } from '../protocol/client.ts'
-import { isSame } from '../protocol/machine.ts'
+import { isJsonEqual } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { recordAcked } from './durability.ts'
-import { at, type ClientMemo, type Truth } from './truth.ts'
+import { indexForKey, type ClientMemo, type Truth } from './truth.ts'
 
 export function watchClient(
   state: Truth,
@@ -26,7 +26,7 @@ export function watchClient(
   }
   if (memory.operation === memo.operation) return
   memo.operation = memory.operation
-  memo.floor = memory.task === null ? 0 : at(state.told, memory.task.key)
+  memo.floor = memory.task === null ? 0 : indexForKey(state.told, memory.task.key)
 }
 
 function onEnded(
@@ -48,10 +48,10 @@ function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory
   const { key, value } = operation
   const session = state.executed[memory.finishedSession]
   if (session === undefined || session.sequenceNum < memory.finishedNum) {
-    report.violate('noLostWrite', operation.id, `${key}=${scalar(value)}`, 'the committed log', 0)
+    report.violate('noLostWrite', operation.id, `${key}=${toScalar(value)}`, 'the committed log', 0)
     return
   }
-  state.told[key] = Math.max(at(state.told, key), session.index)
+  state.told[key] = Math.max(indexForKey(state.told, key), session.index)
   if (session.index <= state.ackedIndex) return
   state.ackedIndex = session.index
   state.ackedOperation = operation.id
@@ -70,18 +70,18 @@ function checkFreshRead(
 ): void {
   if (state.hasDiverged) return checkAgainstHistory(state, world, operation, report)
   const { key, result } = operation
-  const newest = at(state.latest, key)
+  const newest = indexForKey(state.latest, key)
   let earliest = -1
   for (let index = newest; ; index = state.committed[index - 1]!.previous) {
-    if (isSame(valueAt(state, index), result)) earliest = index
+    if (isJsonEqual(valueAt(state, index), result)) earliest = index
     if (index <= floor) break
   }
   if (earliest >= 0) {
-    state.told[key] = Math.max(at(state.told, key), earliest)
+    state.told[key] = Math.max(indexForKey(state.told, key), earliest)
     return
   }
-  const truth = scalar(valueAt(state, newest))
-  report.violate('freshReads', operation.id, key, scalar(result), scalar(valueAt(state, floor)))
+  const truth = toScalar(valueAt(state, newest))
+  report.violate('freshReads', operation.id, key, toScalar(result), toScalar(valueAt(state, floor)))
   const explanation = STALE_BECAUSE[String(world.settings.reads)]
   markWrong(state, world, { operation: operation.id, word: 'stale', truth: `${key}=${truth}` }, explanation)
 }
@@ -104,13 +104,13 @@ function checkAgainstHistory(state: Truth, world: WorldView, read: Operation, re
   const mayBeCurrent = ({ outcome, completedRow }: Operation) =>
     outcome !== 'ok' || completedRow! > newest.invokedRow
   if (writes.some((write) => mayBeCurrent(write) && mayProduce(write, result))) return
-  report.violate('freshReads', id, key, scalar(result), scalar(newest.value))
-  markWrong(state, world, { operation: id, word: 'stale', truth: `${key}=${scalar(newest.value)}` })
+  report.violate('freshReads', id, key, toScalar(result), toScalar(newest.value))
+  markWrong(state, world, { operation: id, word: 'stale', truth: `${key}=${toScalar(newest.value)}` })
 }
 
 function mayProduce({ f, value }: Operation, result: Json): boolean {
-  if (f === 'append') return Array.isArray(result) && isSame(result.at(-1), value)
-  return isSame(f === 'cas' ? (value as readonly Json[])[1]! : value, result)
+  if (f === 'append') return Array.isArray(result) && isJsonEqual(result.at(-1), value)
+  return isJsonEqual(f === 'cas' ? (value as readonly Json[])[1]! : value, result)
 }
 
 /** The key's value after the command at this index; null for index 0. */

@@ -1,11 +1,11 @@
 // A reference state machine that computes values, sessions and session expiry from the committed entries, independently
 // of any server.
 
-import { scalar } from '../protocol/apply.ts'
-import { effect, isSame, isWrite, sessionName } from '../protocol/machine.ts'
+import { toScalar } from '../protocol/apply.ts'
+import { valueAfter, isJsonEqual, isWrite, sessionName } from '../protocol/machine.ts'
 import type { Entry } from '../protocol/state.ts'
 import type { Report } from '../system.ts'
-import { at, type Truth } from './truth.ts'
+import { indexForKey, type Truth } from './truth.ts'
 
 /** Records an entry as committed. The record is permanent, even if servers later overwrite the entry. */
 export function commit(state: Truth, entry: Entry, term: number, atUs: number, report: Report): void {
@@ -14,25 +14,25 @@ export function commit(state: Truth, entry: Entry, term: number, atUs: number, r
   if (entry.timeUs !== undefined) expire(state, entry.timeUs)
   if (entry.op === 'register') {
     state.sessions[sessionName(index)] = { ttlUs: Number(entry.value), activeUs: 0 }
-    touch(state, sessionName(index), -1, index)
+    touchSession(state, sessionName(index), -1, index)
   }
   const isCopy = isWrite(entry) && entry.sequenceNum <= (executed[entry.clientId]?.sequenceNum ?? -1)
   const isExecuted =
     isWrite(entry) && !isCopy && (entry.timeUs === undefined || entry.clientId in state.sessions)
-  const previous = isExecuted ? at(latest, entry.key) : 0
+  const previous = isExecuted ? indexForKey(latest, entry.key) : 0
   const old = previous === 0 ? null : committed[previous - 1]!.value
-  const value = isExecuted ? effect(entry, old) : null
+  const value = isExecuted ? valueAfter(entry, old) : null
   if (isExecuted) {
-    touch(state, entry.clientId, entry.sequenceNum, index)
+    touchSession(state, entry.clientId, entry.sequenceNum, index)
     latest[entry.key] = index
   }
   committed.push(
     Object.freeze({ entry, term, isExecuted, isCopy, atUs, sessionSum: state.sessionSum, value, previous }),
   )
-  if (!isSame(old, value)) report.note('truth', entry.key, scalar(value), index)
+  if (!isJsonEqual(old, value)) report.note('truth', entry.key, toScalar(value), index)
 }
 
-function touch(state: Truth, id: string, sequenceNum: number, index: number): void {
+function touchSession(state: Truth, id: string, sequenceNum: number, index: number): void {
   state.sessionSum += index - (state.executed[id]?.index ?? 0)
   state.executed[id] = { sequenceNum, index }
   const session = state.sessions[id]

@@ -8,7 +8,7 @@ import {
   nodeNamed,
   type Operation,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { countOf, majorityOf } from '../protocol/configuration.ts'
 import { compactedIndex } from '../protocol/log.ts'
@@ -55,7 +55,7 @@ function markMissing(
     const { id, key, value } = world.history[write.operation]!
     const explanation =
       leader === null ? ALL_COPIES_LOST : all.some((disk) => disk.isReplacement) ? DISK_REPLACED : null
-    markWrong(state, world, { operation: id, word: 'lost', truth: `${key}=${scalar(value)}` }, explanation)
+    markWrong(state, world, { operation: id, word: 'lost', truth: `${key}=${toScalar(value)}` }, explanation)
   }
 }
 

@@ -1,14 +1,14 @@
 // Checks on leaders: there is at most one per term, it has every committed entry, and it never removes an entry from
 // its log.
 
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import { isRunning } from '../protocol/state.ts'
 import type { Report, ServerView, WorldView } from '../system.ts'
-import { has, type ServerMemo, type Truth } from './truth.ts'
+import { containsEntry, type ServerMemo, type Truth } from './truth.ts'
 
 /** Figure 3, Leader Append-Only: the leader must still have the entries that it had before this event. */
 export function checkLeaderAppendOnly(memo: ServerMemo, view: ServerView, report: Report): void {
-  if (memo.last === null || has(view.disk, memo.length, memo.last)) return
+  if (memo.last === null || containsEntry(view.disk, memo.length, memo.last)) return
   report.violate('leaderAppendOnly', view.id, view.disk.currentTerm, memo.length)
 }
 
@@ -32,20 +32,20 @@ function checkLeaderCompleteness(state: Truth, view: ServerView, report: Report)
   while (index > 0 && state.committed[index - 1]!.term >= term) index--
   if (index === 0) return
   const { entry, term: committedIn } = state.committed[index - 1]!
-  if (!has(view.disk, index, entry)) report.violate('leaderCompleteness', view.id, term, index, committedIn)
+  if (!containsEntry(view.disk, index, entry)) report.violate('leaderCompleteness', view.id, term, index, committedIn)
   const { ackedIndex } = state
   if (
     ackedIndex > 0 &&
     ackedIndex <= index &&
-    !has(view.disk, ackedIndex, state.committed[ackedIndex - 1]!.entry)
+    !containsEntry(view.disk, ackedIndex, state.committed[ackedIndex - 1]!.entry)
   )
-    loseAcked(state, view, report)
+    reportLostWrite(state, view, report)
 }
 
-export function loseAcked(state: Truth, view: ServerView, report: Report): void {
+export function reportLostWrite(state: Truth, view: ServerView, report: Report): void {
   const { ackedIndex, ackedOperation, committed } = state
   const { key, value } = committed[ackedIndex - 1]!.entry
-  const text = `${key}=${scalar(value)}`
+  const text = `${key}=${toScalar(value)}`
   report.violate('noLostWrite', ackedOperation, text, view.id, ackedIndex)
 }
 

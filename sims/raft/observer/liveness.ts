@@ -1,40 +1,40 @@
 // Periodic liveness checks. With no faults and a stable leader, lagging servers must receive the committed entries.
 // With CheckQuorum, a leader that gets no replies from a majority must step down, even during faults.
 
-import { atFarthest, type CommandKind } from '../../../src/kit/index.ts'
-import { whyMayStall, whyMayStay } from '../guaranteeLimits.ts'
+import { withMaxLatency, type CommandKind } from '../../../src/kit/index.ts'
+import { whyMayStall, whyMayNotStepDown } from '../guaranteeLimits.ts'
 import { isMember, reachedByQuorum } from '../protocol/configuration.ts'
 import { isRunning } from '../protocol/state.ts'
 import type { RaftSettings } from '../settings.ts'
 import type { Report, RunningServer, ServerView, WorldView } from '../system.ts'
-import { lookAtHandover, lookAtJoint, lookAtVacancy, staysOut } from './memberChecks.ts'
-import type { Patience, ServerMemo, Truth } from './truth.ts'
+import { checkTransfer, checkLeavesJoint, checkElectsLeader, isExcludedAfterDiskLoss } from './memberChecks.ts'
+import type { LivenessTimeouts, ServerMemo, Truth } from './truth.ts'
 
-const LOOK_EVERY_US = 50_000
+const CHECK_INTERVAL_US = 50_000
 const SLACK_US = 1_000_000
 /** Faults that make a node's timers unreliable. */
-const UNTIMELY: ReadonlySet<CommandKind> = new Set(['pause', 'slow', 'clock'])
+const TIMING_FAULTS: ReadonlySet<CommandKind> = new Set(['pause', 'slow', 'clock'])
 
 export function checkLiveness(state: Truth, world: WorldView, report: Report): void {
-  state.nextLookUs = world.nowUs + LOOK_EVERY_US
-  state.patience = longer(state.patience, atFarthest(world).settings)
+  state.nextLookUs = world.nowUs + CHECK_INTERVAL_US
+  state.patience = extendTimeouts(state.patience, withMaxLatency(world).settings)
   const leader = leaderIn(world)
   // The memos do not reflect the current event yet, and the leader may have stepped down in it.
-  if (leader === null && !state.servers.some((memo) => memo?.leads)) lookAtVacancy(state, world, report)
-  lookAtHandover(state, world, report)
+  if (leader === null && !state.servers.some((memo) => memo?.leads)) checkElectsLeader(state, world, report)
+  checkTransfer(state, world, report)
   for (const [i, memo] of state.servers.entries()) {
     const view = world.nodes[i]!
     if (memo === null || !isRunning(view)) continue
-    if (leader !== null) lookAtProgress(state, world, view, memo, leader, report)
-    lookAtClock(world, view, memo)
+    if (leader !== null) checkProgress(state, world, view, memo, leader, report)
+    recordServerFaults(world, view, memo)
     if (view.memory.role !== 'leader') continue
-    lookAtQuorum(state, world, view, memo, report)
-    lookAtJoint(view, memo, report)
+    checkStepsDown(state, world, view, memo, report)
+    checkLeavesJoint(view, memo, report)
   }
 }
 
 /** Returns the liveness timeouts, which never decrease: a timer set under earlier settings may still be running. */
-function longer({ progressUs, quorumUs, electionUs }: Patience, settings: RaftSettings): Patience {
+function extendTimeouts({ progressUs, quorumUs, electionUs }: LivenessTimeouts, settings: RaftSettings): LivenessTimeouts {
   const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } = settings
   return {
     progressUs: Math.max(
@@ -60,7 +60,7 @@ function leaderIn({ nodes }: WorldView): RunningServer | null {
  * Checks that a lagging server makes progress: it applies entries, receives more of a snapshot, or the leader lowers
  * its nextIndex for it.
  */
-function lookAtProgress(
+function checkProgress(
   state: Truth,
   world: WorldView,
   view: RunningServer,
@@ -71,7 +71,7 @@ function lookAtProgress(
   const before = memo.progress
   const nextIndex: number = leader.memory.nextIndex[view.id] ?? 0
   const received: number = view.memory.incoming?.data.length ?? 0
-  const isServed = isMember(leader.memory.configuration, view.id) && !staysOut(view)
+  const isServed = isMember(leader.memory.configuration, view.id) && !isExcludedAfterDiskLoss(view)
   const lacksSome = isServed && memo.lastApplied < state.committed.length
   const isStill =
     memo.lastApplied === before.lastApplied && nextIndex >= before.nextIndex && received === before.received
@@ -87,7 +87,7 @@ function lookAtProgress(
  * Checks that a leader without a majority steps down. CheckQuorum runs once per election timeout, so it must notice
  * within two.
  */
-function lookAtQuorum(
+function checkStepsDown(
   state: Truth,
   world: WorldView,
   view: RunningServer,
@@ -98,7 +98,7 @@ function lookAtQuorum(
   const round = roundOnMajority(view)
   if (term !== memo.quorum.term || round !== memo.quorum.round)
     memo.quorum = { term, round, sinceUs: world.nowUs }
-  if (whyMayStay(world.settings) !== null || !memo.keepsTime) return
+  if (whyMayNotStepDown(world.settings) !== null || !memo.keepsTime) return
   const stillUs = world.nowUs - Math.max(memo.quorum.sinceUs, world.disturbedUs)
   if (stillUs > state.patience.quorumUs)
     report.violate('stepsDown', view.id, term, Math.floor(stillUs / 1000))
@@ -113,8 +113,8 @@ function roundOnMajority({ id, memory }: RunningServer): number {
  * Records faults that exempt a server from later checks. A timer set on a slow node or by a drifting clock may fire
  * late, even after the fault has ended.
  */
-export function lookAtClock({ faults }: WorldView, { id }: ServerView, memo: ServerMemo): void {
-  if (faults.some(({ command }) => UNTIMELY.has(command.kind) && 'node' in command && command.node === id))
+export function recordServerFaults({ faults }: WorldView, { id }: ServerView, memo: ServerMemo): void {
+  if (faults.some(({ command }) => TIMING_FAULTS.has(command.kind) && 'node' in command && command.node === id))
     memo.keepsTime = false
   memo.mayBeBacklogged ||= faults.some(({ command }) => command.kind === 'slow' && command.node === id)
   memo.wasLiedTo ||= faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id)

@@ -1,11 +1,11 @@
 // Checks on membership changes and leadership transfer. Configurations are read from the disks, not from a server's
 // memory.
 
-import { atFarthest, nodeNamed } from '../../../src/kit/index.ts'
+import { withMaxLatency, nodeNamed } from '../../../src/kit/index.ts'
 import { whyMayNotElect, whyMayStall } from '../guaranteeLimits.ts'
 import {
   configurationAt,
-  foundersOf,
+  initialVotersOf,
   isBarred,
   isJoint,
   isMember,
@@ -24,7 +24,7 @@ export function configurationOf(
   upTo = lastLogIndex(disk),
 ): Configuration {
   const servers = nodes.filter((node) => node.process === 'server').map(({ id }) => id)
-  return configurationAt(disk, upTo, foundersOf(plan, servers))
+  return configurationAt(disk, upTo, initialVotersOf(plan, servers))
 }
 
 /** Checks a configuration `next` that a leader has just appended. */
@@ -69,7 +69,7 @@ export function checkDeposed(
  * Checks that a leader leaves a committed joint configuration. Only a leadership transfer can delay that step, so there
  * is no grace period.
  */
-export function lookAtJoint(
+export function checkLeavesJoint(
   { id, disk, memory }: RunningServer,
   { configuration }: ServerMemo,
   report: Report,
@@ -97,7 +97,7 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
  * Checks the outcome of the latest leadership transfer. It is not a violation if a rival times out at the same moment
  * and wins the term.
  */
-export function lookAtHandover(state: Truth, world: WorldView, report: Report): void {
+export function checkTransfer(state: Truth, world: WorldView, report: Report): void {
   if (state.handover === null) return
   const { from, to, term, sentUs, isBehind } = state.handover
   const isDecided = isBehind && state.ledTerm > term
@@ -116,12 +116,12 @@ export function lookAtHandover(state: Truth, world: WorldView, report: Report): 
  * Checks that a cluster without a leader elects one in time. Crashes are no exemption if the running servers could
  * elect one of themselves.
  */
-export function lookAtVacancy(state: Truth, world: WorldView, report: Report): void {
+export function checkElectsLeader(state: Truth, world: WorldView, report: Report): void {
   const vacantUs = world.nowUs - Math.max(state.reignUs, world.disturbedUs)
   if (vacantUs <= state.patience.electionUs || world.faults.some(({ command }) => command.kind !== 'crash'))
     return
-  if (whyMayNotElect(atFarthest(world).settings) !== null) return
-  const present = world.nodes.filter(isRunning).filter((node) => !staysOut(node))
+  if (whyMayNotElect(withMaxLatency(world).settings) !== null) return
+  const present = world.nodes.filter(isRunning).filter((node) => !isExcludedAfterDiskLoss(node))
   const electable = present.find((node) => {
     const { configuration, mayBeBacklogged } = state.servers[world.nodes.indexOf(node)]!
     if (mayBeBacklogged) return false
@@ -134,7 +134,7 @@ export function lookAtVacancy(state: Truth, world: WorldView, report: Report): v
 }
 
 /** Whether the server is excluded because it lost its disk. Liveness checks ignore such servers. */
-export function staysOut({ disk, plan }: ServerView): boolean {
+export function isExcludedAfterDiskLoss({ disk, plan }: ServerView): boolean {
   return isBarred(disk, { plan, broken: {} })
 }
 

@@ -10,7 +10,7 @@ import { onApplied } from './appliedChecks.ts'
 import { watchClient } from './clientChecks.ts'
 import { auditWrites } from './durability.ts'
 import { checkLeaderAppendOnly, onElected } from './leaderChecks.ts'
-import { checkLiveness, lookAtClock } from './liveness.ts'
+import { checkLiveness, recordServerFaults } from './liveness.ts'
 import { checkChange, checkDeposed, configurationOf, watchTransfer } from './memberChecks.ts'
 import { freshServerMemo, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
@@ -87,7 +87,7 @@ function watchServer(
   if (isElected) {
     onElected(state, view, report)
     memo.keepsTime = true
-    lookAtClock(world, view, memo)
+    recordServerFaults(world, view, memo)
   }
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
@@ -102,7 +102,7 @@ function watchServer(
     memo.configuration = configuration
   }
   if (isElected || !view.up) auditWrites(state, world)
-  remember(memo, view, leads, lastApplied, changedFrom)
+  updateMemo(memo, view, leads, lastApplied, changedFrom)
 }
 
 function isReconfigured(memo: ServerMemo, disk: Disk, changedFrom: number): boolean {
@@ -154,7 +154,7 @@ function trackCrash(memo: ServerMemo, { up, disk }: ServerView, lastApplied: num
     memo.crash = null
 }
 
-function remember(
+function updateMemo(
   memo: ServerMemo,
   view: ServerView,
   leads: boolean,

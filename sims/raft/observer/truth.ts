@@ -3,21 +3,21 @@
 
 import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
-import { isSame } from '../protocol/machine.ts'
+import { isJsonEqual } from '../protocol/machine.ts'
 import type { Configuration, Entry } from '../protocol/state.ts'
 
 /**
  * An entry seen in some log, with the term of the preceding entry. `other` links to further entries at the same index.
  * Immutable.
  */
-export interface Seen {
+export interface SeenEntry {
   readonly entry: Entry
   readonly prevTerm: number
-  readonly other: Seen | null
+  readonly other: SeenEntry | null
 }
 
 /** A committed entry. Immutable. */
-export interface Committed {
+export interface CommittedEntry {
   readonly entry: Entry
   /** The term of the leader that committed the entry. */
   readonly term: number
@@ -33,7 +33,7 @@ export interface Committed {
 }
 
 /** Entries that a follower removed because they conflicted with its leader's. Immutable. */
-export interface Replaced {
+export interface ReplacedEntries {
   readonly firstIndex: number
   readonly entries: readonly Entry[]
   readonly atUs: number
@@ -54,7 +54,7 @@ export interface ServerMemo {
   wasLiedTo: boolean
   /** The terms of the entries after lastApplied. Earlier terms are in `Truth.committed`. */
   tail: number[]
-  replaced: Replaced | null
+  replaced: ReplacedEntries | null
   /** Null again once its log or its applied index has moved on. */
   crash: CrashRecord<Entry> | null
   /**
@@ -98,8 +98,8 @@ export interface Truth {
   /** The leader of each term, keyed as "t3" for term 3. */
   leaders: Record<string, NodeId>
   /** Both arrays are indexed by log index - 1. */
-  seen: Seen[]
-  committed: Committed[]
+  seen: SeenEntry[]
+  committed: CommittedEntry[]
   /** Per key: the index of the latest committed command, and of the latest one that a client has seen. */
   latest: Record<string, number>
   told: Record<string, number>
@@ -139,10 +139,10 @@ export interface Truth {
   reignUs: number
   /** The time of the next liveness check, and the timeouts that it uses. */
   nextLookUs: number
-  patience: Patience
+  patience: LivenessTimeouts
 }
 
-export interface Patience {
+export interface LivenessTimeouts {
   /** The time allowed for a lagging server to make progress. */
   readonly progressUs: number
   /** The time allowed for a leader without a majority to step down. */
@@ -173,7 +173,7 @@ export function freshServerMemo(configuration: Configuration): ServerMemo {
 }
 
 /** Looks up a key's log index in `latest` or `told`; 0 if there is none. */
-export function at(record: Readonly<Record<string, number>>, key: string): number {
+export function indexForKey(record: Readonly<Record<string, number>>, key: string): number {
   return Object.hasOwn(record, key) ? record[key]! : 0
 }
 
@@ -185,8 +185,8 @@ export function isSameEntry(a: Entry, b: Entry): boolean {
     a.key === b.key &&
     a.clientId === b.clientId &&
     a.sequenceNum === b.sequenceNum &&
-    isSame(a.value, b.value) &&
-    isSame(a.expect, b.expect)
+    isJsonEqual(a.value, b.value) &&
+    isJsonEqual(a.expect, b.expect)
   )
 }
 
@@ -194,7 +194,7 @@ export function isSameEntry(a: Entry, b: Entry): boolean {
  * Whether the entry is in the log or covered by the snapshot. The `sameState` check ensures that a snapshot reflects
  * the committed entries.
  */
-export function has(disk: Log, index: number, entry: Entry): boolean {
+export function containsEntry(disk: Log, index: number, entry: Entry): boolean {
   return (
     index <= compactedIndex(disk) || (index <= lastLogIndex(disk) && isSameEntry(entryAt(disk, index), entry))
   )

@@ -19,11 +19,11 @@ import type { Entry, RaftCtx, State } from './state.ts'
  * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
  * entry.
  */
-const MAX_TOLD = 4
+const MAX_APPLY_NOTES = 4
 
 export function applyCommitted(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
-  const isTold = memory.commitIndex - memory.lastApplied <= MAX_TOLD
+  const isTold = memory.commitIndex - memory.lastApplied <= MAX_APPLY_NOTES
   if (!isTold) ctx.note('appliedMany', memory.lastApplied + 1, memory.commitIndex)
   while (memory.lastApplied < memory.commitIndex) {
     memory.lastApplied++
@@ -58,10 +58,10 @@ function applyInSession(state: State, entry: Entry, index: number, isTold: boole
   if (entry.op === 'register') {
     register(machine, entry, index)
     if (isTold) ctx.note('sessionOpened', sessionName(index), entry.clientId)
-    answerWaiting(state, entry, 'REGISTERED', sessionName(index), ctx)
+    replyToWaitingClient(state, entry, 'REGISTERED', sessionName(index), ctx)
   } else if (machine.sessions[entry.clientId] === undefined && ctx.broken.expiredIsNew !== true) {
     if (isTold) ctx.note('noSession', entry.clientId, index)
-    answerWaiting(state, entry, 'SESSION_EXPIRED', null, ctx)
+    replyToWaitingClient(state, entry, 'SESSION_EXPIRED', null, ctx)
   } else applyEntry(state, entry, index, isTold, ctx)
 }
 
@@ -73,14 +73,14 @@ function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, 
     if (isTold) ctx.note('duplicateSkipped', index, clientId, sequenceNum)
   } else {
     execute(machine, entry, index)
-    if (isTold) ctx.note('applied', index, entry.key, scalar(entry.value), entry.op)
+    if (isTold) ctx.note('applied', index, entry.key, toScalar(entry.value), entry.op)
   }
   if (state.memory.waiting.length === 0) return
   const session = machine.sessions[clientId]!
-  if (session.sequenceNum === sequenceNum) answerWaiting(state, entry, 'OK', session.response, ctx)
+  if (session.sequenceNum === sequenceNum) replyToWaitingClient(state, entry, 'OK', session.response, ctx)
 }
 
-function answerWaiting(
+function replyToWaitingClient(
   state: State,
   { clientId, sequenceNum }: Entry,
   status: ClientReply['status'],
@@ -90,7 +90,7 @@ function answerWaiting(
   const { waiting } = state.memory
   const at = waiting.findIndex((one) => one.clientId === clientId && one.sequenceNum === sequenceNum)
   if (at < 0) return
-  answer(state, waiting[at]!.client, sequenceNum, response, ctx, status)
+  replyToClient(state, waiting[at]!.client, sequenceNum, response, ctx, status)
   waiting.splice(at, 1)
 }
 
@@ -98,7 +98,7 @@ function answerWaiting(
  * §8: replies to a client, with this server as the leader hint. A committed entry is durable, so the reply need not
  * wait for the leader's own disk.
  */
-export function answer(
+export function replyToClient(
   { memory }: State,
   client: string,
   sequenceNum: number,
@@ -106,13 +106,13 @@ export function answer(
   ctx: RaftCtx,
   status: ClientReply['status'] = 'OK',
 ): void {
-  ctx.note('answered', client, sequenceNum, scalar(response))
+  ctx.note('answered', client, sequenceNum, toScalar(response))
   const reply: ClientReply = { type: 'ClientReply', sequenceNum, status, response, leaderHint: ctx.id }
   if (memory.isAheadOfDisk) ctx.sendAtOnce(client, reply)
   else ctx.send(client, reply)
 }
 
 /** Converts a value for use in a note, which can carry only scalars. */
-export function scalar(value: Json): Scalar {
+export function toScalar(value: Json): Scalar {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : value
 }

@@ -3,23 +3,23 @@
 
 import {
   type ClientDisk,
-  freshRequesting,
+  freshRequesterMemory,
   type Json,
   type NodeId,
   type NodeState,
   type Order,
   type Request,
   Requester,
-  type Requesting,
-  think,
+  type RequesterMemory,
+  scheduleNextOperation,
 } from '../../../src/kit/index.ts'
 import type { Ctx, Process, Reason } from '../system.ts'
-import { scalar } from './apply.ts'
+import { toScalar } from './apply.ts'
 import type { ClientReply, RaftMessage } from './messages.ts'
 import {
-  freshOperating,
+  freshOperatorState,
   isOperatorOrder,
-  type Operating,
+  type OperatorState,
   onAdminReply,
   onOperatorOrder,
   onOperatorTimer,
@@ -34,7 +34,7 @@ export interface Task {
   readonly expect: Json
 }
 
-export interface ClientMemory extends Requesting<Task> {
+export interface ClientMemory extends RequesterMemory<Task> {
   redirects: number
   /**
    * The session name that commands carry: the client's own id or a registered session. Null if the client must register
@@ -49,7 +49,7 @@ export interface ClientMemory extends Requesting<Task> {
   reader: NodeId
   writer: NodeId
   /** The client's operator state. Null until it receives its first admin order. */
-  operating: Operating | null
+  operating: OperatorState | null
 }
 
 type State = NodeState<ClientDisk, ClientMemory>
@@ -58,7 +58,7 @@ type ClientCtx = Ctx<ClientDisk>
 const requester = new Requester<Task, ClientMemory, RaftMessage>({
   servers: 'server',
   redirects: ['redirects', 'redirectFollowed'],
-  shown: scalar,
+  shown: toScalar,
   taskFor: (op, key, value) => ({ op, key, value, expect: null }),
   begin,
   message: messageFor,
@@ -71,10 +71,10 @@ export const client: Process<ClientDisk, ClientMemory> = {
   format: () => ({}),
 
   boot(_disk, ctx) {
-    think(ctx)
+    scheduleNextOperation(ctx)
     const servers = ctx.group('server')
     const first = servers[ctx.group('client').indexOf(ctx.id) % servers.length]!
-    const requesting = freshRequesting(first, ctx)
+    const requesting = freshRequesterMemory(first, ctx)
     const session = requesting.clientId
     return {
       ...requesting,
@@ -103,13 +103,13 @@ export const client: Process<ClientDisk, ClientMemory> = {
 
   onOrder({ memory }, order, ctx) {
     if (isOperatorOrder(order)) {
-      memory.operating ??= freshOperating(memory.server, ctx)
+      memory.operating ??= freshOperatorState(memory.server, ctx)
       return onOperatorOrder(memory.operating, order, ctx)
     }
     if (order.name === 'register') return onRegisterOrder(memory, ctx)
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
-    if (ctx.group('server').some((server) => server === order.to)) prefer(memory, task, String(order.to))
+    if (ctx.group('server').some((server) => server === order.to)) setPreferredServer(memory, task, String(order.to))
     requester.accept(memory, task, ctx)
   },
 }
@@ -120,7 +120,7 @@ function taskOf(order: Order): Task | null {
   return { op: name, key: String(key), value: name === 'read' ? null : value, expect }
 }
 
-function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
+function setPreferredServer(memory: ClientMemory, { op }: Task, server: NodeId): void {
   memory.server = server
   if (op === 'read') memory.reader = server
   else memory.writer = server
@@ -160,11 +160,11 @@ function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx
     return
   }
   if (m.status === 'REGISTERED') return onRegistered(memory, from, String(m.response), ctx)
-  prefer(memory, task, from)
+  setPreferredServer(memory, task, from)
   if (m.status === 'SESSION_EXPIRED') return onExpired(memory, task, from, ctx)
   memory.finishedSession = memory.session ?? memory.clientId
   if (task.op === 'read' && m.response === null) ctx.note('foundNothing', task.key, from)
-  else ctx.note('completed', answerCode(task.op, m.response), task.key, scalar(answeredValue(task, m)), from)
+  else ctx.note('completed', answerCode(task.op, m.response), task.key, toScalar(answeredValue(task, m)), from)
   requester.end(memory, 'ok', m.response, ctx)
 }
 

@@ -8,7 +8,7 @@ import type { Configuration, Disk, Members, RaftCtx, State } from './state.ts'
 /**
  * The initial voters: those listed in the `founders` option if the cluster has spare servers, otherwise all servers.
  */
-export function foundersOf(plan: Plan, servers: readonly NodeId[]): readonly NodeId[] {
+export function initialVotersOf(plan: Plan, servers: readonly NodeId[]): readonly NodeId[] {
   return Array.isArray(plan.founders)
     ? servers.filter((id) => (plan.founders as NodeId[]).includes(id))
     : servers
@@ -33,7 +33,7 @@ export function copyOfMembers({ voters, outgoing, learners }: Members): Members 
 }
 
 export function ownConfigurationAt(disk: Disk, upTo: number, ctx: RaftCtx): Configuration {
-  return configurationAt(disk, upTo, foundersOf(ctx.plan, ctx.group('server')))
+  return configurationAt(disk, upTo, initialVotersOf(ctx.plan, ctx.group('server')))
 }
 
 /** Updates the active configuration after a log change. Truncation can revert it to an earlier one. */
@@ -123,7 +123,7 @@ function reachedByMajority(
 }
 
 /** Whether this server alone forms a quorum. */
-export function decidesAlone({ memory: { configuration: members } }: State, ctx: RaftCtx): boolean {
+export function isQuorumAlone({ memory: { configuration: members } }: State, ctx: RaftCtx): boolean {
   return majorityOf(members.voters, ctx.broken) === 1 && isQuorum(members, (id) => id === ctx.id, ctx.broken)
 }
 
@@ -131,7 +131,7 @@ export function decidesAlone({ memory: { configuration: members } }: State, ctx:
  * Whether this server may start an election. Dissertation §4.2.2: a voter that is being removed still may until it
  * knows that its removal is committed, because it may be the only server that can win.
  */
-export function mayStand({ disk, memory }: State, ctx: RaftCtx): boolean {
+export function mayCampaign({ disk, memory }: State, ctx: RaftCtx): boolean {
   const { index } = memory.configuration
   if (isVoter(memory.configuration, ctx.id)) return true
   return index > memory.commitIndex && isVoter(ownConfigurationAt(disk, index - 1, ctx), ctx.id)

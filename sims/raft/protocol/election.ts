@@ -7,13 +7,13 @@ import type { Reason } from '../system.ts'
 import {
   adoptConfiguration,
   countOf,
-  decidesAlone,
+  isQuorumAlone,
   isJoint,
   isMember,
   isQuorum,
   isVoter,
   majorityOf,
-  mayStand,
+  mayCampaign,
 } from './configuration.ts'
 import { lastLogIndex, lastLogTerm, truncateAfter } from './log.ts'
 import type {
@@ -36,11 +36,11 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
     ctx.note('timeoutIgnored', state.disk.currentTerm)
     return
   }
-  if (!mayStand(state, ctx)) return standNever(state, ctx)
-  if (mayHaveGivenLease(state, ctx)) return standLater(state, ctx)
+  if (!mayCampaign(state, ctx)) return skipElection(state, ctx)
+  if (mayHaveGivenLease(state, ctx)) return postponeElection(state, ctx)
   const reason = why === 'told' || role === 'follower' ? why : 'noMajority'
   // Time spent as the leader does not count as time without a heartbeat.
-  const silenceUs = Math.min(silence(state, ctx), ctx.now() - state.memory.ledUntilUs)
+  const silenceUs = Math.min(sinceLeaderContactUs(state, ctx), ctx.now() - state.memory.ledUntilUs)
   if (ctx.settings.preVote) startPreVote(state, ctx, reason, silenceUs)
   else startElection(state, ctx, reason, silenceUs)
 }
@@ -49,7 +49,7 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
  * Learners, spares and removed servers do not start elections. The election timer restarts when they next hear from a
  * leader.
  */
-function standNever({ memory }: State, ctx: RaftCtx): void {
+function skipElection({ memory }: State, ctx: RaftCtx): void {
   memory.leader = null
   ctx.note('noElection', isMember(memory.configuration, ctx.id) ? 'isLearner' : 'isNoMember')
 }
@@ -60,7 +60,7 @@ function standNever({ memory }: State, ctx: RaftCtx): void {
  */
 export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: RaftCtx): void {
   const { disk, memory } = state
-  if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayStand(state, ctx))
+  if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayCampaign(state, ctx))
     return ctx.note('timeoutNowIgnored', from, m.term)
   memory.transferRequest = m.$meta ?? null
   if (ctx.broken.transferAsksFirst === true && ctx.settings.preVote) startPreVote(state, ctx, 'handedOver', 0)
@@ -86,28 +86,28 @@ function startPreVote(state: State, ctx: RaftCtx, why: Reason, silenceUs: number
   memory.leader = null
   ctx.note('preCandidate', disk.currentTerm + 1, why, silenceUs)
   beginVoting(state, ctx)
-  if (decidesAlone(state, ctx)) startElection(state, ctx, 'preVotes', 0)
+  if (isQuorumAlone(state, ctx)) startElection(state, ctx, 'preVotes', 0)
 }
 
 function beginVoting(state: State, ctx: RaftCtx): void {
   state.memory.votes = { [ctx.id]: true }
   resetElectionTimer(ctx)
   persist(ctx)
-  askForVotes(state, ctx)
+  sendVoteRequests(state, ctx)
 }
 
 /** Resends vote requests to the voters that have not replied: "Servers retry RPCs" (§5.1). */
-export function askAgain(state: State, ctx: RaftCtx): void {
-  if (silentVoters(state, ctx).length > 0) ctx.note('asksAgain')
-  askForVotes(state, ctx)
+export function retryVoteRequests(state: State, ctx: RaftCtx): void {
+  if (votersWithoutReply(state, ctx).length > 0) ctx.note('asksAgain')
+  sendVoteRequests(state, ctx)
 }
 
-function silentVoters({ memory }: State, ctx: RaftCtx): readonly NodeId[] {
+function votersWithoutReply({ memory }: State, ctx: RaftCtx): readonly NodeId[] {
   return ctx.peers.filter((peer) => memory.votes[peer] === undefined && isVoter(memory.configuration, peer))
 }
 
 /** Sends a vote or pre-vote request to every voter that has not replied, and sets the retry timer. */
-function askForVotes(state: State, ctx: RaftCtx): void {
+function sendVoteRequests(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const isPreVote = memory.role === 'preCandidate'
   const message: RequestVote | RequestPreVote = {
@@ -117,7 +117,7 @@ function askForVotes(state: State, ctx: RaftCtx): void {
     lastLogTerm: lastLogTerm(disk),
     ...(memory.isSuccessor && !isPreVote && { isTransfer: true }),
   }
-  for (const peer of silentVoters(state, ctx)) ctx.send(peer, message)
+  for (const peer of votersWithoutReply(state, ctx)) ctx.send(peer, message)
   ctx.setTimer('retry', ctx.settings.heartbeatUs)
 }
 
@@ -130,7 +130,7 @@ export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: R
   const isFree = votedFor === null || votedFor === from || ctx.broken.votesTwice === true
   if (!isFree) return refuseVote(state, from, ctx, 'alreadyVoted', votedFor, currentTerm)
   if (!mayLead(state, m, ctx)) return refuseAsBehind(state, from, m, ctx)
-  if (votedFor !== from) giveVote(state, from, m, ctx) // rule 2
+  if (votedFor !== from) grantVote(state, from, m, ctx) // rule 2
   persist(ctx)
   ctx.send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: true })
 }
@@ -144,7 +144,7 @@ function refusesAsLearner({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /** Grants a new vote and resets the election timer. Repeating an earlier vote does not reset it. */
-function giveVote(state: State, candidate: NodeId, m: RequestVote, ctx: RaftCtx): void {
+function grantVote(state: State, candidate: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { votedFor } = state.disk
   const why = votedFor !== null ? 'again' : isUpToDate(state, m) ? 'free' : 'notCompared'
   ctx.note('voteGranted', candidate, m.term, why, votedFor)
@@ -259,7 +259,7 @@ function dropTail(state: State, ctx: RaftCtx): void {
 /** Replies whether this server would vote for the sender now, without changing any state. */
 export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, ctx: RaftCtx): void {
   const { currentTerm } = state.disk
-  const why = reasonAgainst(state, m, ctx)
+  const why = preVoteRefusalReason(state, m, ctx)
   if (why === null) ctx.note('preVoteGranted', from, m.term)
   else
     ctx.note(
@@ -267,7 +267,7 @@ export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, 
       from,
       why,
       m.term,
-      why === 'preVoteOldTerm' ? currentTerm : silence(state, ctx),
+      why === 'preVoteOldTerm' ? currentTerm : sinceLeaderContactUs(state, ctx),
     )
   const voteGranted = why === null
   const term = voteGranted ? m.term : currentTerm
@@ -275,9 +275,9 @@ export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, 
   ctx.send(from, { type: 'RequestPreVoteReply', term, voteGranted })
 }
 
-function reasonAgainst(state: State, m: RequestPreVote, ctx: RaftCtx): Reason | null {
+function preVoteRefusalReason(state: State, m: RequestPreVote, ctx: RaftCtx): Reason | null {
   if (m.term <= state.disk.currentTerm) return 'preVoteOldTerm'
-  if (hearsLeader(state, ctx)) return howItHears(state)
+  if (hearsLeader(state, ctx)) return leaderContactReason(state)
   return mayLead(state, m, ctx) ? null : 'logBehind'
 }
 
@@ -299,20 +299,20 @@ export function onRequestPreVoteReply(
  * server that has just started counts too, because it may have acknowledged a lease before it crashed.
  */
 function hearsLeader(state: State, ctx: RaftCtx): boolean {
-  return state.memory.role === 'leader' || silence(state, ctx) < ctx.settings.electionMinUs
+  return state.memory.role === 'leader' || sinceLeaderContactUs(state, ctx) < ctx.settings.electionMinUs
 }
 
 /**
  * The reason code for `hearsLeader`. After a restart or on learning of a newer term, a server no longer knows who the
  * leader is.
  */
-function howItHears({ memory }: State): Reason {
+function leaderContactReason({ memory }: State): Reason {
   if (memory.role === 'leader') return 'leads'
   return memory.leader === null ? 'heardLately' : 'heardLeader'
 }
 
 /** The time since this server last heard from a leader. */
-function silence(state: State, ctx: RaftCtx): number {
+function sinceLeaderContactUs(state: State, ctx: RaftCtx): number {
   return ctx.now() - state.memory.leaderHeardUs
 }
 
@@ -320,9 +320,9 @@ function silence(state: State, ctx: RaftCtx): number {
  * §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of hearing from a current
  * leader, it does not update its term or grant its vote". It does not reply either.
  */
-export function disregards(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
-  if (m.isTransfer === true || !isLoyal(state, ctx) || !asksForMore(state, m)) return false
-  if (hearsLeader(state, ctx)) ctx.note('voteIgnored', from, m.term, howItHears(state), silence(state, ctx))
+export function ignoresVoteRequest(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
+  if (m.isTransfer === true || !hasLeaderStickiness(state, ctx) || !couldChangeTermOrVote(state, m)) return false
+  if (hearsLeader(state, ctx)) ctx.note('voteIgnored', from, m.term, leaderContactReason(state), sinceLeaderContactUs(state, ctx))
   else if (isStaleOutsider(state, from, m, ctx)) ctx.note('outsiderIgnored', from, m.term)
   else return false
   return true
@@ -341,7 +341,7 @@ function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCt
 }
 
 /** Whether the request could change this server's state: it has a newer term, or this term's vote is still free. */
-function asksForMore({ disk }: State, m: RequestVote): boolean {
+function couldChangeTermOrVote({ disk }: State, m: RequestVote): boolean {
   return m.term > disk.currentTerm || (m.term === disk.currentTerm && disk.votedFor === null)
 }
 
@@ -349,7 +349,7 @@ function asksForMore({ disk }: State, m: RequestVote): boolean {
  * Whether servers ignore candidates while they hear from a leader (leader stickiness). CheckQuorum and leases require
  * this, and with membership changes it shuts out servers that never learned of their removal.
  */
-function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
+function hasLeaderStickiness({ memory }: State, ctx: RaftCtx): boolean {
   if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
     return ctx.broken.removedDisturbs !== true
   const { checkQuorum, reads } = ctx.settings
@@ -364,8 +364,8 @@ function mayHaveGivenLease(state: State, ctx: RaftCtx): boolean {
   return ctx.settings.reads === 'lease' && hearsLeader(state, ctx)
 }
 
-function standLater(state: State, ctx: RaftCtx): void {
-  const silenceUs = silence(state, ctx)
+function postponeElection(state: State, ctx: RaftCtx): void {
+  const silenceUs = sinceLeaderContactUs(state, ctx)
   const waitUs = ctx.settings.electionMinUs - silenceUs
   ctx.note('standsLater', silenceUs, waitUs)
   ctx.setTimer('election', waitUs)

@@ -2,7 +2,7 @@
 // has applied that index, and replies from its own state machine.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { answer } from './apply.ts'
+import { replyToClient } from './apply.ts'
 import { valueAtKey } from './machine.ts'
 import type { ClientQuery, ReadIndexReply } from './messages.ts'
 import { onClientQuery } from './reads.ts'
@@ -46,7 +46,7 @@ function advance(state: State, read: FollowerRead, ctx: RaftCtx): boolean {
   if (readIndex > memory.lastApplied) return false
   if (readIndex >= 0) {
     ctx.note('followerRead', client, key, readIndex)
-    answer(state, client, sequenceNum, valueAtKey(memory.machine.values, key), ctx)
+    replyToClient(state, client, sequenceNum, valueAtKey(memory.machine.values, key), ctx)
     return true
   }
   if (memory.role === 'leader') {

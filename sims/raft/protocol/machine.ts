@@ -96,9 +96,9 @@ export function isExecuted(machine: Machine, clientId: string, sequenceNum: numb
 /** Executes a new command, and stores its response in the client's session. */
 export function execute(machine: Machine, entry: Entry, index: number): Json {
   const old = valueAtKey(machine.values, entry.key)
-  const value = effect(entry, old)
+  const value = valueAfter(entry, old)
   machine.values[entry.key] = value
-  const response = entry.op === 'cas' ? isSame(old, entry.expect) : entry.op === 'append' ? value : null
+  const response = entry.op === 'cas' ? isJsonEqual(old, entry.expect) : entry.op === 'append' ? value : null
   const session = Object.freeze({ sequenceNum: entry.sequenceNum, response, index })
   machine.sessions[entry.clientId] =
     entry.timeUs === undefined
@@ -108,14 +108,14 @@ export function execute(machine: Machine, entry: Entry, index: number): Json {
 }
 
 /** The key's value after the command. */
-export function effect(entry: Entry, old: Json): Json {
-  if (entry.op === 'cas') return isSame(old, entry.expect) ? entry.value : old
+export function valueAfter(entry: Entry, old: Json): Json {
+  if (entry.op === 'cas') return isJsonEqual(old, entry.expect) ? entry.value : old
   if (entry.op === 'append') return Object.freeze([...(Array.isArray(old) ? old : []), entry.value])
   return entry.value
 }
 
 /** Equal as JSON. */
-export function isSame(a: Json, b: Json): boolean {
+export function isJsonEqual(a: Json, b: Json): boolean {
   if (a === b) return true
   return typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b)
 }

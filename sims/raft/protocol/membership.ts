@@ -79,7 +79,7 @@ export function advanceChange(state: State, ctx: RaftCtx): void {
   const { change, configuration } = memory
   if (change === null || isSameMembers(change.goal, configuration) || reasonToWait(state, ctx) !== null)
     return
-  if (wasMade(state, change)) {
+  if (isChangeApplied(state, change)) {
     ctx.note('changeRepeated', change.client)
     return endChange(state, change, 'OK', ctx)
   }
@@ -105,7 +105,7 @@ export function advanceChange(state: State, ctx: RaftCtx): void {
  * Whether this request has already been applied, so that a late duplicate does not undo later changes. Call only after
  * all earlier changes are applied.
  */
-export function wasMade({ memory }: State, { client, sequenceNum }: Operator): boolean {
+export function isChangeApplied({ memory }: State, { client, sequenceNum }: Operator): boolean {
   return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
 }
 

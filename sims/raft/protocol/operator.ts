@@ -19,7 +19,7 @@ interface Job extends Pick<AdminRequest, 'op' | 'servers' | 'learners'> {
   readonly to: NodeId | null
 }
 
-export interface Operating {
+export interface OperatorState {
   /** The job queue. The first job is in progress. */
   jobs: Job[]
   sequenceNum: number
@@ -41,11 +41,11 @@ export function isOperatorOrder({ name }: Order): boolean {
 }
 
 /** Sequence numbers start at the current time, so that they exceed any used before a restart. */
-export function freshOperating(server: NodeId, ctx: ClientCtx): Operating {
+export function freshOperatorState(server: NodeId, ctx: ClientCtx): OperatorState {
   return { jobs: [], sequenceNum: ctx.now(), server, attempts: 0, stays: false }
 }
 
-export function onOperatorOrder(operating: Operating, order: Order, ctx: ClientCtx): void {
+export function onOperatorOrder(operating: OperatorState, order: Order, ctx: ClientCtx): void {
   const servers = ctx.group('server')
   const isReplace = order.name === 'replace'
   const named = order.name === 'change' ? listOf(order.voters) : [String(isReplace ? order.by : order.server)]
@@ -66,7 +66,7 @@ function listOf(names: Json | undefined): string[] {
   return [...new Set(String(names ?? '').split(/[\s,]+/))].filter((name) => name !== '')
 }
 
-function begin(operating: Operating, ctx: ClientCtx): void {
+function begin(operating: OperatorState, ctx: ClientCtx): void {
   const { op, servers, to } = operating.jobs[0]!
   operating.sequenceNum++
   operating.attempts = 0
@@ -75,7 +75,7 @@ function begin(operating: Operating, ctx: ClientCtx): void {
   send(operating, ctx)
 }
 
-function send(operating: Operating, ctx: ClientCtx): void {
+function send(operating: OperatorState, ctx: ClientCtx): void {
   const { op, servers, learners } = operating.jobs[0]!
   operating.attempts++
   operating.stays = false
@@ -89,7 +89,7 @@ function send(operating: Operating, ctx: ClientCtx): void {
   ctx.setTimer('operator', ctx.settings.clientTimeoutUs)
 }
 
-export function onAdminReply(operating: Operating, from: NodeId, m: AdminReply, ctx: ClientCtx): void {
+export function onAdminReply(operating: OperatorState, from: NodeId, m: AdminReply, ctx: ClientCtx): void {
   const { status, leaderHint } = m
   if (operating.jobs.length === 0 || m.sequenceNum !== operating.sequenceNum) return
   if (status !== 'NOT_LEADER' && status !== 'BUSY' && status !== 'PENDING') {
@@ -108,7 +108,7 @@ export function onAdminReply(operating: Operating, from: NodeId, m: AdminReply, 
   ctx.setTimer('operator', status === 'PENDING' ? clientTimeoutUs : heartbeatUs)
 }
 
-export function onOperatorTimer(operating: Operating, ctx: ClientCtx): void {
+export function onOperatorTimer(operating: OperatorState, ctx: ClientCtx): void {
   if (operating.attempts >= MAX_ATTEMPTS) return end(operating, 'NO_ANSWER', ctx)
   const servers = ctx.group('server')
   if (!operating.stays) operating.server = servers[(servers.indexOf(operating.server) + 1) % servers.length]!
@@ -117,7 +117,7 @@ export function onOperatorTimer(operating: Operating, ctx: ClientCtx): void {
   send(operating, ctx)
 }
 
-function end(operating: Operating, status: AdminReply['status'] | 'NO_ANSWER', ctx: ClientCtx): void {
+function end(operating: OperatorState, status: AdminReply['status'] | 'NO_ANSWER', ctx: ClientCtx): void {
   const { op, servers, replaces } = operating.jobs.shift()!
   ctx.note(status === 'OK' ? 'operatorDone' : 'operatorFailed', op, servers, status)
   ctx.clearTimer('operator')

@@ -31,15 +31,15 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import {
   adoptConfiguration,
-  decidesAlone,
+  isQuorumAlone,
   isBarred,
   isMember,
-  mayStand,
+  mayCampaign,
   ownConfigurationAt,
 } from './configuration.ts'
 import {
-  askAgain,
-  disregards,
+  retryVoteRequests,
+  ignoresVoteRequest,
   onElectionTimeout,
   onOwnVoteSynced,
   onRequestPreVote,
@@ -91,13 +91,13 @@ export const raft: Process<Disk, Memory> = {
     const state = { disk, memory: freshMemory(ctx.now(), ownConfigurationAt(disk, lastLogIndex(disk), ctx)) }
     loadSnapshot(state)
     if (isBarred(disk, ctx)) ctx.note('barred')
-    else if (mayStand(state, ctx)) resetElectionTimer(ctx)
+    else if (mayCampaign(state, ctx)) resetElectionTimer(ctx)
     return state.memory
   },
 
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
-    proceed(state, ctx)
+    advancePendingWork(state, ctx)
     ctx.sync() // also flush writes that no reply is waiting for
   },
 
@@ -108,7 +108,7 @@ export const raft: Process<Disk, Memory> = {
     if (timer === 'quorum') onQuorumTimer(state, ctx)
     if (timer === 'compact') compact(state, ctx)
     if (timer === 'transfer') onTransferTimer(state, ctx)
-    proceed(state, ctx)
+    advancePendingWork(state, ctx)
     ctx.sync()
   },
 
@@ -123,25 +123,25 @@ export const raft: Process<Disk, Memory> = {
   onSynced(state, ctx) {
     const { memory } = state
     if (waitsForOwnDisk(state, ctx)) onOwnEntriesSynced(state, ctx)
-    else if (ctx.isSynced && decidesAlone(state, ctx)) decideAlone(state, ctx)
+    else if (ctx.isSynced && isQuorumAlone(state, ctx)) advanceAsSoleVoter(state, ctx)
     else if (ctx.isSynced && countsItselfRemoved(state, ctx)) advanceCommitIndex(state, ctx)
     if (memory.reads.length > 0 && (waitsForOwnDisk(state, ctx) || ctx.isSynced)) advanceReads(state, ctx)
     if (memory.unsavedSnapshot !== null) saveSnapshotLate(state, memory.unsavedSnapshot, ctx)
-    proceed(state, ctx)
+    advancePendingWork(state, ctx)
   },
 }
 
 /** If one server is a quorum, its own disk sync can complete an election or commit entries. */
-function decideAlone(state: State, ctx: RaftCtx): void {
+function advanceAsSoleVoter(state: State, ctx: RaftCtx): void {
   onOwnVoteSynced(state, ctx)
   // Check `isSynced` again: a server that has just become leader has appended its no-op.
   if (state.memory.role === 'leader' && ctx.isSynced) advanceCommitIndex(state, ctx)
 }
 
 /** Runs after every event, and advances the work that waits for a condition rather than for a specific message. */
-function proceed(state: State, ctx: RaftCtx): void {
+function advancePendingWork(state: State, ctx: RaftCtx): void {
   const { memory } = state
-  if (memory.configuration.index < memory.lastChangeIndex) adoptLate(state, ctx)
+  if (memory.configuration.index < memory.lastChangeIndex) adoptCommittedConfiguration(state, ctx)
   if (memory.followerReads.length > 0) advanceFollowerReads(state, ctx)
   if (memory.role !== 'leader') return
   if (memory.transfer !== null) advanceTransfer(state, ctx)
@@ -149,7 +149,7 @@ function proceed(state: State, ctx: RaftCtx): void {
 }
 
 /** Adopts a configuration once it is committed. Reached only if the `adoptsAtCommit` bug is enabled. */
-function adoptLate(state: State, ctx: RaftCtx): void {
+function adoptCommittedConfiguration(state: State, ctx: RaftCtx): void {
   adoptConfiguration(state, ctx)
   if (state.memory.role === 'leader') trackMembers(state, lastLogIndex(state.disk), ctx)
 }
@@ -188,7 +188,7 @@ function onAdminRequest(state: State, client: NodeId, m: AdminRequest, ctx: Raft
 
 function receiveFromServer(state: State, from: NodeId, message: ServerMessage, ctx: RaftCtx): void {
   if (state.disk.isReplacement === true && isBarred(state.disk, ctx)) return ctx.note('barred')
-  if (message.type === 'RequestVote' && disregards(state, from, message, ctx)) return
+  if (message.type === 'RequestVote' && ignoresVoteRequest(state, from, message, ctx)) return
   // Rules for Servers, all servers (§5.1).
   if (message.term > state.disk.currentTerm && isBinding(message)) {
     if (isFromRemoved(state, from, message)) return ctx.note('outsiderIgnored', from, message.term)
@@ -255,7 +255,7 @@ function detectDisruption({ memory }: State, { type }: ServerMessage): void {
 /** While an election is undecided, resends the requests that have no reply (§5.1). */
 function onRetryTimer(state: State, ctx: RaftCtx): void {
   const { role } = state.memory
-  if (role === 'candidate' || role === 'preCandidate') askAgain(state, ctx)
+  if (role === 'candidate' || role === 'preCandidate') retryVoteRequests(state, ctx)
 }
 
 /** CheckQuorum, dissertation §6.2: a leader steps down if it has not heard from a majority for an election timeout. */

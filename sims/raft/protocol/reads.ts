@@ -2,7 +2,7 @@
 // replying it either confirms its leadership (ReadIndex) or relies on its clock (lease).
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { answer } from './apply.ts'
+import { replyToClient } from './apply.ts'
 import { isMember } from './configuration.ts'
 import { valueAtKey } from './machine.ts'
 import type { ClientQuery, ReadIndex } from './messages.ts'
@@ -100,7 +100,7 @@ function answerRead(state: State, read: PendingRead, ctx: RaftCtx): void {
   const { client, sequenceNum, key, readIndex, via } = read
   if (via === undefined) {
     ctx.note('readConfirmed', client, key, readIndex)
-    return answer(state, client, sequenceNum, valueAtKey(state.memory.machine.values, key), ctx)
+    return replyToClient(state, client, sequenceNum, valueAtKey(state.memory.machine.values, key), ctx)
   }
   ctx.note('readIndexGiven', via, readIndex)
   ctx.send(via, { type: 'ReadIndexReply', term: state.disk.currentTerm, client, sequenceNum, readIndex })
@@ -114,5 +114,5 @@ function answerUnconfirmed(
   ctx: RaftCtx,
 ): void {
   ctx.note(code, from, m.key, state.memory.lastApplied)
-  answer(state, from, m.sequenceNum, valueAtKey(state.memory.machine.values, m.key), ctx)
+  replyToClient(state, from, m.sequenceNum, valueAtKey(state.memory.machine.values, m.key), ctx)
 }

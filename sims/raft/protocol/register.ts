@@ -1,12 +1,12 @@
 // RegisterClient (dissertation §6.3) on an explicit order. Normally a client registers as part of its next command. An
 // explicit registration is not recorded in the history, and the next operation cancels it.
 
-import type { ClientDisk, NodeId, Requesting } from '../../../src/kit/index.ts'
+import type { ClientDisk, NodeId, RequesterMemory } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { ClientReply, ClientRequest } from './messages.ts'
 
 type ClientCtx = Ctx<ClientDisk>
-type Registering = Requesting<unknown> & { session: string | null; isRegistering: boolean }
+type Registering = RequesterMemory<unknown> & { session: string | null; isRegistering: boolean }
 
 export function registerRequest({ clientId, sequenceNum }: Registering, ctx: ClientCtx): ClientRequest {
   const ttlUs = ctx.settings.sessionTtlUs
@@ -21,10 +21,10 @@ export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
   memory.session = null
   memory.sequenceNum++
   memory.attempts = 0
-  ask(memory, memory.server, ctx)
+  sendRegisterRequest(memory, memory.server, ctx)
 }
 
-function ask(memory: Registering, server: NodeId, ctx: ClientCtx): void {
+function sendRegisterRequest(memory: Registering, server: NodeId, ctx: ClientCtx): void {
   const { clientRetries, clientTimeoutUs } = ctx.settings
   // Allow one extra attempt for the redirect to the leader.
   if (memory.attempts > clientRetries + 1) {
@@ -43,12 +43,12 @@ export function onRegisterReply(memory: Registering, from: NodeId, m: ClientRepl
     memory.session = String(m.response)
     ctx.note('registered', memory.session, from)
     end(memory, ctx)
-  } else if (from === memory.server && m.leaderHint !== null) ask(memory, m.leaderHint, ctx)
+  } else if (from === memory.server && m.leaderHint !== null) sendRegisterRequest(memory, m.leaderHint, ctx)
 }
 
 export function onRegisterTimer(memory: Registering, ctx: ClientCtx): void {
   const servers = ctx.group('server')
-  ask(memory, servers[(servers.indexOf(memory.server) + 1) % servers.length]!, ctx)
+  sendRegisterRequest(memory, servers[(servers.indexOf(memory.server) + 1) % servers.length]!, ctx)
 }
 
 function end(memory: Registering, ctx: ClientCtx): void {

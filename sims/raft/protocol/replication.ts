@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted } from './apply.ts'
-import { countOf, decidesAlone, isJoint, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
+import { countOf, isQuorumAlone, isJoint, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
 import { type Log, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts'
 import { onChunkStored, probeFrom, sendAfter, sendTo } from './progress.ts'
@@ -25,7 +25,7 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
 /** Whether the leader must track its own syncs, because no follower's reply proves that its copy is durable. */
 export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
   const { isAheadOfDisk, role, configuration } = state.memory
-  return isAheadOfDisk || (configuration.voters.length === 1 && role === 'leader' && decidesAlone(state, ctx))
+  return isAheadOfDisk || (configuration.voters.length === 1 && role === 'leader' && isQuorumAlone(state, ctx))
 }
 
 /**
@@ -58,7 +58,7 @@ export function onHeartbeatTimer(state: State, ctx: RaftCtx): void {
 
 export function onAppendEntriesReply(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx): void {
   const { memory } = state
-  if (memory.role !== 'leader' || m.term !== state.disk.currentTerm || answersOlderTerm(m)) return
+  if (memory.role !== 'leader' || m.term !== state.disk.currentTerm || isReplyToOlderTerm(m)) return
   const ackedRound = memory.ackedRound[from]
   if (ackedRound === undefined) return
   if (m.round > ackedRound) acknowledgeRound(state, from, m.round, ctx)
@@ -82,7 +82,7 @@ export function onInstallSnapshotReply(
  * Whether this rejects a request from one of this leader's earlier terms. Such a reply carries the current term but
  * must be ignored, because round numbers restart in each term.
  */
-function answersOlderTerm(m: AppendEntriesReply): boolean {
+function isReplyToOlderTerm(m: AppendEntriesReply): boolean {
   return !m.success && m.conflictIndex === 0
 }
 
@@ -110,7 +110,7 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
   const isOld = m.round < memory.ackedRound[from]! || m.conflictIndex >= memory.nextIndex[from]!
   if (isOld || mode === 'snapshot') return
   const nextIndex =
-    mode === 'replicate' ? memory.matchIndex[from]! + 1 : nextAfter(m, memory.nextIndex[from]!, disk)
+    mode === 'replicate' ? memory.matchIndex[from]! + 1 : nextIndexAfterRejection(m, memory.nextIndex[from]!, disk)
   ctx.note(mode === 'replicate' ? 'pipelineBroken' : 'backsUp', from, nextIndex)
   probeFrom(state, from, nextIndex, ctx)
 }
@@ -119,7 +119,7 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
  * The nextIndex after a rejection: just after the leader's last entry of the conflicting term or, if it has none, the
  * follower's `conflictIndex`.
  */
-function nextAfter(m: AppendEntriesReply, nextIndex: number, disk: Log): number {
+function nextIndexAfterRejection(m: AppendEntriesReply, nextIndex: number, disk: Log): number {
   let index = nextIndex - 2
   while (index >= m.conflictIndex && termAt(disk, index) !== m.conflictTerm) index--
   return m.conflictTerm > 0 ? Math.max(1, index + 1, m.conflictIndex) : Math.max(1, m.conflictIndex)

@@ -2,7 +2,7 @@
 // command take effect exactly once, however often it is sent.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { answer, compactIfDue, scalar } from './apply.ts'
+import { replyToClient, compactIfDue, toScalar } from './apply.ts'
 import { lastIndexThatFits, lastLogIndex } from './log.ts'
 import { isRegistered } from './machine.ts'
 import type { ClientRequest } from './messages.ts'
@@ -21,7 +21,7 @@ export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ct
   const isTimed = op === 'register' || isRegistered(clientId)
   appendToLog(state, isTimed ? { ...command, timeUs: ctx.wallNow() } : command, ctx)
   if (op === 'register') ctx.note('registerProposed', lastLogIndex(state.disk), from)
-  else ctx.note('proposed', lastLogIndex(state.disk), key, scalar(value), from)
+  else ctx.note('proposed', lastLogIndex(state.disk), key, toScalar(value), from)
   broadcastAppendEntries(state, ctx)
 }
 
@@ -50,7 +50,7 @@ function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: Raf
   }
   if (session !== undefined && m.sequenceNum === session.sequenceNum) {
     ctx.note('duplicateRequest', from, m.sequenceNum, 'executed')
-    answer(state, from, m.sequenceNum, session.response, ctx)
+    replyToClient(state, from, m.sequenceNum, session.response, ctx)
     return true
   }
   return false // the command may be in the log but not applied yet; it is then appended twice and takes effect once

@@ -36,8 +36,8 @@ export function becomeFollower(state: State, ctx: RaftCtx, why: Reason, term: nu
   ctx.clearTimer('quorum')
   resetElectionTimer(ctx)
   if (memory.leader === ctx.id) memory.leader = null
-  dismissClients(state, ctx)
-  dismissOperators(state, ctx)
+  rejectPendingClients(state, ctx)
+  rejectPendingOperators(state, ctx)
 }
 
 /** Called on a message from the current term's leader: follows it, and resets the election timer (§5.2). */
@@ -53,7 +53,7 @@ export function followLeader(state: State, leader: NodeId, ctx: RaftCtx): void {
 }
 
 /** After a step-down, rejects all pending client requests. The clients retry with the same serial number. */
-function dismissClients(state: State, ctx: RaftCtx): void {
+function rejectPendingClients(state: State, ctx: RaftCtx): void {
   const { waiting, reads } = state.memory
   for (const { client, sequenceNum } of waiting) redirect(state, client, sequenceNum, ctx)
   for (const read of reads) refuseRead(state, read, ctx)
@@ -83,7 +83,7 @@ export function refuseRead(
  * After a step-down, rejects pending admin requests. The operators retry at the next leader, which continues from its
  * log.
  */
-function dismissOperators(state: State, ctx: RaftCtx): void {
+function rejectPendingOperators(state: State, ctx: RaftCtx): void {
   const { change, transfer } = state.memory
   for (const operator of [change, transfer?.operator])
     if (operator) answerOperator(state, operator, 'NOT_LEADER', ctx)

@@ -63,7 +63,7 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
   const isCurrent = m.term === disk.currentTerm
   if (isCurrent) followLeader(state, from, ctx)
   else ctx.note('snapshotRefused', from, m.term, disk.currentTerm) // rule 1
-  const isDone = isCurrent && (isNeedless(state, from, m, ctx) || receiveChunk(state, from, m, ctx))
+  const isDone = isCurrent && (isInstallUnnecessary(state, from, m, ctx) || receiveChunk(state, from, m, ctx))
   persist(ctx)
   ctx.send(from, {
     type: 'InstallSnapshotReply',
@@ -78,7 +78,7 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
  * Whether the install can be skipped. A server that has the snapshot's last entry retains the entries that follow it
  * (rule 6), because it may have acknowledged them.
  */
-function isNeedless(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
+function isInstallUnnecessary(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const { disk, memory } = state
   if (ctx.broken.oldSnapshotWins === true) return false
   if (m.lastIncludedIndex <= memory.commitIndex) {

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { entryAt, lastLogIndex } from './log.ts'
 import type { TransferIds } from './machine.ts'
-import { wasMade } from './membership.ts'
+import { isChangeApplied } from './membership.ts'
 import type { AdminReply, AdminRequest } from './messages.ts'
 import { sendTo } from './progress.ts'
 import { answerOperator } from './roles.ts'
@@ -80,7 +80,7 @@ export function advanceTransfer(state: State, ctx: RaftCtx): void {
  */
 function blocksRemoval(state: State, { target }: Transfer): boolean {
   const { change, round, ackedRound } = state.memory
-  if (change === null || change.goal.voters.includes(target) || wasMade(state, change)) return false
+  if (change === null || change.goal.voters.includes(target) || isChangeApplied(state, change)) return false
   return round - ackedRound[target]! > MAX_UNANSWERED_ROUNDS
 }
 

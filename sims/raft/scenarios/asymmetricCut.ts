@@ -2,9 +2,9 @@
 // term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, which servers that hear from a
 // leader refuse.
 
-import { by, type Intervention, MS, oneWay, promisesHold, write } from '../../../src/kit/index.ts'
+import { by, type Intervention, MS, oneWay, guaranteesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { leads, n1Stands, topology } from './cluster.ts'
+import { leads, n1Campaigns, topology } from './cluster.ts'
 import { leadersDeposed, slowestWrite } from './measures.ts'
 
 const CUT_US = 300 * MS
@@ -45,7 +45,7 @@ export const asymmetricCut: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     {
       id: 'deaf',
       atUs: CUT_US,
@@ -119,7 +119,7 @@ export const asymmetricCut: Scenario = {
     say: 'Now PreVote and CheckQuorum are enabled before the failure',
     change: { add: [switchOn('preVote'), switchOn('checkQuorum')] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'No leader is deposed',
         holds: (story) => depositions(story).length === 0 && electionsAfterCut(story) === 0,
@@ -136,7 +136,7 @@ export const asymmetricCut: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'The leader is deposed at least five times', holds: (story) => depositions(story).length >= 5 },
     {
       text: 'n5 never wins',

@@ -49,7 +49,7 @@ export function diskWith(
 }
 
 /** Makes n1 the leader with every seed, because no other server times out before 150 ms. */
-export const n1Stands: Intervention = timeout('n1-stands', 20, 'n1')
+export const n1Campaigns: Intervention = timeout('n1-stands', 20, 'n1')
 
 export function timeout(id: string, atMs: number, node: string): Intervention {
   return tell(id, atMs, node, { name: 'timeout' })

@@ -1,6 +1,6 @@
 // Figure 7 of the paper: a new leader, and six followers whose logs lack entries, have too many, or both.
 
-import { MS, nodeNamed, promisesHold } from '../../../src/kit/index.ts'
+import { MS, nodeNamed, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
@@ -16,9 +16,9 @@ const LOGS: Readonly<Record<string, readonly number[]>> = {
   n7: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 }
 
-const HEIR = 'n1'
+const NEW_LEADER = 'n1'
 /** The reasons for which a server refuses to vote for an outdated log. */
-const NEWER: ReadonlySet<string> = new Set(['logTermBehind', 'logShorter'])
+const STALE_LOG_REASONS: ReadonlySet<string> = new Set(['logTermBehind', 'logShorter'])
 
 /** The last `appended` note if all logs are identical at that point, otherwise null. */
 function equalLogs(story: Story): StoryNote<'appended'> | null {
@@ -45,29 +45,29 @@ export const divergedLogs: Scenario = {
   topology: Object.entries(LOGS).map(([id, terms]) => ({ id, process: 'server', disk: diskWith(7, terms) })),
   settings: { electionMinUs: 10_000 * MS, electionMaxUs: 10_000 * MS },
   rules: [],
-  interventions: [timeout('n1-stands', 20, HEIR)],
+  interventions: [timeout('n1-stands', 20, NEW_LEADER)],
   durationUs: 1_000 * MS,
   opensAt: (story) => story.at(10 * MS),
   press: {
     label: 'Let n1 start an election',
     does: 'next',
-    when: (story) => story.first('candidate')?.node === HEIR,
+    when: (story) => story.first('candidate')?.node === NEW_LEADER,
   },
   beats: [
     {
       at: (story) =>
-        story.follows('forgetsLog') && story.first('candidate')?.node === HEIR ? story.at(10 * MS) : null,
+        story.follows('forgetsLog') && story.first('candidate')?.node === NEW_LEADER ? story.at(10 * MS) : null,
       say: 'These seven servers all have different logs, and there is no leader yet.',
     },
     {
       at: (story) =>
-        story.first('voteRefused', ({ fields }) => fields.candidate === HEIR && NEWER.has(fields.why)),
+        story.first('voteRefused', ({ fields }) => fields.candidate === NEW_LEADER && STALE_LOG_REASONS.has(fields.why)),
       say: '{node} refuses to vote for {candidate}: its own log is newer.',
       show: 'log',
     },
     {
       at: (story) =>
-        story.follows('ignoresUpToDate') ? story.first('elected', ({ node }) => node === HEIR) : null,
+        story.follows('ignoresUpToDate') ? story.first('elected', ({ node }) => node === NEW_LEADER) : null,
       say: '{node} wins term {term} with {votes} of 7 votes, from servers whose logs are no newer. Its log is now authoritative.',
       show: 'log',
     },
@@ -91,7 +91,7 @@ export const divergedLogs: Scenario = {
       at: (story) =>
         story.first(
           'committed',
-          ({ fields }) => story.follows('noTruncate') && fields.index === LOGS[HEIR]!.length + 1,
+          ({ fields }) => story.follows('noTruncate') && fields.index === LOGS[NEW_LEADER]!.length + 1,
         ),
       say: 'The first entry of term {term} is on {copies} of {total} servers: {node} commits it, which also commits all earlier entries.',
       show: 'log',
@@ -109,7 +109,7 @@ export const divergedLogs: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (story.follows('forgetsLog') ? story.first('elected', ({ node }) => node === HEIR) : null),
+    at: (story) => (story.follows('forgetsLog') ? story.first('elected', ({ node }) => node === NEW_LEADER) : null),
     question: 'n5 has two entries of term 7 that nobody else has. What happens to them?',
     options: [
       {
@@ -145,17 +145,17 @@ export const divergedLogs: Scenario = {
           (story) =>
             story.nodes
               .filter(isServer)
-              .filter((node) => termsOf(node).join() !== termsOf(nodeNamed(story, HEIR, 'server')).join())
+              .filter((node) => termsOf(node).join() !== termsOf(nodeNamed(story, NEW_LEADER, 'server')).join())
               .length,
         ),
       ],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n1 wins with the votes of the older logs',
-      holds: (story) => story.first('elected')?.node === HEIR,
+      holds: (story) => story.first('elected')?.node === NEW_LEADER,
     },
     {
       text: 'n4 and n5 refuse their votes',
@@ -165,13 +165,13 @@ export const divergedLogs: Scenario = {
     {
       text: 'All seven logs equal the leader’s in the end',
       holds: (story) => {
-        const log = JSON.stringify(nodeNamed(story, HEIR, 'server').disk.log)
+        const log = JSON.stringify(nodeNamed(story, NEW_LEADER, 'server').disk.log)
         return story.nodes.every(({ disk }) => JSON.stringify(disk.log) === log)
       },
     },
     {
       text: 'The leader never removed an entry of its own',
-      holds: (story) => LOGS[HEIR]!.every((term, i) => termsOf(nodeNamed(story, HEIR, 'server'))[i] === term),
+      holds: (story) => LOGS[NEW_LEADER]!.every((term, i) => termsOf(nodeNamed(story, NEW_LEADER, 'server'))[i] === term),
     },
   ],
 }

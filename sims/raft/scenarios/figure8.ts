@@ -2,7 +2,7 @@
 // S5 led term 3, appended another entry only to its own log, and is down. Latencies are constant and elections are
 // triggered explicitly, so that the run matches the figure with any seed.
 
-import { between, crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
+import { between, crash, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, onLeader, servers, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
@@ -17,7 +17,7 @@ const LOGS: Readonly<
   n5: { term: 3, log: [1, 3], votedFor: 'n5' },
 }
 
-const S5_STANDS_US = 400 * MS
+const S5_CAMPAIGNS_US = 400 * MS
 
 /** The key moment of the figure: n1 learns that n3 also has index 2, which puts it on a majority. */
 function onMajority(story: Story) {
@@ -27,7 +27,7 @@ function onMajority(story: Story) {
   )
 }
 
-function isAsDrawn(story: Story): boolean {
+function matchesFigure(story: Story): boolean {
   const termsAt = (id: string) => termsOf(story.node(id, story.at(0), 'server'))
   return termsAt('n1')[1] === 2 && termsAt('n5')[1] === 3
 }
@@ -90,7 +90,7 @@ export const figure8: Scenario = {
   press: { label: 'Let n1 start an election', does: 'next' },
   beats: [
     {
-      at: (story) => (isAsDrawn(story) ? story.at(10 * MS) : null),
+      at: (story) => (matchesFigure(story) ? story.at(10 * MS) : null),
       say: 'Figure 8 of the Raft paper: the old leaders of terms 2 and 3 left different entries at index 2.',
       show: 'log',
     },
@@ -122,8 +122,8 @@ export const figure8: Scenario = {
       at: (story) =>
         story.first(
           'elected',
-          ({ node }) => node === 'n5' && isAsDrawn(story) && story.follows('ignoresUpToDate'),
-          S5_STANDS_US,
+          ({ node }) => node === 'n5' && matchesFigure(story) && story.follows('ignoresUpToDate'),
+          S5_CAMPAIGNS_US,
         ),
       say: 'n5 wins term {term}, because its last entry (term 3) is newer than its voters’ last entries.',
       show: 'log',
@@ -132,13 +132,13 @@ export const figure8: Scenario = {
       at: (story) =>
         onMajority(story) === null
           ? null
-          : story.first('truncated', ({ node, fields }) => node === 'n3' && fields.index === 2, S5_STANDS_US),
+          : story.first('truncated', ({ node, fields }) => node === 'n3' && fields.index === 2, S5_CAMPAIGNS_US),
       say: 'n3 overwrites index 2, although a majority had stored it. So counting copies is not enough for entries of older terms.',
       show: 'log',
     },
     {
       at: (story) =>
-        isCountedByN1(story) ? null : story.first('committed', isOfOwnTerm(story), S5_STANDS_US),
+        isCountedByN1(story) ? null : story.first('committed', isOfOwnTerm(story), S5_CAMPAIGNS_US),
       say: 'n5 commits an entry of its own term {term}, which also commits all earlier entries.',
       show: 'log',
     },
@@ -178,7 +178,7 @@ export const figure8: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Index 2 is on a majority', holds: (story) => onMajority(story) !== null },
     {
       text: 'n1 never commits it',

@@ -1,6 +1,6 @@
 // Lesson on how a new cluster elects its first leader.
 
-import { MS, promisesHold } from '../../../src/kit/index.ts'
+import { MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { isServer, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'
@@ -97,7 +97,7 @@ export const firstElection: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Someone is elected', holds: (story) => story.first('elected') !== null },
     {
       text: 'In the end all servers are in one term, and one of them leads',

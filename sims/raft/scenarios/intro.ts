@@ -9,16 +9,16 @@ import {
   heal,
   type Intervention,
   MS,
-  promisesHold,
+  guaranteesHold,
   type Row,
   read,
-  STEADY,
+  STEADY_LATENCY,
   write,
 } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
 import { leads, onLeader, servers, stores, topology } from './cluster.ts'
 import { lostWrites, timeWithoutLeader, writeLatency } from './measures.ts'
-import { acknowledged, noted, provided, readAs } from './moments.ts'
+import { findWriteAck, firstNoteAt, momentIf, findReadOf } from './moments.ts'
 
 const CRASH_MS = 392
 
@@ -39,17 +39,17 @@ const needsMajority = (story: Story) => story.follows('quorumTooSmall')
 
 /** The requests only leave once n1's own vote is on disk. */
 function asksForVotes(story: Story): Row | null {
-  const candidate = provided(story.first('candidate'), by('n1'))
+  const candidate = momentIf(story.first('candidate'), by('n1'))
   if (candidate === null) return null
   return needsMajority(story) ? story.at(candidate.atUs + MS) : candidate.row
 }
 
 const firstLeader = (story: Story, votes: number) =>
-  provided(story.first('elected'), ({ node, fields }) => node === 'n1' && fields.votes === votes)
+  momentIf(story.first('elected'), ({ node, fields }) => node === 'n1' && fields.votes === votes)
 
 const missedByN3 = (story: Story) =>
-  provided(
-    acknowledged(story, 2),
+  momentIf(
+    findWriteAck(story, 2),
     ({ row }) =>
       row < story.at(CRASH_MS * MS) && holders(story, 2, story.at(CRASH_MS * MS)).join() === 'n1,n2',
   )
@@ -58,18 +58,18 @@ const leaderCrash = (story: Story) => missedByN3(story) && onLeader(story, 'cras
 
 const refusal = (story: Story) =>
   needsMajority(story) && leaderCrash(story) !== null
-    ? provided(noted(story, 'n2', 'voteRefused', CRASH_MS), ({ fields }) => fields.why === 'logShorter')
+    ? momentIf(firstNoteAt(story, 'n2', 'voteRefused', CRASH_MS), ({ fields }) => fields.why === 'logShorter')
     : null
 
 const survives = (story: Story) =>
-  refusal(story) && provided(readAs(story, 2), ({ fields }) => fields.server === 'n2')
+  refusal(story) && momentIf(findReadOf(story, 2), ({ fields }) => fields.server === 'n2')
 
 const staleLeader = (story: Story) =>
-  missedByN3(story) && provided(noted(story, 'n3', 'elected', CRASH_MS), ({ fields }) => fields.votes === 1)
+  missedByN3(story) && momentIf(firstNoteAt(story, 'n3', 'elected', CRASH_MS), ({ fields }) => fields.votes === 1)
 
 const withoutMajority: readonly Beat[] = [
   {
-    at: (story) => (needsMajority(story) ? null : acknowledged(story, 1)),
+    at: (story) => (needsMajority(story) ? null : findWriteAck(story, 1)),
     say: 'Writes are faster: the leader replies in {elapsedUs:ms}, without waiting for a follower.',
   },
   {
@@ -81,10 +81,10 @@ const withoutMajority: readonly Beat[] = [
     say: 'n1 has crashed, and the outdated n3 elects itself because it no longer needs n2’s vote.',
   },
   {
-    at: (story) => staleLeader(story) && noted(story, 'n2', 'truncated', CRASH_MS),
+    at: (story) => staleLeader(story) && firstNoteAt(story, 'n2', 'truncated', CRASH_MS),
     say: 'Followers copy their leader, so n2 deletes x=2.',
   },
-  { at: (story) => staleLeader(story) && readAs(story, 1), say: 'Alice reads x=1.' },
+  { at: (story) => staleLeader(story) && findReadOf(story, 1), say: 'Alice reads x=1.' },
 ]
 
 export const intro: Scenario = {
@@ -98,7 +98,7 @@ export const intro: Scenario = {
   minutes: 3,
   seed: '1',
   topology: [...topology(3, 0), { id: 'c1', process: 'client', label: 'Alice' }],
-  settings: { ...STEADY, heartbeatUs: 100 * MS },
+  settings: { ...STEADY_LATENCY, heartbeatUs: 100 * MS },
   rules: [],
   interventions: [
     timesOut('n1', 1, 120),
@@ -137,7 +137,7 @@ export const intro: Scenario = {
       say: 'Alice writes x=1 to the leader, which replicates it to its followers.',
     },
     {
-      at: (story) => firstLeader(story, 2) && acknowledged(story, 1),
+      at: (story) => firstLeader(story, 2) && findWriteAck(story, 1),
       say: 'Once a majority has stored the write, it is committed and Alice gets an OK.',
     },
     {
@@ -149,7 +149,7 @@ export const intro: Scenario = {
       say: 'The leader crashes, leaving n2 as the only running server with x=2.',
     },
     {
-      at: (story) => refusal(story) && noted(story, 'n3', 'voteDenied', CRASH_MS),
+      at: (story) => refusal(story) && firstNoteAt(story, 'n3', 'voteDenied', CRASH_MS),
       showsAnswer: true,
       say: 'n3 needs n2’s vote for a majority, and n2 refuses because n3 is missing a write.',
     },
@@ -182,7 +182,7 @@ export const intro: Scenario = {
     claims: [
       {
         text: 'Her acknowledged write x=2 is lost',
-        holds: (story) => staleLeader(story) !== null && readAs(story, 1) !== null,
+        holds: (story) => staleLeader(story) !== null && findReadOf(story, 1) !== null,
       },
     ],
     tradeoff: {
@@ -202,7 +202,7 @@ export const intro: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'n3 loses its election, and x=2 survives on n2', holds: (story) => survives(story) !== null },
   ],
 }

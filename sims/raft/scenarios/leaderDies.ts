@@ -1,13 +1,13 @@
 // The leader crashes before it replies to a write. The entry was already in flight to the followers, so it survives.
 // The client retries with the same serial number, and the write takes effect once.
 
-import { crash, isWaiting, MS, operation, promisesHold, type Row, write } from '../../../src/kit/index.ts'
+import { crash, isWaiting, MS, operation, guaranteesHold, type Row, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { entry, isServer, n1Stands, onLeader, servers, stores, violates } from './cluster.ts'
+import { entry, isServer, n1Campaigns, onLeader, servers, stores, violates } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'
 
 /** The initial disk of every server. */
-const BEFORE = {
+const INITIAL_DISK = {
   currentTerm: 2,
   votedFor: null,
   log: [entry(1, 'x', 3, 1), entry(1, 'y', 2, 2), entry(2, 'x', 5, 3)],
@@ -36,10 +36,10 @@ function isHolding(story: Story) {
 
 function isRetriedOnce(story: Story): boolean {
   const isKnown = story.first('duplicateRequest', ({ fields }) => fields.why === 'executed') !== null
-  return isKnown && isOnce(story)
+  return isKnown && isAppliedOnce(story)
 }
 
-function isOnce(story: Story): boolean {
+function isAppliedOnce(story: Story): boolean {
   return !story.violations.some(({ invariant }) => invariant === 'exactlyOnce')
 }
 
@@ -55,13 +55,13 @@ export const leaderDies: Scenario = {
   minutes: 4,
   seed: '9',
   topology: [
-    ...servers(5).map((id) => ({ id, process: 'server', disk: BEFORE })),
+    ...servers(5).map((id) => ({ id, process: 'server', disk: INITIAL_DISK })),
     { id: 'c1', process: 'client' },
     { id: 'c2', process: 'client' },
   ],
   settings: {},
   rules: [],
-  interventions: [n1Stands, write('write', 400, 'c1', 'x', 7), crash('crash', 418, 'n1')],
+  interventions: [n1Campaigns, write('write', 400, 'c1', 'x', 7), crash('crash', 418, 'n1')],
   durationUs: 2_500 * MS,
   opensAt: (story) => firstWrite(story)?.row ?? null,
   press: { label: 'Kill the leader', does: 'next', when: (story) => crashOfLeader(story) !== null },
@@ -109,7 +109,7 @@ export const leaderDies: Scenario = {
     },
     {
       at: (story) =>
-        isOnce(story)
+        isAppliedOnce(story)
           ? null
           : story.first(
               'proposed',
@@ -133,14 +133,14 @@ export const leaderDies: Scenario = {
       {
         text: 'It survives, and takes effect once',
         feedback: (story) =>
-          isOnce(story)
+          isAppliedOnce(story)
             ? 'The next leader has the entry, and the idempotency key keeps the retry from being executed again.'
             : 'It survives, but without idempotency keys the retry is executed as well.',
       },
       {
         text: 'It survives, and the retry applies it twice',
         feedback: (story) =>
-          isOnce(story)
+          isAppliedOnce(story)
             ? 'Each server remembers the last idempotency key that it executed for c1, and skips the retry.'
             : 'The next leader has the entry, and nothing keeps the retry from being executed again.',
       },
@@ -148,7 +148,7 @@ export const leaderDies: Scenario = {
     answer: (story) => {
       const isKept = story.nodes.some((node) => isServer(node) && stores(node, 'x', 7))
       if (!isKept) return null
-      return isOnce(story) ? 1 : 2
+      return isAppliedOnce(story) ? 1 : 2
     },
   },
   contrast: {
@@ -167,7 +167,7 @@ export const leaderDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Another server leads after the crash',
       holds: (story) => story.first('elected', ({ node }) => node !== 'n1', CRASH_US) !== null,

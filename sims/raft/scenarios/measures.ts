@@ -1,6 +1,6 @@
 // Rows for the trade-off tables that end Raft's lessons.
 
-import { answered, answersTo, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
+import { answeredMetric, responseTimesOf, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
 import type { Story, TradeoffRow } from '../system.ts'
 
 export const lostWrites: TradeoffRow = {
@@ -16,7 +16,7 @@ export const staleReads: TradeoffRow = {
 }
 
 export const acknowledgedWrites: TradeoffRow = {
-  measure: (story) => answered('Writes acknowledged', responses(story, 'write')),
+  measure: (story) => answeredMetric('Writes acknowledged', responses(story, 'write')),
   better: 'higher',
 }
 
@@ -55,11 +55,11 @@ export function timeWithoutLeader(fromUs: number): TradeoffRow {
 }
 
 function latency(title: string, kind: string, quantile: number): TradeoffRow {
-  return { measure: (story) => within(title, quantile, responses(story, kind)) }
+  return { measure: (story) => latencyPercentile(title, quantile, responses(story, kind)) }
 }
 
 function responses({ history, endUs }: Story, kind: string) {
-  return answersTo(
+  return responseTimesOf(
     history.filter(({ f }) => f === kind),
     endUs,
   )

@@ -1,6 +1,6 @@
 // Queries that lessons run against a trace: leaders, configurations, commits and client results.
 
-import type { Intervention, Json, Row, ToldMoment } from '../../../src/kit/index.ts'
+import type { Intervention, Json, Row, NarratedMoment } from '../../../src/kit/index.ts'
 import { MS, nodeNamed, withFields } from '../../../src/kit/index.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
 import { leads, servers, timeout } from './cluster.ts'
@@ -9,17 +9,17 @@ import { leads, servers, timeout } from './cluster.ts'
  * Makes n1 the leader with every seed. If membership can change, a server grants no vote for its first 150 ms, so n1
  * times out only then.
  */
-export function n1LeadsFounders(count: number): Intervention[] {
+export function n1LeadsInitialVoters(count: number): Intervention[] {
   const later = { kind: 'align', timer: 'election', nodes: servers(count), inUs: 300 * MS } as const
   return [{ id: 'others-wait', atUs: MS, do: later }, timeout('n1-stands', 150, 'n1')]
 }
 
 /** Returns `moment` if it is non-null and satisfies the predicate, otherwise null. */
-export function provided<T>(moment: T | null, isSo: (moment: T) => boolean): T | null {
+export function momentIf<T>(moment: T | null, isSo: (moment: T) => boolean): T | null {
   return moment !== null && isSo(moment) ? moment : null
 }
 
-export function noted<Code extends NoteCode>(
+export function firstNoteAt<Code extends NoteCode>(
   story: Story,
   node: string,
   code: Code,
@@ -29,21 +29,21 @@ export function noted<Code extends NoteCode>(
 }
 
 export function n1LeadsAt(story: Story, atMs: number): Row | null {
-  return provided(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
+  return momentIf(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
 }
 
 /** Whether the quorum rules are intact. Captions that count a majority are true only then. */
-export function countsByTheBook(story: Story): boolean {
+export function followsQuorumRules(story: Story): boolean {
   return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
 }
 
 /** The note at which a leader appends the configuration with these members, written as "n1, n2". */
-export function configured(
+export function findConfiguration(
   story: Story,
   voters: string,
   learners = '',
 ): StoryNote<'configurationAdopted'> | null {
-  if (!countsByTheBook(story)) return null
+  if (!followsQuorumRules(story)) return null
   return story.first(
     'configurationAdopted',
     ({ fields }) => fields.voters === voters && fields.learners === learners,
@@ -51,7 +51,7 @@ export function configured(
 }
 
 /** The note at which a leader commits the first configuration whose voters satisfy `areWanted`. */
-export function committedBy(
+export function findConfigurationCommit(
   story: Story,
   areWanted: (voters: readonly string[]) => boolean,
 ): StoryNote<'committed'> | null {
@@ -63,14 +63,14 @@ export function committedBy(
 }
 
 /** The note at which a leader appends the write of this value to x. */
-export function proposed(story: Story, value: number): StoryNote<'proposed'> | null {
+export function findProposal(story: Story, value: number): StoryNote<'proposed'> | null {
   return story.first('proposed', ({ fields }) => fields.key === 'x' && fields.value === value)
 }
 
-export type TimedMoment = ToldMoment & { readonly fields: { readonly elapsedUs: number } }
+export type TimedMoment = NarratedMoment & { readonly fields: { readonly elapsedUs: number } }
 
 /** The moment at which a client gets its OK for writing this value to x. */
-export function acknowledged(story: Story, value: number): TimedMoment | null {
+export function findWriteAck(story: Story, value: number): TimedMoment | null {
   const write = story.history.find((one) => one.f === 'write' && one.key === 'x' && one.value === value)
   if (write?.outcome !== 'ok') return null
   return withFields(
@@ -80,7 +80,7 @@ export function acknowledged(story: Story, value: number): TimedMoment | null {
 }
 
 /** The note at which a client reads this value of x. */
-export function readAs(story: Story, value: number): StoryNote<'completed'> | null {
+export function findReadOf(story: Story, value: number): StoryNote<'completed'> | null {
   return story.first(
     'completed',
     ({ fields }) => fields.status === 'readDone' && fields.key === 'x' && fields.value === value,

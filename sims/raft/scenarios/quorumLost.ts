@@ -1,9 +1,9 @@
 // Three of five servers crash, one after the other. A majority is still three, because it is counted over all servers
 // and not only the running ones. The last two therefore cannot commit, but no data is lost.
 
-import { crash, MS, promisesHold, restart, write } from '../../../src/kit/index.ts'
+import { crash, MS, guaranteesHold, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { leads, n1Stands, topology } from './cluster.ts'
+import { leads, n1Campaigns, topology } from './cluster.ts'
 import { lostWrites, slowestWrite } from './measures.ts'
 
 const LAST_CRASH_US = 900 * MS
@@ -21,11 +21,11 @@ function isStuck(story: Story): boolean {
   if (row === null || !leads(story.node('n1', row))) return false
   return (
     story.first('committed', ({ atUs }) => atUs < RESTART_US, LAST_CRASH_US) === null &&
-    (waiting(story)?.completedUs ?? RESTART_US) >= RESTART_US
+    (blockedWrite(story)?.completedUs ?? RESTART_US) >= RESTART_US
   )
 }
 
-const waiting = (story: Story) => story.history.find(({ invokedUs }) => invokedUs > LAST_CRASH_US)
+const blockedWrite = (story: Story) => story.history.find(({ invokedUs }) => invokedUs > LAST_CRASH_US)
 
 export const quorumLost: Scenario = {
   id: 'raft/quorum-lost',
@@ -41,7 +41,7 @@ export const quorumLost: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     crash('first', 300, 'n3'),
     write('x1', 400, 'c1', 'x', 1),
     crash('second', 600, 'n4'),
@@ -109,10 +109,10 @@ export const quorumLost: Scenario = {
     say: 'Now n5 stays up, so only two servers are down',
     change: { without: ['third'] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Three of five servers are still a majority, so x=3 commits without waiting for n3',
-        holds: (story) => (waiting(story)?.completedUs ?? RESTART_US) < RESTART_US,
+        holds: (story) => (blockedWrite(story)?.completedUs ?? RESTART_US) < RESTART_US,
       },
     ],
     tradeoff: {
@@ -123,7 +123,7 @@ export const quorumLost: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'With three left the second write is answered',
       holds: ({ history }) => (history[1]?.completedUs ?? LAST_CRASH_US) < LAST_CRASH_US,
@@ -134,7 +134,7 @@ export const quorumLost: Scenario = {
     },
     {
       text: 'The write that waited is answered after the restart',
-      holds: (story) => (waiting(story)?.completedUs ?? 0) > RESTART_US,
+      holds: (story) => (blockedWrite(story)?.completedUs ?? 0) > RESTART_US,
     },
   ],
 }

@@ -1,9 +1,9 @@
 // A split vote: four servers time out at the same moment, each votes for itself, and none wins. Randomized timeouts
 // then break the tie.
 
-import { crash, MS, promisesHold, type Row, withFields } from '../../../src/kit/index.ts'
+import { crash, MS, guaranteesHold, type Row, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { leads, n1Stands, onLeader, topology } from './cluster.ts'
+import { leads, n1Campaigns, onLeader, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'
 
 const CRASH_US = 300 * MS
@@ -36,7 +36,7 @@ function fourthCandidate(story: Story): StoryNote<'candidate'> | null {
 }
 
 /** Whether a term had four candidates and no winner. */
-function isTermLost(story: Story): boolean {
+function isVoteSplit(story: Story): boolean {
   const term = fourthCandidate(story)?.fields.term
   return term !== undefined && story.first('elected', ({ fields }) => fields.term === term) === null
 }
@@ -55,7 +55,7 @@ export const splitVote: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     crash('crash', 300, 'n1'),
     {
       id: 'align',
@@ -86,7 +86,7 @@ export const splitVote: Scenario = {
     },
     {
       at: (story) =>
-        isTermLost(story)
+        isVoteSplit(story)
           ? story.first(
               'voteRefused',
               ({ node, fields }) => fields.why === 'alreadyVoted' && fields.theirs === node,
@@ -104,7 +104,7 @@ export const splitVote: Scenario = {
     {
       at: (story) => {
         const elected = leaderAfterCrash(story)
-        if (elected === null || !isTermLost(story)) return null
+        if (elected === null || !isVoteSplit(story)) return null
         return withFields(elected, { elapsedUs: elected.atUs - CRASH_US })
       },
       say: '{node} wins term {term} with {votes} votes, {elapsedUs:ms} after the crash. The split vote only cost time.',
@@ -127,7 +127,7 @@ export const splitVote: Scenario = {
         feedback: 'Four votes for four candidates. The term ends without a leader, and that is allowed.',
       },
     ],
-    answer: (story) => (isTermLost(story) ? 2 : null),
+    answer: (story) => (isVoteSplit(story) ? 2 : null),
   },
   contrast: {
     say: 'Now the election timeouts are fixed instead of random',
@@ -137,7 +137,7 @@ export const splitVote: Scenario = {
         text: 'The four servers keep timing out together, so every vote is split',
         holds: (story) => leaderAfterCrash(story) === null,
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'Without random timeouts, a split vote keeps repeating.',
@@ -146,7 +146,7 @@ export const splitVote: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Nobody wins the term in which all four are candidates',
       holds: (story) => {
@@ -161,7 +161,7 @@ export const splitVote: Scenario = {
 
 function secondRound(story: Story) {
   const { electionMinUs, electionMaxUs } = story.settings
-  if (!isTermLost(story) || Number(electionMaxUs) <= Number(electionMinUs)) return null
+  if (!isVoteSplit(story) || Number(electionMaxUs) <= Number(electionMinUs)) return null
   const first = fourthCandidate(story)?.fields.term
   return story.first('candidate', ({ fields }) => fields.term > Number(first), CRASH_US)
 }

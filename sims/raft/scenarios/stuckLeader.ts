@@ -2,9 +2,9 @@
 // hears from the leader, so it neither campaigns nor grants pre-votes. The leader cannot reach a majority, and without
 // CheckQuorum it does not step down. All servers are up, but nothing is committed.
 
-import { between, type Intervention, MS, promisesHold, write } from '../../../src/kit/index.ts'
+import { between, type Intervention, MS, guaranteesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { leads, n1Stands, topology } from './cluster.ts'
+import { leads, n1Campaigns, topology } from './cluster.ts'
 import { acknowledgedWrites, timeUntil } from './measures.ts'
 
 const CUT_US = 300 * MS
@@ -51,7 +51,7 @@ export const stuckLeader: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     switchOn('preVote', 280),
     {
       id: 'cut',
@@ -127,7 +127,7 @@ export const stuckLeader: Scenario = {
     say: 'Now CheckQuorum is enabled as well',
     change: { add: [switchOn('checkQuorum', 290)] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'n3, which can reach every server, replaces n1 as the leader',
         holds: (story) =>
@@ -146,7 +146,7 @@ export const stuckLeader: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'n1 leads to the end, and commits nothing', holds: isStuck },
     { text: 'The write is not answered', holds: ({ history }) => history[0]?.outcome !== 'ok' },
   ],

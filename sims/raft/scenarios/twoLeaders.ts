@@ -6,15 +6,15 @@ import {
   between,
   MS,
   nodeNamed,
-  promisesHold,
+  guaranteesHold,
   type Row,
   read,
-  type ToldMoment,
+  type NarratedMoment,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { isCommitted, leads, n1Stands, onLeader, servers, topology, violates } from './cluster.ts'
+import { isCommitted, leads, n1Campaigns, onLeader, servers, topology, violates } from './cluster.ts'
 import { readLatency, staleReads } from './measures.ts'
 
 const CUT_US = 300 * MS
@@ -28,7 +28,7 @@ function newLeader(story: Story) {
 }
 
 /** Whether n1 is the leader and all five servers know that x=5 is committed. */
-function isEverywhere(story: Story, row: Row): boolean {
+function isX5CommittedEverywhere(story: Story, row: Row): boolean {
   return (
     servers(5).every((id) => isCommitted(story.node(id, row, 'server'), 'x', 5)) &&
     leads(story.node('n1', row))
@@ -36,7 +36,7 @@ function isEverywhere(story: Story, row: Row): boolean {
 }
 
 /** The moment at which the majority side elects a leader while n1 still considers itself the leader, or null. */
-function secondLeader(story: Story): ToldMoment | null {
+function secondLeader(story: Story): NarratedMoment | null {
   const elected = newLeader(story)
   if (elected === null || elected.atUs >= HEAL_US) return null
   const old = story.node('n1', elected.row, 'server')
@@ -107,7 +107,7 @@ export const twoLeaders: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     write('x5', 150, 'c1', 'x', 5),
     {
       id: 'cut',
@@ -128,7 +128,7 @@ export const twoLeaders: Scenario = {
   },
   beats: [
     {
-      at: (story) => (isEverywhere(story, story.at(OPENS_US)) ? story.at(OPENS_US) : null),
+      at: (story) => (isX5CommittedEverywhere(story, story.at(OPENS_US)) ? story.at(OPENS_US) : null),
       say: 'n1 is the leader, and x=5 is committed on all five servers.',
     },
     {
@@ -165,7 +165,7 @@ export const twoLeaders: Scenario = {
       at: (story) =>
         story.first(
           'steppedDown',
-          ({ node, fields }) => promisesHold.holds(story) && node === 'n1' && fields.why === 'higherTerm',
+          ({ node, fields }) => guaranteesHold.holds(story) && node === 'n1' && fields.why === 'higherTerm',
           HEAL_US,
         ),
       say: 'The partition has healed. n1 hears of term {term} and steps down.',
@@ -175,7 +175,7 @@ export const twoLeaders: Scenario = {
         story.first(
           'truncated',
           ({ node, row }) =>
-            promisesHold.holds(story) && OLD_SIDE.includes(node) && !isDone(story, 'y', 9, row),
+            guaranteesHold.holds(story) && OLD_SIDE.includes(node) && !isDone(story, 'y', 9, row),
           HEAL_US,
         ),
       say: '{node} discards {count:entries} stored only by the minority: y=9 and any retries, none of them acknowledged.',
@@ -218,7 +218,7 @@ export const twoLeaders: Scenario = {
   },
   contrast,
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Both sides have a leader at the same time, in different terms',
       holds: (story) => {

@@ -17,7 +17,7 @@ import { defaults } from '../settings.ts'
 const WAN: Distribution = { kind: 'uniform', minUs: 30 * MS, maxUs: 40 * MS }
 const WAN_TIMEOUTS = { electionMinUs: 300 * MS, electionMaxUs: 600 * MS }
 /** Long enough that no server starts a second election before the first votes are counted. */
-const PATIENT = { electionMinUs: 1_000 * MS, electionMaxUs: 1_300 * MS }
+const LONG_TIMEOUTS = { electionMinUs: 1_000 * MS, electionMaxUs: 1_300 * MS }
 
 export const elections: Table = {
   id: 'elections',
@@ -98,8 +98,8 @@ function splitRow(servers: number, live: number, share: number, count: number): 
 
 /** Whether the first term ends without a leader. */
 function isSplit(seed: string, servers: number, live: number, share: number): boolean {
-  const us = Math.floor(share * (PATIENT.electionMaxUs - PATIENT.electionMinUs))
-  const world = cluster(seed, servers, live, { kind: 'constant', us }, PATIENT)
+  const us = Math.floor(share * (LONG_TIMEOUTS.electionMaxUs - LONG_TIMEOUTS.electionMinUs))
+  const world = cluster(seed, servers, live, { kind: 'constant', us }, LONG_TIMEOUTS)
   const isSecondTerm = () => world.nodes.some(({ disk }) => disk.currentTerm > 1)
   while (leaderOf(world) === undefined && !isSecondTerm() && world.step());
   return isSecondTerm()

@@ -5,7 +5,7 @@ import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log
 import { isWrite } from '../protocol/machine.ts'
 import type { Entry } from '../protocol/state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
-import { entryText, isSameRequest, label } from './entryText.ts'
+import { entryText, isSameRequest, operationLabel } from './entryText.ts'
 import { serversIn } from './members.ts'
 
 const CRASH_SHOWN_US = 10_000_000
@@ -85,5 +85,5 @@ export function explainUnreceivedWrite({ id, memory }: NodeView<'client'>, view:
   const request = view.history[operation]!
   if (crashedUs === null || request.invokedUs < crashedUs) return null
   if (server !== view.truth.leaders[`t${view.truth.ledTerm}`]) return null
-  return `${server} was already down and never received ${label(request)}. ${id} waits out a ${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
+  return `${server} was already down and never received ${operationLabel(request)}. ${id} waits out a ${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
 }

@@ -62,9 +62,9 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
     ClientRequest: {
       caption: (m) => `${m.op === 'write' ? 'write ' : ''}${requestLabel(m.op, m.key, m.value)}`,
       mark: 'request',
-      details: (m) => `#${m.sequenceNum} ${m.op}${m.op === 'register' ? '' : ` ${m.key}=${shown(m.value)}`}`,
+      details: (m) => `#${m.sequenceNum} ${m.op}${m.op === 'register' ? '' : ` ${m.key}=${formatRecordedValue(m.value)}`}`,
       arrival: (m, from, to) =>
-        `${from} asks ${to} for ${m.op === 'register' ? 'a session' : `${m.key}=${shown(m.value)}`}`,
+        `${from} asks ${to} for ${m.op === 'register' ? 'a session' : `${m.key}=${formatRecordedValue(m.value)}`}`,
     },
     ClientQuery: {
       caption: (m) => `read ${m.key}`,
@@ -149,7 +149,7 @@ function refusalDetails(m: AppendEntriesReply): string {
 
 function replyDetails(m: ClientReply): string {
   if (m.status === 'NOT_LEADER') return `#${m.sequenceNum} NOT_LEADER leader=${m.leaderHint ?? '?'}`
-  return `#${m.sequenceNum} ${m.status} ${shown(m.response)}`
+  return `#${m.sequenceNum} ${m.status} ${formatRecordedValue(m.response)}`
 }
 
 function replyCaption(m: ClientReply): string {
@@ -161,7 +161,7 @@ function statusCaption({ status }: { readonly status: string }): string {
 }
 
 /** Formats an array as its length, because the trace does not store its items. */
-function shown(value: unknown): string {
+function formatRecordedValue(value: unknown): string {
   return Array.isArray(value) ? `[${value.length}]` : String(value)
 }
 
@@ -175,5 +175,5 @@ function arrivalOfReply(m: AppendEntriesReply, from: NodeId, to: NodeId): string
 export function requestLabel(op: ClientRequest['op'] | 'read', key: string, value: unknown): string {
   if (op === 'register') return 'new session'
   if (op === 'read') return `read ${key}`
-  return op === 'write' ? `${key}=${shown(value)}` : `${op} ${key}`
+  return op === 'write' ? `${key}=${formatRecordedValue(value)}` : `${op} ${key}`
 }

@@ -4,7 +4,7 @@ import type { Operation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/state.ts'
 
 /** "x=7", "read x" */
-export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
+export function operationLabel({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
   if (f === 'read') return `read ${key}`
   if (f === 'cas') return `${key}: ${(value as readonly unknown[]).map(String).join('→')}`
   if (f === 'append') return `${key}+=${String(value)}`
@@ -15,7 +15,7 @@ export function entryText({ op, key, value, expect }: Entry): string {
   if (op === 'noop') return 'no-op'
   if (op === 'configure') return 'config'
   if (op === 'register') return 'session'
-  return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
+  return operationLabel({ f: op, key, value: op === 'cas' ? [expect, value] : value })
 }
 
 export function isSameRequest(a: Pick<Entry, 'clientId' | 'sequenceNum'>, b: Entry): boolean {

@@ -3,7 +3,7 @@
 // its own.
 
 import {
-  type Heard,
+  type ReceivedMessage,
   hueOf,
   type KnownNode,
   milliseconds,
@@ -11,22 +11,22 @@ import {
   type SenderClaim,
   type TablePicture,
 } from '../../../src/kit/index.ts'
-import { configurationAt, foundersOf, isVoter } from '../protocol/configuration.ts'
+import { configurationAt, initialVotersOf, isVoter } from '../protocol/configuration.ts'
 import { compactedIndex, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../protocol/messages.ts'
 import { type Disk, freshMemory, isRunning } from '../protocol/state.ts'
 import type { Knowing, OwnPast, PictureView } from '../system.ts'
 import { requestLabel } from './describe.ts'
-import { label } from './entryText.ts'
-import { answer, logTable } from './picture.ts'
-import { server, type View } from './server.ts'
+import { operationLabel } from './entryText.ts'
+import { operationResultText, logTable } from './picture.ts'
+import { drawServer, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
 
 // The node's own card.
 
 function self(past: OwnPast): KnownNode {
-  return past.self.process === 'server' ? server(past.self, viewFrom(past)) : drawnClient(past)
+  return past.self.process === 'server' ? drawServer(past.self, viewFrom(past)) : drawnClient(past)
 }
 
 /** Builds a PictureView that contains only the node's local state. */
@@ -41,12 +41,12 @@ function viewFrom({ nowUs, self: own, settings, broken }: OwnPast): PictureView 
 function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
   const last = asked.at(-1)
   const waiting = last?.outcome === 'pending' ? `, waiting ${milliseconds(nowUs - last.invokedUs)} ms` : ''
-  const told = last === undefined || waiting !== '' ? waiting : `: ${answer(last)}`
+  const told = last === undefined || waiting !== '' ? waiting : `: ${operationResultText(last)}`
   return {
     glyph: 'client',
     letter: 'c',
     hue: null,
-    caption: last === undefined ? 'client' : `${label(last)}${told}`,
+    caption: last === undefined ? 'client' : `${operationLabel(last)}${told}`,
     detail: null,
     isBroken: false,
   }
@@ -58,7 +58,7 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
  * The sender's role as implied by its message. No message says that its sender is a non-voter, so that comes from the
  * viewer's own configuration.
  */
-function claim(message: Heard['message'], from: string, past: OwnPast): SenderClaim | null {
+function claim(message: ReceivedMessage['message'], from: string, past: OwnPast): SenderClaim | null {
   const said = claimIn(message, past.settings)
   const members = isRunning(past.self) ? past.self.memory.configuration : undefined
   if (said?.glyph !== 'follower' || members === undefined || isVoter(members, from)) return said
@@ -67,23 +67,23 @@ function claim(message: Heard['message'], from: string, past: OwnPast): SenderCl
     : { ...said, letter: '–', caption: 'not a member' }
 }
 
-function claimIn(message: Heard['message'], settings: OwnPast['settings']): SenderClaim | null {
+function claimIn(message: ReceivedMessage['message'], settings: OwnPast['settings']): SenderClaim | null {
   const m = message as RaftMessage
   switch (m.type) {
     case 'AppendEntries':
     case 'InstallSnapshot':
     case 'TimeoutNow':
-      return part('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
+      return senderClaim('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
     case 'RequestVote':
-      return part('candidate', 'C', 'stands', `candidate, term ${m.term}`, m.term)
+      return senderClaim('candidate', 'C', 'stands', `candidate, term ${m.term}`, m.term)
     case 'RequestPreVote':
-      return part('candidate', 'P', 'stands', `pre-candidate, term ${m.term - 1}`, m.term - 1)
+      return senderClaim('candidate', 'P', 'stands', `pre-candidate, term ${m.term - 1}`, m.term - 1)
     case 'AppendEntriesReply':
       return m.success
-        ? part('follower', 'F', 'follows', `follower, term ${m.term}`, m.term)
-        : part('follower', '·', 'follows', `in term ${m.term}`, m.term)
+        ? senderClaim('follower', 'F', 'follows', `follower, term ${m.term}`, m.term)
+        : senderClaim('follower', '·', 'follows', `in term ${m.term}`, m.term)
     case 'RequestVoteReply':
-      return part(
+      return senderClaim(
         'follower',
         '·',
         'follows',
@@ -91,7 +91,7 @@ function claimIn(message: Heard['message'], settings: OwnPast['settings']): Send
         m.term,
       )
     case 'RequestPreVoteReply':
-      return part(
+      return senderClaim(
         'follower',
         '·',
         'follows',
@@ -99,30 +99,30 @@ function claimIn(message: Heard['message'], settings: OwnPast['settings']): Send
         m.voteGranted ? 0 : m.term,
       )
     case 'ReadIndex':
-      return part('follower', 'F', 'follows', `follower, term ${m.term}`, m.term)
+      return senderClaim('follower', 'F', 'follows', `follower, term ${m.term}`, m.term)
     case 'ReadIndexReply':
     case 'InstallSnapshotReply':
       return 'readIndex' in m && m.readIndex >= 0
-        ? part('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
-        : part('follower', '·', 'follows', `in term ${m.term}`, m.term)
+        ? senderClaim('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
+        : senderClaim('follower', '·', 'follows', `in term ${m.term}`, m.term)
     case 'ClientReply':
     case 'AdminReply':
-      if (m.status === 'NOT_LEADER') return part('follower', 'F', 'follows', 'not the leader', 0)
+      if (m.status === 'NOT_LEADER') return senderClaim('follower', 'F', 'follows', 'not the leader', 0)
       // If followers can serve reads, a reply does not imply that its sender is the leader.
       return m.type === 'ClientReply' && (settings.reads === 'follower' || settings.reads === 'local')
-        ? part('follower', '·', 'follows', 'answered', 0)
-        : part('leader', 'L', 'leads', 'leader', 0)
+        ? senderClaim('follower', '·', 'follows', 'answered', 0)
+        : senderClaim('leader', 'L', 'leads', 'leader', 0)
     case 'AdminRequest':
-      return part('client', 'c', 'follows', `asked: ${m.op} ${m.servers}`, 0)
+      return senderClaim('client', 'c', 'follows', `asked: ${m.op} ${m.servers}`, 0)
     case 'ClientRequest':
     case 'ClientQuery':
-      return part('client', 'c', 'follows', `asked: ${requested(m)}`, 0)
+      return senderClaim('client', 'c', 'follows', `asked: ${requestText(m)}`, 0)
     default:
       return null
   }
 }
 
-function part(
+function senderClaim(
   glyph: SenderClaim['glyph'],
   letter: string,
   lane: SenderClaim['lane'],
@@ -132,7 +132,7 @@ function part(
   return { glyph, letter, lane, caption, hue: hueOf(term) }
 }
 
-function requested(m: ClientRequest | ClientQuery): string {
+function requestText(m: ClientRequest | ClientQuery): string {
   return m.type === 'ClientQuery' ? requestLabel('read', m.key, null) : requestLabel(m.op, m.key, m.value)
 }
 
@@ -144,7 +144,7 @@ function table(past: OwnPast): TablePicture | null {
   if (own.process !== 'server') return null
   const views = past.nodes.flatMap(({ id, process }, i) => {
     if (process !== 'server') return []
-    return id === own.id ? [own] : [believed(own, id, past.lastHeard[i] ?? null)]
+    return id === own.id ? [own] : [inferPeerView(own, id, past.lastHeard[i] ?? null)]
   })
   const drawn = logTable({ ...viewFrom(past), nodes: views }, views)
   const rows = drawn.rows.map((row, i) => {
@@ -161,7 +161,7 @@ function table(past: OwnPast): TablePicture | null {
 }
 
 /** Reconstructs another server's state from what `viewer` can infer. */
-function believed(viewer: View, id: string, heard: Heard | null): View {
+function inferPeerView(viewer: View, id: string, heard: ReceivedMessage | null): View {
   const { disk: own, memory } = viewer
   const m = heard === null ? null : (heard.message as RaftMessage)
   const counted = memory?.role === 'leader' ? (memory.matchIndex[id] ?? 0) : 0
@@ -174,7 +174,7 @@ function believed(viewer: View, id: string, heard: Heard | null): View {
     up: true,
     paused: false,
     disk: { currentTerm: 0, votedFor: null, log, compacted: { index: length - log.length, term: 0 } },
-    memory: { ...freshMemory(0, configurationAt(own, length, foundersOf(viewer.plan, []))), commitIndex },
+    memory: { ...freshMemory(0, configurationAt(own, length, initialVotersOf(viewer.plan, []))), commitIndex },
     unsyncedWrites: 0,
     syncedLengths: { log: log.length },
     timers: {},
@@ -220,18 +220,18 @@ function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
       answer: 'no answer yet',
       broken: null,
     } as const
-    asked.set(key, { id: asked.size, client: from, label: requested(m), ...fresh })
+    asked.set(key, { id: asked.size, client: from, label: requestText(m), ...fresh })
   }
   for (const { to, message, atUs } of sent) {
     const m = message as RaftMessage
     const operation = m.type === 'ClientReply' ? asked.get(`${to} ${m.sequenceNum}`) : undefined
     if (operation === undefined || m.type !== 'ClientReply' || m.status === 'REGISTERED') continue
-    asked.set(`${to} ${m.sequenceNum}`, { ...operation, completedUs: atUs, ...replied(m) })
+    asked.set(`${to} ${m.sequenceNum}`, { ...operation, completedUs: atUs, ...replyOutcomeOf(m) })
   }
   return [...asked.values()]
 }
 
-function replied({ status, response }: ClientReply): Pick<OperationPicture, 'outcome' | 'answer'> {
+function replyOutcomeOf({ status, response }: ClientReply): Pick<OperationPicture, 'outcome' | 'answer'> {
   if (status === 'NOT_LEADER') return { outcome: 'fail', answer: 'not the leader' }
   if (status === 'SESSION_EXPIRED') return { outcome: 'unknown', answer: 'session expired' }
   return { outcome: 'ok', answer: typeof response === 'object' ? 'OK' : String(response) }

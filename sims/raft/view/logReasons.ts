@@ -1,7 +1,7 @@
 // Where a server's log conflicts with the leader's, and what the repair replaced.
 
 import { findFirstConflict, listNodes } from '../../../src/kit/index.ts'
-import { isSameEntry, type Replaced } from '../observer/truth.ts'
+import { isSameEntry, type ReplacedEntries } from '../observer/truth.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText } from './entryText.ts'
@@ -44,7 +44,7 @@ export function explainReplaced(node: ServerView, { truth, nodes, nowUs }: Pictu
     : `${node.id} discarded the uncommitted ${nameEntries(own)} to match the leader’s log`
 }
 
-function nameEntries({ firstIndex, entries }: Replaced): string {
+function nameEntries({ firstIndex, entries }: ReplacedEntries): string {
   const range =
     entries.length > 1 ? `#${firstIndex} to #${firstIndex + entries.length - 1}` : `#${firstIndex}`
   const texts = [...new Set(entries.map(entryText))]

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import { nodesRunning } from '../../../src/kit/index.ts'
 import {
   configurationAt,
-  foundersOf,
+  initialVotersOf,
   isBarred,
   isJoint,
   isMember,
@@ -27,7 +27,7 @@ export function configurationOf(
   servers: readonly ServerView[],
 ): Configuration {
   const ids = servers.map(({ id }) => id)
-  return memory?.configuration ?? configurationAt(disk, lastLogIndex(disk), foundersOf(plan, ids))
+  return memory?.configuration ?? configurationAt(disk, lastLogIndex(disk), initialVotersOf(plan, ids))
 }
 
 /** The server with the most up-to-date log (§5.4.1), which has every entry that the latest leader has. */
@@ -41,17 +41,17 @@ export function latestConfiguration(servers: readonly ServerView[]): Configurati
 }
 
 /** Whether membership can change or has changed in this run. If not, the views omit configurations. */
-export function membersChange(servers: readonly ServerView[]): boolean {
+export function hasDynamicMembership(servers: readonly ServerView[]): boolean {
   return servers.some(({ plan, memory }) => plan.founders !== undefined || (memory?.lastChangeIndex ?? 0) > 0)
 }
 
-export type Standing = 'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
+export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
 
 /**
  * The server's membership status according to its own disk or, for a new server whose log does not list it yet, the
  * latest log. A snapshot does not record former members.
  */
-export function standingOf(node: ServerView, servers: readonly ServerView[], broken: Broken): Standing {
+export function membershipStatusOf(node: ServerView, servers: readonly ServerView[], broken: Broken): MembershipStatus {
   const { id, disk, plan } = node
   const own = configurationOf(node, servers)
   if (isBarred(disk, { plan, broken })) return 'barred'
@@ -60,7 +60,7 @@ export function standingOf(node: ServerView, servers: readonly ServerView[], bro
   if (isMember(latest, id)) return isVoter(latest, id) ? 'joining' : 'learner'
   if (own.index === 0) return 'spare'
   const wasMember =
-    foundersOf(plan, [id]).length > 0 || isMember(configurationAt(disk, own.index - 1, []), id)
+    initialVotersOf(plan, [id]).length > 0 || isMember(configurationAt(disk, own.index - 1, []), id)
   return wasMember ? 'removed' : 'not a member'
 }
 

@@ -1,6 +1,6 @@
 // Metrics for snapshots, batched reads and follower reads. Each appears only if its mechanism is in use.
 
-import { answersTo, count, type KeptNote, type Metric, within } from '../../../src/kit/index.ts'
+import { responseTimesOf, count, type RetainedNote, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
 import { lastLogIndex } from '../protocol/log.ts'
 import type { Disk } from '../protocol/state.ts'
 import type { NoteCode, PictureView } from '../system.ts'
@@ -14,14 +14,14 @@ export const COUNTED_NOTES: readonly NoteCode[] = [
   'readsBatched',
 ]
 
-type Noted = (code: NoteCode) => readonly KeptNote[]
+type NotesByCode = (code: NoteCode) => readonly RetainedNote[]
 
-export function metrics(view: PictureView, notes: readonly KeptNote[] = []): readonly Metric[] {
-  const noted: Noted = (code) => notes.filter((note) => note.code === code)
-  return [...ofSnapshots(view, noted), ...ofReads(view, noted)]
+export function metrics(view: PictureView, notes: readonly RetainedNote[] = []): readonly Metric[] {
+  const noted: NotesByCode = (code) => notes.filter((note) => note.code === code)
+  return [...snapshotMetrics(view, noted), ...readMetrics(view, noted)]
 }
 
-function ofSnapshots({ nodes, settings }: PictureView, noted: Noted): readonly Metric[] {
+function snapshotMetrics({ nodes, settings }: PictureView, noted: NotesByCode): readonly Metric[] {
   const disks = serversIn(nodes).map(({ disk }): Disk => disk)
   if (!settings.snapshotAfter && disks.every(({ snapshot }) => snapshot === undefined)) return []
   return [
@@ -31,11 +31,11 @@ function ofSnapshots({ nodes, settings }: PictureView, noted: Noted): readonly M
   ]
 }
 
-function ofReads({ history, nowUs, settings }: PictureView, noted: Noted): readonly Metric[] {
+function readMetrics({ history, nowUs, settings }: PictureView, noted: NotesByCode): readonly Metric[] {
   const [atFollowers, isBatched] = [settings.reads === 'follower', settings.batchReads === true]
   // With a read-heavy workload, also report latency for plain reads, as a baseline.
   if (!atFollowers && !isBatched && Number(settings.workloadReads) <= 0.5) return []
-  const reads = answersTo(
+  const reads = responseTimesOf(
     history.filter(({ f }) => f === 'read'),
     nowUs,
   )
@@ -45,7 +45,7 @@ function ofReads({ history, nowUs, settings }: PictureView, noted: Noted): reado
       .map(({ code, fields }) => (code === 'readsBatched' ? fields.count - 1 : 0)),
   )
   return [
-    within('p50 read latency', 0.5, reads),
+    latencyPercentile('p50 read latency', 0.5, reads),
     ...(atFollowers ? [count('reads at followers', noted('followerRead').length)] : []),
     ...(isBatched ? [count('rounds saved by batching', saved)] : []),
   ]

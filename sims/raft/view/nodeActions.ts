@@ -12,11 +12,11 @@ type Request = Omit<NodeAction, 'command'> & { readonly order: Order }
 export function nodeActions(node: NodeView, view: NodeActionsView): readonly NodeAction[] {
   if (node.process !== 'server') return []
   const client = view.nodes.find(({ process, up, paused }) => process === 'client' && up && !paused)
-  const asked = client === undefined ? [] : requests(node, view).map((request) => told(client, request))
-  return [...asked, ...(isRunning(node) && isUsable(node, view) ? onDisk(node) : [])]
+  const asked = client === undefined ? [] : requests(node, view).map((request) => toNodeAction(client, request))
+  return [...asked, ...(isRunning(node) && isUsable(node, view) ? diskActions(node) : [])]
 }
 
-function told({ id }: NodeView, { order, ...action }: Request): NodeAction {
+function toNodeAction({ id }: NodeView, { order, ...action }: Request): NodeAction {
   return { ...action, command: { kind: 'tell', node: id, order } }
 }
 
@@ -24,9 +24,9 @@ function isUsable({ disk, plan }: ServerView, { broken }: NodeActionsView): bool
   return !isBarred(disk, { plan, broken })
 }
 
-function onDisk(node: RunningServer): readonly NodeAction[] {
+function diskActions(node: RunningServer): readonly NodeAction[] {
   const { id, disk, memory } = node
-  const snapshot = told(node, { id: 'compact', title: 'Take a snapshot', order: { name: 'compact' } })
+  const snapshot = toNodeAction(node, { id: 'compact', title: 'Take a snapshot', order: { name: 'compact' } })
   const command = {
     kind: 'degrade',
     name: 'short of disk space',

@@ -3,26 +3,26 @@
 import {
   type CellPicture,
   CLIENT,
-  counted,
+  pluralize,
   type DrawnNode,
   hueOf,
   nodeNamed,
   type Operation,
   type TablePicture,
   type TableRowPicture,
-  told,
-  waiting,
+  lastResultCaption,
+  waitingCaption,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { Entry, Members } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { entryText, label } from './entryText.ts'
+import { entryText, operationLabel } from './entryText.ts'
 import { markLogs } from './logMarks.ts'
-import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'
+import { latestConfiguration, hasDynamicMembership, membersText, serversIn } from './members.ts'
 import { explainClient, explainServer } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
-import { server, type View } from './server.ts'
+import { drawServer, type View } from './server.ts'
 
 /** The maximum number of log entries in the table. Earlier entries are shown only as a count. */
 const MAX_COLUMNS = 40
@@ -33,18 +33,18 @@ export function picture(view: PictureView) {
   const { lost } = marks
   return {
     nodes: view.nodes.map((node) => {
-      const card = node.process === 'server' ? server(node, view, marks) : client(node, view)
+      const card = node.process === 'server' ? drawServer(node, view, marks) : drawClient(node, view)
       const reason = node.process === 'server' ? explainServer(node, view) : explainClient(node, view)
       const isShowingLoss = lost.length > 0 && card.glyph === 'leader' && card.detail === null
       return {
         ...card,
         ...(reason && { reason }),
-        ...(isShowingLoss && { detail: `${counted(lost.length, 'acked write')} lost`, isBroken: true }),
+        ...(isShowingLoss && { detail: `${pluralize(lost.length, 'acked write')} lost`, isBroken: true }),
       }
     }),
     table: {
       ...logTable(view, servers),
-      ...(membersChange(servers) && {
+      ...(hasDynamicMembership(servers) && {
         note: `latest ${membersText(latestConfiguration(servers), view.broken)}`,
       }),
     },
@@ -54,17 +54,17 @@ export function picture(view: PictureView) {
 
 // Clients.
 
-function client({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
+function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue, operating } = memory
   const job = operating?.jobs[0]
   const asks = job && { detail: `requests ${job.op} ${job.servers}` }
-  if (task === null) return { ...CLIENT, ...asks, ...told(finished, view, label, answer) }
-  const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${scalar(task.value)}`
-  return { ...CLIENT, ...asks, caption: waiting(what, operation, queue.length, view) }
+  if (task === null) return { ...CLIENT, ...asks, ...lastResultCaption(finished, view, operationLabel, operationResultText) }
+  const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${toScalar(task.value)}`
+  return { ...CLIENT, ...asks, caption: waitingCaption(what, operation, queue.length, view) }
 }
 
-export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
+export function operationResultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return 'failed'
@@ -83,7 +83,7 @@ export function logTable(view: PictureView, servers: readonly View[]): TablePict
     ...servers.map(({ disk }) => lastLogIndex(disk)),
   )
   const begun = servers.filter(({ disk }) => disk.log.length > 0).map(({ disk }) => compactedIndex(disk))
-  const firstStruck = removed === NOTHING ? longest : removed.from - 1
+  const firstStruck = removed === NOTHING_OVERWRITTEN ? longest : removed.from - 1
   const hidden = Math.max(longest - MAX_COLUMNS, Math.min(firstStruck, ...begun))
   const leader = leaderOf(servers)
   return {
@@ -93,7 +93,7 @@ export function logTable(view: PictureView, servers: readonly View[]): TablePict
     columns: longest - hidden,
     hidden,
     rows: servers.map((node) =>
-      row(node, hidden, longest, leader, view.before?.id === node.id ? removed : NOTHING),
+      row(node, hidden, longest, leader, view.before?.id === node.id ? removed : NOTHING_OVERWRITTEN),
     ),
   }
 }
@@ -104,17 +104,17 @@ interface Overwritten {
   readonly entries: readonly Entry[]
 }
 
-const NOTHING: Overwritten = { from: 1, entries: [] }
+const NOTHING_OVERWRITTEN: Overwritten = { from: 1, entries: [] }
 
 /** The entries that the current event removed. They are shown struck through while the playhead is at this event. */
 function overwrittenBy({ before, nodes }: PictureView): Overwritten {
-  if (before === null || before.process !== 'server') return NOTHING
+  if (before === null || before.process !== 'server') return NOTHING_OVERWRITTEN
   const was = before.disk
   const is = nodeNamed({ nodes }, before.id, 'server').disk
   for (let from = Math.max(compactedIndex(was), compactedIndex(is)) + 1; from <= lastLogIndex(was); from++)
     if (termAt(was, from) !== termAt(is, from))
       return { from, entries: entriesFrom(was, from, was.log.length) }
-  return NOTHING
+  return NOTHING_OVERWRITTEN
 }
 
 /** The leader with the highest term, whose matchIndex values the table shows. */
@@ -157,14 +157,14 @@ function cell(node: View, index: number, leader: View | null, removed: Overwritt
   const entry: Entry | undefined = entryAt(node.disk, index)
   const struck = removed.entries[index - removed.from]
   if (struck !== undefined && index >= removed.from && entry === undefined)
-    return drawn(struck, 'overwritten', false, true, false)
+    return drawCell(struck, 'overwritten', false, true, false)
   if (entry === undefined) return null
   const { memory } = node
   const isCommitted = memory !== null && index <= memory.commitIndex
   const isOnDisk = index <= compactedIndex(node.disk) + (node.syncedLengths.log ?? 0)
   const isMatched =
     leader !== null && leader.id !== node.id && (leader.memory?.matchIndex[node.id] ?? 0) >= index
-  return drawn(
+  return drawCell(
     entry,
     isCommitted ? 'committed' : 'appended',
     memory !== null && index <= memory.lastApplied,
@@ -173,7 +173,7 @@ function cell(node: View, index: number, leader: View | null, removed: Overwritt
   )
 }
 
-function drawn(
+function drawCell(
   entry: Entry,
   state: CellPicture['state'],
   isApplied: boolean,

@@ -3,7 +3,7 @@
 import {
   ALL_COPIES_LOST,
   describeStaleRead,
-  isApart,
+  isDisconnected,
   listNodes,
   milliseconds,
   recentWrongAnswers,
@@ -13,7 +13,7 @@ import { isRunning } from '../protocol/state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
 import { explainUnappliedLog, explainUnreceivedWrite, explainUnsyncedWrites } from './crashReasons.ts'
 import { explainCandidate, explainFollower, explainSafeFailover, hearsMajority } from './electionReasons.ts'
-import { label } from './entryText.ts'
+import { operationLabel } from './entryText.ts'
 import { explainDivergence, explainReplaced } from './logReasons.ts'
 import { isDiskFull, serversIn } from './members.ts'
 import { isResponding } from './status.ts'
@@ -77,7 +77,7 @@ function explainLoss({ id }: ServerView, view: PictureView): string | null {
   if (id !== truth.leaders[`t${truth.ledTerm}`]) return null
   const lost = recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ word }) => word === 'lost')
   if (lost.length === 0) return null
-  const loss = `Acked ${listNodes(lost.map(({ request }) => label(request)))} ${lost.length > 1 ? 'are' : 'is'} lost`
+  const loss = `Acked ${listNodes(lost.map(({ request }) => operationLabel(request)))} ${lost.length > 1 ? 'are' : 'is'} lost`
   if (lost.every(({ incident }) => incident.explanation === ALL_COPIES_LOST)) {
     const liars = nodes.filter((_, i) => truth.servers[i]?.wasLiedTo).map((each) => each.id)
     const cause =
@@ -133,14 +133,14 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
 }
 
 function describeLocalReads(leader: string, view: PictureView): string {
-  return view.nodes.some(({ id, process }) => process === 'client' && !isApart(view, id, leader))
+  return view.nodes.some(({ id, process }) => process === 'client' && !isDisconnected(view, id, leader))
     ? 'answers local reads from a copy that gets no new writes'
     : 'no client can reach it, so it serves no stale reads'
 }
 
 function explainIdleCut(leader: string, voters: readonly string[], view: PictureView): string | null {
-  if (voters.some((each) => isApart(view, leader, each))) return null
-  return voters.some((a) => voters.some((b) => isApart(view, a, b)))
+  if (voters.some((each) => isDisconnected(view, leader, each))) return null
+  return voters.some((a) => voters.some((b) => isDisconnected(view, a, b)))
     ? `Followers talk only to the leader, so cuts between them have no effect while ${leader} leads`
     : null
 }
@@ -191,7 +191,7 @@ function explainUnreachableLeader({ id, memory }: NodeView<'client'>, view: Pict
   const leader = serversIn(view.nodes).find(
     (each) => each.memory?.role === 'leader' && each.disk.currentTerm === view.truth.ledTerm,
   )
-  if (!memory?.task || leader === undefined || !isApart(view, id, leader.id)) return null
+  if (!memory?.task || leader === undefined || !isDisconnected(view, id, leader.id)) return null
   if (memory.task.op !== 'read')
     return `Only the leader can commit a write, and ${id} is cut off from ${leader.id}`
   return view.settings.reads === 'readIndex'

@@ -5,7 +5,7 @@ import type { ChartPicture, Settings } from '../../../src/kit/index.ts'
 import { isVoter } from '../protocol/configuration.ts'
 import type { Role } from '../protocol/state.ts'
 import type { NodeView, ServerView } from '../system.ts'
-import { membersChange } from './members.ts'
+import { hasDynamicMembership } from './members.ts'
 
 /** `down` is not a role in the paper. It stands for a crashed server, which restarts as a follower. */
 export type ChartRole = Role | 'down'
@@ -14,9 +14,9 @@ export type ChartRole = Role | 'down'
  * In the protocol, a learner or spare is a follower that never starts an election. The chart shows them as a separate
  * state.
  */
-type Place = ChartRole | 'nonVoter'
+type ChartState = ChartRole | 'nonVoter'
 
-export interface Move<End = ChartRole> {
+export interface RoleTransition<End = ChartRole> {
   readonly from: End
   readonly to: End
   readonly event: string
@@ -26,7 +26,7 @@ export interface Move<End = ChartRole> {
   readonly only?: 'noPreVote' | 'checkQuorum' | 'transfer'
 }
 
-export const MOVES: readonly Move[] = [
+export const ROLE_TRANSITIONS: readonly RoleTransition[] = [
   {
     from: 'follower',
     to: 'candidate',
@@ -61,18 +61,18 @@ export function roleOf(node: ServerView): ChartRole {
   return node.memory === null ? 'down' : node.memory.role
 }
 
-const MEMBER_MOVES: readonly Move<Place>[] = [
+const MEMBERSHIP_TRANSITIONS: readonly RoleTransition<ChartState>[] = [
   { from: 'nonVoter', to: 'follower', event: 'PROMOTE', label: 'becomes a voter' },
   { from: 'follower', to: 'nonVoter', event: 'REMOVE', label: 'is no longer a voter' },
   { from: 'leader', to: 'nonVoter', event: 'LEAVE', label: 'commits its own removal' },
 ]
 
-function chartPlaceOf(node: ServerView): Place {
+function chartStateOf(node: ServerView): ChartState {
   const role = roleOf(node)
   return node.memory?.role === 'follower' && !isVoter(node.memory.configuration, node.id) ? 'nonVoter' : role
 }
 
-const TITLES: Readonly<Record<Place, string>> = {
+const TITLES: Readonly<Record<ChartState, string>> = {
   nonVoter: 'Non-voter',
   down: 'Down',
   follower: 'Follower',
@@ -88,18 +88,18 @@ export function chartOf(
   settings: Settings,
 ): ChartPicture {
   const isSeen = (role: ChartRole) => servers.some((node) => roleOf(node) === role)
-  const roles: Place[] = ['follower', 'candidate', 'leader']
+  const roles: ChartState[] = ['follower', 'candidate', 'leader']
   if (settings.preVote === true || isSeen('preCandidate')) roles.splice(1, 0, 'preCandidate')
-  if (membersChange(servers)) roles.unshift('nonVoter')
+  if (hasDynamicMembership(servers)) roles.unshift('nonVoter')
   if (isSeen('down')) roles.push('down')
   const now = before === null ? undefined : servers.find(({ id }) => id === before.id)
-  const last = before?.process !== 'server' || now === undefined ? null : moveMade(before, now)
+  const last = before?.process !== 'server' || now === undefined ? null : transitionBetween(before, now)
   return {
     title: 'Roles (Figure 4)',
     states: roles.map((role) => ({
       id: role,
       title: TITLES[role],
-      nodes: servers.filter((node) => chartPlaceOf(node) === role).map(({ id }) => id),
+      nodes: servers.filter((node) => chartStateOf(node) === role).map(({ id }) => id),
     })),
     arrows: arrowsBetween(roles, servers, settings).map((arrow) => ({
       ...arrow,
@@ -112,24 +112,24 @@ export function chartOf(
  * The transition that an event caused, or null if there was none. A candidate that starts a new election counts as a
  * transition.
  */
-export function moveMade(
+export function transitionBetween(
   before: ServerView,
   after: ServerView,
-): { readonly from: Place; readonly to: Place } | null {
-  const [from, to] = [chartPlaceOf(before), chartPlaceOf(after)]
+): { readonly from: ChartState; readonly to: ChartState } | null {
+  const [from, to] = [chartStateOf(before), chartStateOf(after)]
   const standsAgain = from === 'candidate' && to === from && after.disk.currentTerm > before.disk.currentTerm
   return from === to && !standsAgain ? null : { from, to }
 }
 
 /** Transitions between the same two states share one arrow. */
-function arrowsBetween(roles: readonly Place[], servers: readonly ServerView[], settings: Settings) {
+function arrowsBetween(roles: readonly ChartState[], servers: readonly ServerView[], settings: Settings) {
   const isOn = {
     noPreVote: settings.preVote !== true,
     checkQuorum: settings.checkQuorum === true,
     transfer: servers.some(({ memory }) => memory?.isSuccessor || memory?.transfer),
   }
-  const arrows: { from: Place; to: Place; label: string }[] = []
-  for (const { from, to, label, only } of [...MOVES, ...MEMBER_MOVES]) {
+  const arrows: { from: ChartState; to: ChartState; label: string }[] = []
+  for (const { from, to, label, only } of [...ROLE_TRANSITIONS, ...MEMBERSHIP_TRANSITIONS]) {
     const isDrawn = only === undefined || isOn[only]
     if (label === null || !isDrawn || !roles.includes(from) || !roles.includes(to)) continue
     const same = arrows.find((arrow) => arrow.from === from && arrow.to === to)

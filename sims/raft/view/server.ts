@@ -6,11 +6,11 @@ import {
   describeUnsynced,
   logPart,
   type NodePart,
-  PLAIN,
+  PLAIN_NODE,
   RETRY_MARK,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../protocol/apply.ts'
+import { toScalar } from '../protocol/apply.ts'
 import { compactedIndex, entryAt, lastLogIndex } from '../protocol/log.ts'
 import { isWrite, valueAtKey } from '../protocol/machine.ts'
 import type { Entry, Role } from '../protocol/state.ts'
@@ -18,13 +18,13 @@ import { isRunning } from '../protocol/state.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText, isSameRequest } from './entryText.ts'
 import { type LogMarks, NO_MARKS } from './logMarks.ts'
-import { serversIn, standingOf } from './members.ts'
+import { serversIn, membershipStatusOf } from './members.ts'
 import {
   describeCrash,
   describeReceiving,
   describeRestart,
   describeStatus,
-  isRemovedUnawares,
+  isUnawareOfRemoval,
 } from './status.ts'
 
 export type View = Extract<PictureView['nodes'][number], ServerView>
@@ -36,12 +36,12 @@ const ROLES: Readonly<Record<Role, { glyph: DrawnNode['glyph']; letter: string; 
   leader: { glyph: 'leader', letter: 'L', word: 'leader' },
 }
 const LEARNER = { glyph: 'follower', letter: 'N', word: 'learner' } as const
-const BARE: DrawnNode = { ...PLAIN, glyph: 'follower', letter: 'F' }
+const BARE: DrawnNode = { ...PLAIN_NODE, glyph: 'follower', letter: 'F' }
 
 /** How many entries back to search for the original of a retried request. */
 const MAX_RETRY_DISTANCE = 64
 
-export function server(node: View, view: PictureView, marks: LogMarks = NO_MARKS): DrawnNode {
+export function drawServer(node: View, view: PictureView, marks: LogMarks = NO_MARKS): DrawnNode {
   const applied = appliedValue(node)
   return {
     ...drawRole(node, view, marks),
@@ -99,7 +99,7 @@ function appliedValue({ disk, memory }: View): string | null {
   const { values } = memory.machine
   const key = valueAtKey(values, 'x') === null ? disk.log.findLast(isWrite)?.key : 'x'
   const value = key === undefined ? null : valueAtKey(values, key)
-  return value === null ? null : `${key}=${scalar(value)}`
+  return value === null ? null : `${key}=${toScalar(value)}`
 }
 
 function drawRole(node: View, view: PictureView, marks: LogMarks): DrawnNode {
@@ -111,7 +111,7 @@ function drawRole(node: View, view: PictureView, marks: LogMarks): DrawnNode {
     return { ...BARE, hue, role: 'crashed', caption: 'crashed', detail }
   }
   const { memory } = node
-  const standing = memory.role === 'follower' ? standingOf(node, serversIn(view.nodes), view.broken) : 'voter'
+  const standing = memory.role === 'follower' ? membershipStatusOf(node, serversIn(view.nodes), view.broken) : 'voter'
   if (standing === 'joining') {
     const detail = describeReceiving(memory) ?? 'does not know it was added'
     return { ...BARE, hue, role: 'new voter', caption: 'new voter', detail }
@@ -129,6 +129,6 @@ function drawRole(node: View, view: PictureView, marks: LogMarks): DrawnNode {
     role: word,
     caption: `${word}, term ${currentTerm}`,
     detail: describeRestart(memory, crash) ?? describeStatus(node, view),
-    ...(isRemovedUnawares(node, view) && { isOutside: true }),
+    ...(isUnawareOfRemoval(node, view) && { isOutside: true }),
   }
 }

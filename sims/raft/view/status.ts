@@ -1,6 +1,6 @@
 // The status line of a server's card: what the server is waiting for, according to its own memory.
 
-import { counted, describeCrashLoss, LOG_WINDOW } from '../../../src/kit/index.ts'
+import { pluralize, describeCrashLoss, LOG_WINDOW } from '../../../src/kit/index.ts'
 import type { ServerMemo } from '../observer/truth.ts'
 import { countOf, isMember } from '../protocol/configuration.ts'
 import { entryAt, lastLogIndex } from '../protocol/log.ts'
@@ -13,7 +13,7 @@ import {
   halvesOf,
   isDiskFull,
   latestConfiguration,
-  membersChange,
+  hasDynamicMembership,
   serversIn,
 } from './members.ts'
 
@@ -26,10 +26,10 @@ export function describeStatus(node: RunningServer, view: PictureView): string |
   if (memory.role === 'candidate' || memory.role === 'preCandidate') return describeVotes(memory, halves)
   if (isDiskFull(node)) return 'no disk space for new entries'
   if (memory.transfer !== null) return `hands over to ${memory.transfer.target}`
-  if (isRemovedUnawares(node, view)) return 'does not know it was removed'
+  if (isUnawareOfRemoval(node, view)) return 'does not know it was removed'
   const news = memory.role === 'leader' ? describeLeader(node, halves) : describeReceiving(memory)
   if (news !== null) return news
-  if (membersChange(serversIn(view.nodes))) return `majority: ${halves.map(halfText).join(' and ')}`
+  if (hasDynamicMembership(serversIn(view.nodes))) return `majority: ${halves.map(halfText).join(' and ')}`
   if (memory.role === 'leader') return null
   return memory.leader === null ? 'knows no leader' : `follows ${memory.leader}`
 }
@@ -48,14 +48,14 @@ export function describeRestart(
     : null
 }
 
-export function isRemovedUnawares({ id, memory }: RunningServer, { nodes }: PictureView): boolean {
+export function isUnawareOfRemoval({ id, memory }: RunningServer, { nodes }: PictureView): boolean {
   const latest = latestConfiguration(serversIn(nodes))
   return latest.index > memory.configuration.index && !isMember(latest, id)
 }
 
 export function describeReceiving({ incoming, commitIndex }: Memory): string | null {
   if (incoming === null || incoming.lastIndex <= commitIndex) return null
-  return `receiving a snapshot: ${counted(incoming.data.length, 'key')}`
+  return `receiving a snapshot: ${pluralize(incoming.data.length, 'key')}`
 }
 
 export function isResponding({ ackedRound, round }: Memory, follower: string): boolean {
@@ -68,7 +68,7 @@ function describeVotes({ role, votes }: Memory, halves: readonly Half[]): string
   const refusals = Object.values(votes).filter((isGranted) => !isGranted).length
   const tally =
     halves.length === 1
-      ? `has ${counted(count(halves[0]!), kind)}, needs ${halves[0]!.needed}`
+      ? `has ${pluralize(count(halves[0]!), kind)}, needs ${halves[0]!.needed}`
       : halves.map((half) => `${count(half)} of ${half.needed} ${half.age}${kind}s`).join(', ')
   return refusals === 0 ? tally : `${tally}; ${refusals} refused`
 }

@@ -2,21 +2,21 @@
 // those returned to any client, those its own client wrote, and those its own client read. Each key is checked
 // separately, which is sufficient for linearizability of reads and writes.
 
-import { allowedBecause, isApart, markWrong, type Operation } from '../../../src/kit/index.ts'
+import { allowedBecause, isDisconnected, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
-import { added, shown } from '../protocol/machine.ts'
+import { appendItem, displayValue } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { markDropped } from './durability.ts'
-import { lose } from './logChecks.ts'
+import { markWriteLost } from './logChecks.ts'
 import {
   addVersion,
   type ClientMemo,
   isLost,
-  know,
-  latest,
-  latestTold,
+  updateWriteRecord,
+  latestVersion,
+  latestSeenVersionNumber,
   type Side,
   settingsInEffect,
   type Truth,
@@ -51,12 +51,12 @@ function onBegun(
 ): void {
   const { key, op } = task!
   memo.level = level
-  memo.floor = latestTold(truth, key)
+  memo.floor = latestSeenVersionNumber(truth, key)
   memo.ownFloor = truth.own[clientId]?.[key] ?? 0
   memo.seenFloor = truth.seen[clientId]?.[key] ?? 0
   memo.side = sideOf(world, id)
   if (memo.side !== null) truth[memo.side].asked++
-  if (op !== 'read') know(truth, idOf({ clientId, sequenceNum }), { operation })
+  if (op !== 'read') updateWriteRecord(truth, idOf({ clientId, sequenceNum }), { operation })
 }
 
 /** The client's side of the partition, relative to the master. null unless some client is cut off from the master. */
@@ -64,8 +64,8 @@ function sideOf({ faults, nodes }: WorldView, id: string): Side | null {
   const master = nodes.find((node) => node.process === 'master')?.id
   if (master === undefined) return null
   const clients = nodes.filter((node) => node.process === 'client')
-  if (!clients.some((client) => isApart({ faults }, client.id, master))) return null
-  return isApart({ faults }, id, master) ? 'cutOff' : 'reached'
+  if (!clients.some((client) => isDisconnected({ faults }, client.id, master))) return null
+  return isDisconnected({ faults }, id, master) ? 'cutOff' : 'reached'
 }
 
 function onEnded(
@@ -100,18 +100,18 @@ function onAcknowledged(
   const id = idOf({ clientId: memory.clientId, sequenceNum: memory.finishedNum })
   const isSafe = whyNotDurable(settingsInEffect(truth, world)) === null
   const isNew = (truth.writes[id]?.sinceUs ?? -1) < 0
-  const known = know(truth, id, { operation, toldUs: world.nowUs, isAcknowledged: true, isSafe })
+  const known = updateWriteRecord(truth, id, { operation, toldUs: world.nowUs, isAcknowledged: true, isSafe })
   if (isNew && value !== null) {
-    know(truth, id, { sinceUs: world.nowUs })
-    const old = latest(truth, key)?.value ?? null
-    addVersion(truth, key, id, f === 'append' ? added(old, value) : value, report)
+    updateWriteRecord(truth, id, { sinceUs: world.nowUs })
+    const old = latestVersion(truth, key)?.value ?? null
+    addVersion(truth, key, id, f === 'append' ? appendItem(old, value) : value, report)
   }
   remember(truth.own, memory.clientId, key, versionNumber(truth, key, id))
-  if (known.isLost || !isKept(truth, world, id)) lose(truth, world, id, truth.chief, report)
+  if (known.isLost || !isRetained(truth, world, id)) markWriteLost(truth, world, id, truth.chief, report)
   if (known.isDropped) markDropped(truth, world, operation)
 }
 
-function isKept(truth: Truth, world: WorldView, id: string): boolean {
+function isRetained(truth: Truth, world: WorldView, id: string): boolean {
   const replicas = world.nodes.filter((node) => node.process === 'replica')
   const chief = replicas.find((node) => node.id === truth.chief)?.disk
   const isIt = (write: { readonly clientId: string; readonly sequenceNum: number }) => idOf(write) === id
@@ -141,11 +141,11 @@ function judgeRead(
   let place = versionNumber(truth, key, id)
   if (place === 0 && id !== '') {
     // The read returned an uncommitted write, so treat that write as having taken effect.
-    know(truth, id, { sinceUs: world.nowUs })
+    updateWriteRecord(truth, id, { sinceUs: world.nowUs })
     addVersion(truth, key, id, result, report)
     place = versionNumber(truth, key, id)
   }
-  if (id !== '' && (truth.writes[id]?.toldUs ?? -1) < 0) know(truth, id, { toldUs: world.nowUs })
+  if (id !== '' && (truth.writes[id]?.toldUs ?? -1) < 0) updateWriteRecord(truth, id, { toldUs: world.nowUs })
   truth.reads++
   const behind = {
     any: versionsBetween(truth, key, place, memo.floor),
@@ -156,7 +156,7 @@ function judgeRead(
   if (behind.any > 0 || isLost(truth, id)) onStale(truth, world, operation, place, behind, report)
   if (behind.any > 0 && memory.task === null && memory.attempts <= 1)
     memo.stale = { operation: operation.id, replica: memory.server }
-  if (behind.any > 0) checkPromises(truth, world, operation, memo, behind, report)
+  if (behind.any > 0) checkReadGuarantees(truth, world, operation, memo, behind, report)
 }
 
 interface Behind {
@@ -183,9 +183,9 @@ function onStale(
 ): void {
   const sinceUs = outdatedSinceUs(truth, key, place)
   const behindUs = sinceUs < 0 ? 0 : Math.max(0, invokedUs - sinceUs)
-  report.note('staleRead', client, `${key}=${shown(result)}`, behind.any, behindUs)
+  report.note('staleRead', client, `${key}=${displayValue(result)}`, behind.any, behindUs)
   const against = behind.own > 0 ? 'read your writes' : behind.seen > 0 ? 'monotonic reads' : 'fresh reads'
-  const now = `${key}=${shown(latest(truth, key)?.value ?? null)}`
+  const now = `${key}=${displayValue(latestVersion(truth, key)?.value ?? null)}`
   const answer = { operation: id, word: 'stale', truth: now, versions: behind.any, behindUs, against }
   markWrong(truth, world, answer, allowedBecause(whyNotFresh(settingsInEffect(truth, world))))
 }
@@ -200,7 +200,7 @@ function outdatedSinceUs(truth: Truth, key: string, place: number): number {
   return told.length === 0 ? -1 : Math.min(...told)
 }
 
-function checkPromises(
+function checkReadGuarantees(
   truth: Truth,
   world: WorldView,
   { id, key, result, client }: Operation,
@@ -209,12 +209,12 @@ function checkPromises(
   report: Report,
 ): void {
   const settings = settingsInEffect(truth, world)
-  const version = (place: number) => shown(latest(truth, key, place)?.value ?? null)
+  const version = (place: number) => displayValue(latestVersion(truth, key, place)?.value ?? null)
   if (memo.level === 'strong' && whyNotOneHistory(settings) === null)
-    report.violate('freshReads', id, key, shown(result), version(memo.floor))
+    report.violate('freshReads', id, key, displayValue(result), version(memo.floor))
   // Session guarantees apply to a weaker read only if the client sends a session token.
   const isBound = memo.level === 'strong' || settings.session === 'token'
   if (!isBound || whyNotOneHistory(settings) !== null) return
-  if (behind.own > 0) report.violate('readYourWrites', client, key, shown(result), version(memo.ownFloor))
-  if (behind.seen > 0) report.violate('monotonicReads', client, key, shown(result), version(memo.seenFloor))
+  if (behind.own > 0) report.violate('readYourWrites', client, key, displayValue(result), version(memo.ownFloor))
+  if (behind.seen > 0) report.violate('monotonicReads', client, key, displayValue(result), version(memo.seenFloor))
 }

@@ -1,13 +1,13 @@
 // Detects lost and duplicated writes, whether or not a guarantee covers them.
 
 import { ALL_COPIES_LOST, allowedBecause, markWrong } from '../../../src/kit/index.ts'
-import { whyLogsMayPart, whyNotOnce } from '../guaranteeLimits.ts'
+import { whyLogsMayDiverge, whyNotExactlyOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { shown } from '../protocol/machine.ts'
+import { displayValue } from '../protocol/machine.ts'
 import type { Disk } from '../protocol/state.ts'
 import type { ReplicationSettings } from '../settings.ts'
 import type { WorldView } from '../system.ts'
-import { know, settingsInEffect, type Truth } from './truth.ts'
+import { updateWriteRecord, settingsInEffect, type Truth } from './truth.ts'
 
 /** Ids of the writes in these logs, and of those that any replica accepted while it was cut off. */
 export function survivingWrites(world: WorldView, logs: readonly (readonly Entry[])[]): ReadonlySet<string> {
@@ -50,14 +50,14 @@ export function markDropped(
 export function explainLoss(settings: ReplicationSettings): string | null {
   const { protocol, acks } = settings
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
-  return allowedBecause(whyLogsMayPart(settings))
+  return allowedBecause(whyLogsMayDiverge(settings))
 }
 
 /** A write that reaches the committed log both directly and through a handover, or through two, was applied twice. */
 export function checkSources(truth: Truth, world: WorldView, entry: Entry): void {
   for (const id of entry.takes ?? [idOf(entry)]) {
     const source = truth.writes[id]?.source ?? ''
-    if (source === '') know(truth, id, { source: entry.clientId })
+    if (source === '') updateWriteRecord(truth, id, { source: entry.clientId })
     else if (source !== entry.clientId) markDuplicate(truth, world, id)
   }
 }
@@ -67,13 +67,13 @@ export function markDuplicate(truth: Truth, world: WorldView, id: string): void 
   truth.duplicates[id] ??= Object.freeze({
     row,
     atUs: nowUs,
-    explanation: allowedBecause(whyNotOnce(settingsInEffect(truth, world))),
+    explanation: allowedBecause(whyNotExactlyOnce(settingsInEffect(truth, world))),
   })
 }
 
 function writeText({ history }: WorldView, operation: number): string {
   const { key, value } = history[operation]!
-  return `${key}=${shown(value)}`
+  return `${key}=${displayValue(value)}`
 }
 
 function disksOf({ nodes }: WorldView): Disk[] {

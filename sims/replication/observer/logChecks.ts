@@ -2,9 +2,9 @@
 // is applied once, there is one primary at a time, and a new primary has every acknowledged write.
 
 import { markRecovered, markWrong, nodeNamed } from '../../../src/kit/index.ts'
-import { whyLogsMayPart, whyNotDurable, whyNotOnce } from '../guaranteeLimits.ts'
+import { whyLogsMayDiverge, whyNotDurable, whyNotExactlyOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { added, shown } from '../protocol/machine.ts'
+import { appendItem, displayValue } from '../protocol/machine.ts'
 import { configurationOf, type Memory } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import {
@@ -19,12 +19,12 @@ import { recordLoss } from './logHistory.ts'
 import {
   addVersion,
   isLost,
-  know,
-  latest,
+  updateWriteRecord,
+  latestVersion,
   type ReplicaMemo,
   settingsInEffect,
   type Truth,
-  tellTruth,
+  noteTrueValue,
   type Version,
   versionNumber,
   versionsOf,
@@ -50,10 +50,10 @@ export function watchReplica(
   const { disk, memory } = replica
   memo.up = true
   if (memory.matched !== memo.matched) checkPropagation(world, replica, report)
-  if (disk.aloneCount > memo.alone) watchAlone(truth, world, replica, memo.alone, report)
+  if (disk.aloneCount > memo.alone) watchIsolatedWrites(truth, world, replica, memo.alone, report)
   if (memory.commitIndex > memo.commitIndex) watchCommitted(truth, world, replica, memo.commitIndex, report)
   if (memory.machine.applied > memo.applied) checkOnce(truth, world, replica, memo.applied, report)
-  watchCharge(truth, world, replica, memo, report)
+  watchPrimaryChange(truth, world, replica, memo, report)
   if (memory.answers > memo.answers) checkOnePrimary(truth, replica, report)
   memo.matched = memory.matched
   memo.alone = disk.aloneCount
@@ -86,7 +86,7 @@ function isSame(a: Entry, b: Entry): boolean {
 // Writes taking effect.
 
 /** Records the writes that an isolated replica accepted. They take effect immediately. */
-function watchAlone(
+function watchIsolatedWrites(
   truth: Truth,
   world: WorldView,
   { disk }: ReplicaView,
@@ -97,9 +97,9 @@ function watchAlone(
   for (const write of disk.alone) {
     if (write.number <= from) continue
     const id = idOf(write)
-    know(truth, id, { sinceUs: world.nowUs, isLost: false })
-    const old = latest(truth, write.key)?.value ?? null
-    const value = write.op === 'append' ? added(old, write.value) : write.value
+    updateWriteRecord(truth, id, { sinceUs: world.nowUs, isLost: false })
+    const old = latestVersion(truth, write.key)?.value ?? null
+    const value = write.op === 'append' ? appendItem(old, write.value) : write.value
     addVersion(truth, write.key, id, value, report)
   }
 }
@@ -116,19 +116,19 @@ function watchCommitted(
     if (entry === undefined) return
     const name = idOf(entry)
     const first = truth.committed[index - 1]
-    if (first !== undefined && first !== name && whyLogsMayPart(world.settings) === null)
+    if (first !== undefined && first !== name && whyLogsMayDiverge(world.settings) === null)
       report.violate('replicasAgree', id, index, name, first)
     // A deposed primary replays its own log when it restarts. That does not bring lost writes back.
-    if (isLost(truth, name) && entry.epoch < truth.chiefEpoch && !isInChiefLog(truth, world, entry, index))
+    if (isLost(truth, name) && entry.epoch < truth.chiefEpoch && !isInPrimaryLog(truth, world, entry, index))
       continue
     truth.committed[index - 1] = name
     // A client's retry can put a lost write at the same index of the new primary's log.
-    const isRewritten = isLost(truth, name) && isInChiefLog(truth, world, entry, index)
+    const isRewritten = isLost(truth, name) && isInPrimaryLog(truth, world, entry, index)
     if (first !== name || isRewritten) takeEffect(truth, world, entry, index, report)
   }
 }
 
-function isInChiefLog({ chief }: Truth, world: WorldView, entry: Entry, index: number): boolean {
+function isInPrimaryLog({ chief }: Truth, world: WorldView, entry: Entry, index: number): boolean {
   const own = nodeNamed(world, chief, 'replica').disk.log[index - 1]
   return own !== undefined && isSame(own, entry)
 }
@@ -139,11 +139,11 @@ function takeEffect(truth: Truth, world: WorldView, entry: Entry, index: number,
   // A retried request that appears in the log twice takes effect only once.
   if (known !== undefined && known.index > 0 && !known.isLost) return
   const isNew = known === undefined || known.isLost || known.sinceUs < 0
-  know(truth, id, { index, isLost: false, sinceUs: isNew ? world.nowUs : known.sinceUs })
+  updateWriteRecord(truth, id, { index, isLost: false, sinceUs: isNew ? world.nowUs : known.sinceUs })
   checkSources(truth, world, entry)
   if (known?.isLost) markRecovered(truth, (operation) => operation === known.operation)
   if (isNew) for (const [key, value] of effects(truth, entry)) addVersion(truth, key, id, value, report)
-  if (entry.op === 'snapshot') truth.snapshot = nowOf(truth)
+  if (entry.op === 'snapshot') truth.snapshot = currentVersions(truth)
   for (const dropped of entry.drops ?? []) drop(truth, world, dropped, entry, report)
 }
 
@@ -153,12 +153,12 @@ function effects(truth: Truth, { op, key, value }: Entry): readonly (readonly [s
   if (op === 'wipe') return Object.keys(truth.versions).map((each) => [each, null])
   if (op === 'restore')
     return Object.keys(truth.versions).map((each) => [each, truth.snapshot[each]?.value ?? null])
-  return [[key, op === 'append' ? added(latest(truth, key)?.value ?? null, value) : value]]
+  return [[key, op === 'append' ? appendItem(latestVersion(truth, key)?.value ?? null, value) : value]]
 }
 
-function nowOf(truth: Truth): Record<string, Version> {
+function currentVersions(truth: Truth): Record<string, Version> {
   const keys = Object.keys(truth.versions)
-  return Object.fromEntries(keys.flatMap((key) => [[key, latest(truth, key)] as const])) as Record<
+  return Object.fromEntries(keys.flatMap((key) => [[key, latestVersion(truth, key)] as const])) as Record<
     string,
     Version
   >
@@ -166,10 +166,10 @@ function nowOf(truth: Truth): Record<string, Version> {
 
 /** Records that conflict resolution discarded a write. */
 function drop(truth: Truth, world: WorldView, id: string, { key }: Entry, report: Report): void {
-  const known = know(truth, id, { isDropped: true })
+  const known = updateWriteRecord(truth, id, { isDropped: true })
   if (!known.isAcknowledged) return
   const dropped = versionsOf(truth, key)[versionNumber(truth, key, id) - 1]
-  const text = `${key}=${shown(dropped?.value ?? null)}`
+  const text = `${key}=${displayValue(dropped?.value ?? null)}`
   report.note('writeDropped', text, known.operation)
   markDropped(truth, world, known.operation, text)
   if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
@@ -194,14 +194,14 @@ function checkOnce(
     const isExecuted = memory.machine.sessions[entry.clientId]?.index === index
     // A later entry of the same batch overwrites the session, which hides that this copy was executed.
     if (isExecuted || world.broken?.noDedup === true) markDuplicate(truth, world, known.id)
-    if (isExecuted && whyNotOnce(settingsInEffect(truth, world)) === null)
+    if (isExecuted && whyNotExactlyOnce(settingsInEffect(truth, world)) === null)
       report.violate('exactlyOnce', id, entry.clientId, entry.sequenceNum, index)
   }
 }
 
 // Changes of primary.
 
-function watchCharge(
+function watchPrimaryChange(
   truth: Truth,
   world: WorldView,
   replica: ReplicaView,
@@ -230,21 +230,21 @@ function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, repor
   const there = survivingWrites(world, [chief.disk.log])
   const kept = new Set([...there].map((id) => truth.writes[id]?.operation))
   markRecovered(truth, (operation) => kept.has(operation))
-  for (const id of there) if (isLost(truth, id)) know(truth, id, { isLost: false })
+  for (const id of there) if (isLost(truth, id)) updateWriteRecord(truth, id, { isLost: false })
   const gone = Object.values(truth.writes)
     .filter((known) => known.sinceUs >= 0 && !known.isLost)
     .map(({ id }) => id)
     .filter((id) => !there.has(id))
-  for (const id of gone) lose(truth, world, id, chief.id, report)
+  for (const id of gone) markWriteLost(truth, world, id, chief.id, report)
 }
 
 /** Marks a write as lost. If it was acknowledged, reports the loss, and a violation if durability was guaranteed. */
-export function lose(truth: Truth, world: WorldView, id: string, chief: string, report: Report): void {
-  const known = know(truth, id, { isLost: true, source: '' })
+export function markWriteLost(truth: Truth, world: WorldView, id: string, chief: string, report: Report): void {
+  const known = updateWriteRecord(truth, id, { isLost: true, source: '' })
   recordLoss(truth, known.index, world.nowUs)
   const keys = Object.keys(truth.versions).filter((key) => versionNumber(truth, key, id) > 0)
   const text = keys
-    .map((key) => `${key}=${shown(versionsOf(truth, key)[versionNumber(truth, key, id) - 1]!.value)}`)
+    .map((key) => `${key}=${displayValue(versionsOf(truth, key)[versionNumber(truth, key, id) - 1]!.value)}`)
     .join(', ')
   if (known.isAcknowledged) {
     report.note('writeLost', text, chief, known.operation)
@@ -257,7 +257,7 @@ export function lose(truth: Truth, world: WorldView, id: string, chief: string, 
     if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
       report.violate('noLostWrite', known.operation, text, chief)
   }
-  for (const key of keys) tellTruth(key, latest(truth, key)?.value ?? null, report)
+  for (const key of keys) noteTrueValue(key, latestVersion(truth, key)?.value ?? null, report)
 }
 
 /** Pb1: a replica may serve authoritative replies only in the epoch of the current primary or a later one. */

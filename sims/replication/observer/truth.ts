@@ -3,14 +3,14 @@
 
 import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/log.ts'
-import { shown } from '../protocol/machine.ts'
+import { displayValue } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'
 import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
 /** A write that took effect or was acknowledged. Frozen: an update replaces the record. */
-export interface Known {
+export interface WriteRecord {
   readonly id: string
   /** The write's operation id in the history, or -1 if it has none. */
   readonly operation: number
@@ -103,7 +103,7 @@ export interface Truth {
   divergence: Sighting
   loss: Sighting
   /** By id. */
-  writes: Record<string, Known>
+  writes: Record<string, WriteRecord>
   /** By key, in the order in which they took effect. */
   versions: Record<string, Version[]>
   /** By key: the version at the last snapshot. */
@@ -206,7 +206,7 @@ export function isLost(truth: Truth, id: string): boolean {
 }
 
 /** The latest version that is not lost, among the first `upTo`; null before the first. */
-export function latest(truth: Truth, key: string, upTo = Number.MAX_SAFE_INTEGER): Version | null {
+export function latestVersion(truth: Truth, key: string, upTo = Number.MAX_SAFE_INTEGER): Version | null {
   return (
     versionsOf(truth, key)
       .slice(0, upTo)
@@ -215,33 +215,33 @@ export function latest(truth: Truth, key: string, upTo = Number.MAX_SAFE_INTEGER
 }
 
 /** The number of the latest version that some client has seen and that is not lost. */
-export function latestTold(truth: Truth, key: string): number {
+export function latestSeenVersionNumber(truth: Truth, key: string): number {
   const isTold = ({ id }: Version) => (truth.writes[id]?.toldUs ?? -1) >= 0 && !isLost(truth, id)
   return versionsOf(truth, key).findLastIndex(isTold) + 1
 }
 
 export function addVersion(truth: Truth, key: string, id: string, value: Json, report: Report): void {
-  const before = latest(truth, key)?.value ?? null
+  const before = latestVersion(truth, key)?.value ?? null
   if (!Object.hasOwn(truth.versions, key)) truth.versions[key] = []
   truth.versions[key]!.push(Object.freeze({ id, value }))
-  if (JSON.stringify(before) !== JSON.stringify(value)) tellTruth(key, value, report)
+  if (JSON.stringify(before) !== JSON.stringify(value)) noteTrueValue(key, value, report)
 }
 
 /** Records a note of the key's new true value. */
-export function tellTruth(key: string, value: Json, report: Report): void {
+export function noteTrueValue(key: string, value: Json, report: Report): void {
   if (value === null) report.note('gone', key)
-  else report.note('truth', key, shown(value))
+  else report.note('truth', key, displayValue(value))
 }
 
 /** Updates or creates the record of a write, and returns it. */
-export function know(truth: Truth, id: string, change: Partial<Known>): Known {
+export function updateWriteRecord(truth: Truth, id: string, change: Partial<WriteRecord>): WriteRecord {
   const known = truth.writes[id] ?? UNKNOWN
   const next = Object.freeze({ id, ...known, ...change })
   truth.writes[id] = next
   return next
 }
 
-const UNKNOWN: Omit<Known, 'id'> = {
+const UNKNOWN: Omit<WriteRecord, 'id'> = {
   operation: -1,
   index: 0,
   sinceUs: -1,

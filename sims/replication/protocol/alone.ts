@@ -4,14 +4,14 @@
 // them until the primary confirms that they are committed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { seenAt } from './apply.ts'
-import { resolve, theirsIn } from './conflicts.ts'
+import { localValueOf } from './apply.ts'
+import { resolve, findConflictingWrites } from './conflicts.ts'
 import { idOf } from './log.ts'
-import { added, cellOf, isExecuted, ownCopy, shown } from './machine.ts'
+import { appendItem, cellOf, isExecuted, frozenCopy, displayValue } from './machine.ts'
 import type { HandedOver, HandedWrite, Handover, Request } from './messages.ts'
 import { shipNew } from './replication.ts'
 import {
-  type AloneWrite,
+  type IsolatedWrite,
   configurationOf,
   isCutOff,
   isFirst,
@@ -21,10 +21,10 @@ import {
   type State,
 } from './state.ts'
 
-type Taken = Pick<Request, 'clientId' | 'sequenceNum' | 'key' | 'value'> & { readonly op: 'write' | 'append' }
+type IsolatedWriteRequest = Pick<Request, 'clientId' | 'sequenceNum' | 'key' | 'value'> & { readonly op: 'write' | 'append' }
 
 /** Stores a write on this replica only, and acknowledges it. */
-export function takeAlone(state: State, from: NodeId, m: Taken, ctx: ReplicaCtx): void {
+export function acceptIsolatedWrite(state: State, from: NodeId, m: IsolatedWriteRequest, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const isHere = disk.alone.some(
     ({ clientId, sequenceNum }) => clientId === m.clientId && sequenceNum === m.sequenceNum,
@@ -35,9 +35,9 @@ export function takeAlone(state: State, from: NodeId, m: Taken, ctx: ReplicaCtx)
     ctx.write('aloneCount', number)
     const stampUs = ctx.wallNow()
     const after = memory.machine.applied
-    const result = op === 'append' ? added(seenAt(state, key).value, value) : value
+    const result = op === 'append' ? appendItem(localValueOf(state, key).value, value) : value
     ctx.append('alone', { number, op, key, value, clientId, sequenceNum, stampUs, result, after })
-    ctx.note('takenAlone', from, key, shown(value))
+    ctx.note('takenAlone', from, key, displayValue(value))
   }
   persist(state, ctx)
   const { sequenceNum } = m
@@ -50,11 +50,11 @@ export function takeAlone(state: State, from: NodeId, m: Taken, ctx: ReplicaCtx)
  * Called when the lease expires. Pending writes at level `available` are accepted locally, without waiting for the
  * other replicas.
  */
-export function goAlone(state: State, ctx: ReplicaCtx): void {
+export function acceptWaitingWritesLocally(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   for (const { client, level, op, ...write } of memory.waiting)
     if (level === 'available' && (op === 'write' || op === 'append'))
-      takeAlone(state, client, { ...write, op }, ctx)
+      acceptIsolatedWrite(state, client, { ...write, op }, ctx)
   memory.waiting = memory.waiting.filter(({ level }) => level !== 'available')
 }
 
@@ -74,7 +74,7 @@ export function handOver(state: State, ctx: ReplicaCtx): void {
   }
   const writes = handedWrites(state)
   if (first !== ctx.id) ctx.send(first, { type: 'Handover', writes })
-  else if (mayAct(state, ctx) && integrate(state, ctx.id, writes, ctx)) forget(state, last(writes), ctx)
+  else if (mayAct(state, ctx) && integrate(state, ctx.id, writes, ctx)) dropHandedOverWrites(state, lastWriteNumber(writes), ctx)
 }
 
 /** Collapses the isolated writes to one per key, with the key's value after its last write, ordered by that write. */
@@ -85,7 +85,7 @@ function handedWrites({ disk: { alone } }: State): readonly HandedWrite[] {
     const { number, stampUs, result } = own.at(-1)!
     return {
       key,
-      value: ownCopy(result),
+      value: frozenCopy(result),
       ids: own.map(idOf),
       isAddition: own.every(({ op }) => op === 'append'),
       stampUs,
@@ -96,7 +96,7 @@ function handedWrites({ disk: { alone } }: State): readonly HandedWrite[] {
   return Object.freeze(writes.sort((a, b) => a.number - b.number))
 }
 
-function last(writes: readonly HandedWrite[]): number {
+function lastWriteNumber(writes: readonly HandedWrite[]): number {
   return writes.at(-1)?.number ?? 0
 }
 
@@ -104,7 +104,7 @@ export function onHandover(state: State, from: NodeId, m: Handover, ctx: Replica
   if (!isFirst(state, ctx.id) || !mayAct(state, ctx)) return ctx.note('handoverIgnored', from)
   if (!integrate(state, from, m.writes, ctx)) return
   persist(state, ctx)
-  ctx.send(from, { type: 'HandedOver', upTo: last(m.writes) })
+  ctx.send(from, { type: 'HandedOver', upTo: lastWriteNumber(m.writes) })
 }
 
 /** Appends the handed-over writes that are not in the log yet. Returns true once all of them are committed. */
@@ -115,10 +115,10 @@ function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], c
   const news = writes.filter(({ number }) => number > inLog)
   for (const write of news) integrateOne(state, from, write, ctx)
   if (news.length > 0) {
-    memory.integrating[from] = last(writes)
+    memory.integrating[from] = lastWriteNumber(writes)
     shipNew(state, ctx)
   }
-  return done >= last(writes)
+  return done >= lastWriteNumber(writes)
 }
 
 /** The session id under which a replica's isolated writes are logged. */
@@ -129,14 +129,14 @@ export function sessionOf(replica: NodeId): string {
 function integrateOne(state: State, from: NodeId, mine: HandedWrite, ctx: ReplicaCtx): void {
   const { disk } = state
   const clientId = sessionOf(from)
-  const theirs = theirsIn(disk.log, valueInLog(state, mine.key), mine, (entry) => entry.clientId === clientId)
+  const theirs = findConflictingWrites(disk.log, valueInLog(state, mine.key), mine, (entry) => entry.clientId === clientId)
   const { conflicts } = ctx.settings
   const { value, drops } = resolve(conflicts, mine, theirs)
   ctx.append('log', {
     epoch: disk.epoch,
     op: 'resolve',
     key: mine.key,
-    value: ownCopy(value),
+    value: frozenCopy(value),
     clientId,
     sequenceNum: mine.number,
     client: '',
@@ -144,7 +144,7 @@ function integrateOne(state: State, from: NodeId, mine: HandedWrite, ctx: Replic
     takes: mine.ids,
     drops,
   })
-  ctx.note(theirs === null ? 'handedIn' : 'conflict', from, mine.key, shown(value), conflicts)
+  ctx.note(theirs === null ? 'handedIn' : 'conflict', from, mine.key, displayValue(value), conflicts)
 }
 
 /** The value that a key will have once the whole log is applied. */
@@ -152,16 +152,16 @@ function valueInLog({ disk, memory }: State, key: string) {
   const { machine } = memory
   let value = cellOf(machine, key)?.value ?? null
   for (const entry of disk.log.slice(machine.applied))
-    if (entry.key === key) value = entry.op === 'append' ? added(value, entry.value) : entry.value
+    if (entry.key === key) value = entry.op === 'append' ? appendItem(value, entry.value) : entry.value
   return value
 }
 
 export function onHandedOver(state: State, from: NodeId, m: HandedOver, ctx: ReplicaCtx): void {
   ctx.note('handedOver', from, m.upTo)
-  forget(state, m.upTo, ctx)
+  dropHandedOverWrites(state, m.upTo, ctx)
 }
 
-function forget({ disk }: State, upTo: number, ctx: ReplicaCtx): void {
-  const left = disk.alone.filter(({ number }: AloneWrite) => number > upTo)
+function dropHandedOverWrites({ disk }: State, upTo: number, ctx: ReplicaCtx): void {
+  const left = disk.alone.filter(({ number }: IsolatedWrite) => number > upTo)
   if (left.length < disk.alone.length) ctx.write('alone', left)
 }

@@ -3,14 +3,14 @@
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import { type Entry, entryAt, idOf } from './log.ts'
-import { added, cellOf, execute, isExecuted, shown } from './machine.ts'
+import { appendItem, cellOf, execute, isExecuted, displayValue } from './machine.ts'
 import { configurationOf, isFirst, isReader, mayAct, type ReplicaCtx, type State } from './state.ts'
 
 /**
  * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
  * entry.
  */
-const MAX_TOLD = 4
+const MAX_APPLY_NOTES = 4
 
 /** Advances the commit index to `upTo`, and applies the entries now or after the apply delay. */
 export function commit(state: State, upTo: number, ctx: ReplicaCtx): void {
@@ -20,7 +20,7 @@ export function commit(state: State, upTo: number, ctx: ReplicaCtx): void {
   memory.commitIndex = index
   const isLate = !isFirst(state, ctx.id) && !isReader(state, ctx.id)
   const delayUs = isLate ? ctx.settings.applyDelayUs : 0
-  if (delayUs === 0 && memory.toApply.length === 0) return follow(state, index, ctx)
+  if (delayUs === 0 && memory.toApply.length === 0) return applyUpTo(state, index, ctx)
   memory.toApply.push({ index, atUs: ctx.now() + delayUs })
   if (memory.toApply.length === 1) ctx.setTimer('apply', delayUs)
 }
@@ -31,28 +31,28 @@ export function onApplyTimer(state: State, ctx: ReplicaCtx): void {
   while (memory.toApply.length > 0 && memory.toApply[0]!.atUs <= ctx.now())
     index = memory.toApply.shift()!.index
   if (memory.toApply.length > 0) ctx.setTimer('apply', memory.toApply[0]!.atUs - ctx.now())
-  follow(state, index, ctx)
+  applyUpTo(state, index, ctx)
 }
 
 /** Applies all committed entries immediately. The replica that serves strong reads must not lag. */
 export function catchUp(state: State, ctx: ReplicaCtx): void {
   state.memory.toApply = []
-  follow(state, state.memory.commitIndex, ctx)
+  applyUpTo(state, state.memory.commitIndex, ctx)
 }
 
 /** Applies the unapplied entries up to `index`. */
-export function follow(state: State, index: number, ctx: ReplicaCtx): void {
+export function applyUpTo(state: State, index: number, ctx: ReplicaCtx): void {
   const { disk, memory } = state
-  const isTold = index - memory.machine.applied <= MAX_TOLD
+  const isTold = index - memory.machine.applied <= MAX_APPLY_NOTES
   if (!isTold) ctx.note('appliedMany', memory.machine.applied + 1, index)
   while (memory.machine.applied < index) {
     const at = memory.machine.applied + 1
-    followEntry(state, entryAt(disk.log, at), at, isTold, ctx)
+    applyEntry(state, entryAt(disk.log, at), at, isTold, ctx)
   }
-  if (memory.reads.length > 0) answerReads(state, ctx)
+  if (memory.reads.length > 0) serveWaitingReads(state, ctx)
 }
 
-function followEntry(state: State, entry: Entry, index: number, isTold: boolean, ctx: ReplicaCtx): void {
+function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, ctx: ReplicaCtx): void {
   const { machine } = state.memory
   const { clientId, sequenceNum, key, value, op } = entry
   if (ctx.broken.noDedup !== true && isExecuted(machine, clientId, sequenceNum)) {
@@ -60,9 +60,9 @@ function followEntry(state: State, entry: Entry, index: number, isTold: boolean,
     if (isTold) ctx.note('duplicateSkipped', index, clientId, sequenceNum)
   } else {
     execute(machine, entry, index)
-    if (isTold) ctx.note('applied', index, key, shown(value), op)
+    if (isTold) ctx.note('applied', index, key, displayValue(value), op)
   }
-  answerWriter(state, entry, index, ctx)
+  replyToWriter(state, entry, index, ctx)
 }
 
 // Replies.
@@ -71,7 +71,7 @@ function followEntry(state: State, entry: Entry, index: number, isTold: boolean,
  * Replies to the client of an applied write. A primary replies to its waiting clients; in a chain, the tail replies on
  * behalf of the head.
  */
-function answerWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx): void {
+function replyToWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx): void {
   const { memory, disk } = state
   const isMine = (one: { readonly clientId: string; readonly sequenceNum: number }) =>
     one.clientId === entry.clientId && one.sequenceNum === entry.sequenceNum
@@ -79,14 +79,14 @@ function answerWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx
   if (waits) memory.waiting = memory.waiting.filter((one) => !isMine(one))
   const isChain = configurationOf(state)?.shape === 'chain'
   const isOwed = isChain ? entry.client !== '' && entry.epoch === disk.epoch : waits
-  if (isOwed && isReader(state, ctx.id)) answerWrite(state, entry.client, entry, index, ctx)
+  if (isOwed && isReader(state, ctx.id)) acknowledgeWrite(state, entry.client, entry, index, ctx)
 }
 
 /** Acknowledges a write only if this replica may act for the group. Otherwise the client has to retry. */
-export function answerWrite(state: State, to: NodeId, write: WriteId, index: number, ctx: ReplicaCtx): void {
+export function acknowledgeWrite(state: State, to: NodeId, write: WriteId, index: number, ctx: ReplicaCtx): void {
   if (!mayAct(state, ctx)) return ctx.note('mayNotAnswer', to, write.sequenceNum)
   ctx.note('answered', to, write.sequenceNum)
-  answer(state, to, write.sequenceNum, null, idOf(write), index, ctx)
+  replyForGroup(state, to, write.sequenceNum, null, idOf(write), index, ctx)
 }
 
 interface WriteId {
@@ -95,7 +95,7 @@ interface WriteId {
 }
 
 /** Sends an authoritative reply on behalf of the group. */
-export function answer(
+export function replyForGroup(
   state: State,
   to: NodeId,
   sequenceNum: number,
@@ -111,39 +111,39 @@ export function answer(
 }
 
 /** Replies to a read from this replica's local state, which may be stale. */
-export function answerFromHere(
+export function replyFromLocalState(
   state: State,
   to: NodeId,
   sequenceNum: number,
   key: string,
   ctx: ReplicaCtx,
 ): void {
-  const { value, version } = seenAt(state, key)
+  const { value, version } = localValueOf(state, key)
   const index = state.memory.machine.applied
   ctx.send(to, { type: 'Reply', sequenceNum, status: 'OK', response: value, version, index, hint: null })
 }
 
 /** A key's value and version on this replica, including its isolated writes. */
-export function seenAt({ disk, memory }: Pick<State, 'disk' | 'memory'>, key: string) {
+export function localValueOf({ disk, memory }: Pick<State, 'disk' | 'memory'>, key: string) {
   const cell = cellOf(memory.machine, key)
   let value: Json = cell?.value ?? null
   let version = cell?.id ?? ''
   for (const write of disk.alone) {
     if (write.key !== key) continue
-    value = write.op === 'append' ? added(value, write.value) : write.value
+    value = write.op === 'append' ? appendItem(value, write.value) : write.value
     version = idOf(write)
   }
   return { value, version }
 }
 
 /** Serves the reads that were waiting for this replica to apply the log up to their session token. */
-function answerReads(state: State, ctx: ReplicaCtx): void {
+function serveWaitingReads(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   const ready = memory.reads.filter(({ seen }) => seen <= memory.machine.applied)
   if (ready.length === 0) return
   memory.reads = memory.reads.filter(({ seen }) => seen > memory.machine.applied)
   for (const { client, sequenceNum, key } of ready) {
     ctx.note('readOn', client, key)
-    answerFromHere(state, client, sequenceNum, key, ctx)
+    replyFromLocalState(state, client, sequenceNum, key, ctx)
   }
 }

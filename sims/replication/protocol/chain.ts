@@ -15,7 +15,7 @@ import { configurationOf, durableLength, isReader, type ReplicaCtx, type State }
  * Acknowledges entries from the predecessor. A tail or backup does so immediately. A middle server waits for the tail's
  * acknowledgement, unless the message contained nothing new.
  */
-export function tellPredecessor(
+export function ackToPredecessor(
   state: State,
   from: NodeId,
   epoch: number,
@@ -32,7 +32,7 @@ export function tellPredecessor(
 }
 
 /** Handles the tail's acknowledgement, which means that every server in the chain has the entries up to `tailMatch`. */
-export function onTailWord(state: State, tailMatch: number, ctx: ReplicaCtx): void {
+export function onTailAck(state: State, tailMatch: number, ctx: ReplicaCtx): void {
   const { memory } = state
   const configuration = configurationOf(state)
   if (configuration?.shape !== 'chain' || isReader(state, ctx.id)) return
@@ -51,7 +51,7 @@ export function onChainProgress(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   if (configurationOf(state)?.shape !== 'chain' || !memory.isActive) return
   const isTail = isReader(state, ctx.id)
-  const index = isTail ? Math.min(durableLength(state, ctx), ownLength(state, ctx)) : memory.tailMatch
+  const index = isTail ? Math.min(durableLength(state, ctx), matchedLength(state, ctx)) : memory.tailMatch
   if (index <= memory.commitIndex) return
   if (isTail) ctx.note('atTail', index)
   else ctx.note('learnsDone', index)
@@ -59,6 +59,6 @@ export function onChainProgress(state: State, ctx: ReplicaCtx): void {
 }
 
 /** The length of the log prefix that is known to match the head's log. On the head itself, that is the whole log. */
-function ownLength({ disk, memory }: State, ctx: ReplicaCtx): number {
+function matchedLength({ disk, memory }: State, ctx: ReplicaCtx): number {
   return memory.configuration?.members[0] === ctx.id ? disk.log.length : memory.matched
 }

@@ -4,18 +4,18 @@
 
 import {
   type ClientDisk,
-  freshRequesting,
+  freshRequesterMemory,
   type Json,
   type NodeId,
   type NodeState,
   type Order,
   type Request,
   Requester,
-  type Requesting,
-  think,
+  type RequesterMemory,
+  scheduleNextOperation,
 } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
-import { shown } from './machine.ts'
+import { displayValue } from './machine.ts'
 import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
 
 /** An operation for the client to run. */
@@ -29,7 +29,7 @@ export interface Task {
   readonly to: NodeId | null
 }
 
-export interface ClientMemory extends Requesting<Task> {
+export interface ClientMemory extends RequesterMemory<Task> {
   /** The consistency level of the current operation. */
   level: Level
   /** The id of the write whose value the latest reply reflected. */
@@ -53,7 +53,7 @@ export const REFUSED = 'refused'
 const requester = new Requester<Task, ClientMemory, ReplicationMessage>({
   servers: 'replica',
   redirects: ['followed', 'hintFollowed'],
-  shown,
+  shown: displayValue,
   taskFor: (op, key, value) => ({ op, key, value, level: null, to: null }),
   begin,
   message: messageFor,
@@ -66,10 +66,10 @@ export const client: Process<ClientDisk, ClientMemory> = {
   format: () => ({}),
 
   boot(_disk, ctx) {
-    think(ctx)
+    scheduleNextOperation(ctx)
     const first = ctx.group('replica')[0]!
     return {
-      ...freshRequesting(first, ctx),
+      ...freshRequesterMemory(first, ctx),
       level: 'strong',
       finishedVersion: '',
       writer: first,
@@ -116,7 +116,7 @@ function taskOf(
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   memory.level = levelOf(task, ctx)
   memory.isRefused = false
-  memory.server = task.to ?? guess(memory, task, ctx)
+  memory.server = task.to ?? chooseReplica(memory, task, ctx)
   return { f: task.op, key: task.key, value: task.value, level: memory.level }
 }
 
@@ -129,7 +129,7 @@ function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
 }
 
 /** Chooses the first replica to contact. Eventual reads go to a nearby replica, a different one for each client. */
-function guess(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
+function chooseReplica(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
   if (memory.level !== 'eventual') return op === 'read' ? memory.reader : memory.writer
   const replicas = ctx.nearest('replica')
   return replicas[(ctx.group('client').indexOf(ctx.id) + 1) % replicas.length]!
@@ -144,19 +144,19 @@ function messageFor(memory: ClientMemory, { op, key, value }: Task, ctx: ClientC
 function onReply({ memory }: State, from: NodeId, m: Reply, ctx: ClientCtx): void {
   const { task } = memory
   if (!requester.isAwaited(memory, from, m.sequenceNum, ctx) || task === null) return
-  if (m.status !== 'OK') return onTurnedAway(memory, from, m, ctx)
+  if (m.status !== 'OK') return onRejected(memory, from, m, ctx)
   const { op, key, value } = task
   memory.seen = Math.max(memory.seen, m.index)
   // In a chain, the tail replies to writes but the head accepts them, so remember the server that was contacted.
   if (op === 'read' && memory.level !== 'eventual') memory.reader = from
   if (op !== 'read') memory.writer = memory.server
   if (op === 'read' && m.response === null) ctx.note('foundNothing', key, from)
-  else ctx.note('completed', `${op}Done`, key, shown(op === 'read' ? m.response : value), from)
+  else ctx.note('completed', `${op}Done`, key, displayValue(op === 'read' ? m.response : value), from)
   memory.finishedVersion = m.version
   requester.end(memory, 'ok', m.response, ctx)
 }
 
-function onTurnedAway(memory: ClientMemory, from: NodeId, { status, hint }: Reply, ctx: ClientCtx): void {
+function onRejected(memory: ClientMemory, from: NodeId, { status, hint }: Reply, ctx: ClientCtx): void {
   const isRefused = status === 'REFUSED'
   const waits = requester.onRedirect(memory, from, hint, ctx, isRefused ? 'cutOff' : 'notReady')
   if (waits && isRefused) memory.isRefused = true

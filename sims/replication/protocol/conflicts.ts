@@ -9,7 +9,7 @@ import { isSiblings } from './machine.ts'
 import type { HandedWrite } from './messages.ts'
 
 /** The log's side of a conflict: the writes to a key that the partitioned replica had not seen. */
-export interface Theirs {
+export interface ConflictingWrites {
   readonly value: Json
   readonly stampUs: number
   /** The writes that make up `value`, and that are lost if it is discarded. */
@@ -25,12 +25,12 @@ export interface Resolution {
 /**
  * The writes to the key by others after index `mine.after`. Null if there are none, in which case there is no conflict.
  */
-export function theirsIn(
+export function findConflictingWrites(
   log: readonly Entry[],
   value: Json,
   mine: HandedWrite,
   isOwn: (entry: Entry) => boolean,
-): Theirs | null {
+): ConflictingWrites | null {
   const entries = log.slice(mine.after).filter((entry) => entry.key === mine.key && !isOwn(entry))
   const last = entries.at(-1)
   if (last === undefined) return null
@@ -42,32 +42,32 @@ export function theirsIn(
 export function resolve(
   rule: ReplicationSettings['conflicts'],
   mine: HandedWrite,
-  theirs: Theirs | null,
+  theirs: ConflictingWrites | null,
 ): Resolution {
   if (theirs === null) return { value: mine.value, drops: [] }
-  if (rule === 'lastWriter') return laterOf(mine, theirs)
+  if (rule === 'lastWriter') return resolveByTimestamp(mine, theirs)
   if (rule === 'merge' && Array.isArray(mine.value) && Array.isArray(theirs.value))
-    return { value: united(theirs.value, mine.value), drops: [] }
-  return { value: both(theirs.value, mine.value), drops: [] }
+    return { value: unionOf(theirs.value, mine.value), drops: [] }
+  return { value: asSiblings(theirs.value, mine.value), drops: [] }
 }
 
 /**
  * Last write wins by wall clock, even if the clocks are wrong; the log wins a tie. A write can be on both sides if it
  * was logged just before the lease expired or was retried. Such a write is not counted as dropped.
  */
-function laterOf(mine: HandedWrite, theirs: Theirs): Resolution {
+function resolveByTimestamp(mine: HandedWrite, theirs: ConflictingWrites): Resolution {
   if (mine.stampUs > theirs.stampUs)
     return { value: mine.value, drops: theirs.ids.filter((id) => !mine.ids.includes(id)) }
   const losers = mine.isAddition ? mine.ids : mine.ids.slice(-1)
   return { value: theirs.value, drops: losers.filter((id) => !theirs.ids.includes(id)) }
 }
 
-function united(theirs: readonly Json[], mine: readonly Json[]): Json {
+function unionOf(theirs: readonly Json[], mine: readonly Json[]): Json {
   const isNew = (item: Json) => !theirs.some((other) => JSON.stringify(other) === JSON.stringify(item))
   return [...theirs, ...mine.filter(isNew)]
 }
 
-function both(theirs: Json, mine: Json): Json {
+function asSiblings(theirs: Json, mine: Json): Json {
   const known = isSiblings(theirs) ? theirs.either : [theirs]
   const isKnown = known.some((one) => JSON.stringify(one) === JSON.stringify(mine))
   return isKnown ? theirs : { either: [...known, mine] }

@@ -18,7 +18,7 @@ export interface FencedLog extends LogEnd {
 export type Fenced = Readonly<Record<NodeId, FencedLog>>
 
 /** The number of members that must reply to the fence before a primary can be chosen safely. */
-export function answersNeeded({ members, acks }: Configuration): number {
+export function fenceRepliesNeeded({ members, acks }: Configuration): number {
   return acks === 0 ? 1 : Math.max(1, members.length - acks)
 }
 
@@ -31,7 +31,7 @@ export function fencedMembers({ members }: Configuration, fenced: Fenced): reado
  * Counts the members' replies to the fence. A member with a wiped disk counts only once every member has replied,
  * because waiting cannot then find a better log.
  */
-export function countAnswers(base: Configuration, fenced: Fenced): number {
+export function countFenceReplies(base: Configuration, fenced: Fenced): number {
   const answered = fencedMembers(base, fenced)
   if (answered.length === base.members.length) return answered.length
   return answered.filter((id) => !fenced[id]!.isWiped).length

@@ -23,35 +23,35 @@ export const MAX_ENTRIES = 64
  * The highest index that may be sent. The primary may send entries whose replication delay has passed; other replicas
  * only entries known to match the primary's log.
  */
-export function sendable(state: State, ctx: ReplicaCtx): number {
+export function sendableIndex(state: State, ctx: ReplicaCtx): number {
   const { disk, memory } = state
   return Math.min(disk.log.length, isFirst(state, ctx.id) ? memory.shippable : memory.matched)
 }
 
 /** Sends unsent entries to each follower, and an initial probe to followers not yet contacted in this epoch. */
-export function sendNews(state: State, ctx: ReplicaCtx): void {
+export function sendNewEntries(state: State, ctx: ReplicaCtx): void {
   if (!isVerified(state, ctx)) return
   persist(state, ctx)
   for (const to of targetsOf(state, ctx)) {
     const hop = state.memory.hops[to]
-    if (hop === undefined || hop.sent < sendable(state, ctx)) sendTo(state, to, ctx)
+    if (hop === undefined || hop.sent < sendableIndex(state, ctx)) sendTo(state, to, ctx)
   }
 }
 
 /** Called on every heartbeat. Resends unacknowledged entries and propagates the commit index. */
 export function sendAgain(state: State, ctx: ReplicaCtx): void {
   if (!isVerified(state, ctx)) return
-  for (const to of targetsOf(state, ctx)) if (isOwed(state, to, ctx)) sendTo(state, to, ctx)
+  for (const to of targetsOf(state, ctx)) if (needsAppend(state, to, ctx)) sendTo(state, to, ctx)
 }
 
 /**
  * True if the follower has unacknowledged entries or an old commit index, or if the tail of the chain is behind. Always
  * true for a non-member, which may have restarted.
  */
-function isOwed(state: State, to: NodeId, ctx: ReplicaCtx): boolean {
+function needsAppend(state: State, to: NodeId, ctx: ReplicaCtx): boolean {
   const { hops, commitIndex, configuration, tailMatch } = state.memory
   const hop = hops[to]
-  const length = sendable(state, ctx)
+  const length = sendableIndex(state, ctx)
   if (hop === undefined || hop.match < length || hop.committed < commitIndex) return true
   if (configuration?.members.includes(to) !== true) return true
   return configuration.shape === 'chain' && tailMatch < length
@@ -68,7 +68,7 @@ export function sendTo(state: State, to: NodeId, ctx: ReplicaCtx): void {
   if (configuration === null) return
   const hop = hopTo(state, to, ctx)
   const prevIndex = hop.next - 1
-  const room = Math.max(0, sendable(state, ctx) - prevIndex)
+  const room = Math.max(0, sendableIndex(state, ctx) - prevIndex)
   const entries = entriesAfter(disk.log, prevIndex, Math.min(MAX_ENTRIES, room))
   if (hop.match >= hop.sent) hop.heardUs = ctx.now()
   hop.sent = Math.max(hop.sent, prevIndex + entries.length)
@@ -85,13 +85,13 @@ export function sendTo(state: State, to: NodeId, ctx: ReplicaCtx): void {
 
 /** Returns the follower's progress record. A new record assumes that the follower is up to date. */
 function hopTo(state: State, to: NodeId, ctx: ReplicaCtx): Hop {
-  const length = sendable(state, ctx)
+  const length = sendableIndex(state, ctx)
   state.memory.hops[to] ??= { next: length + 1, match: 0, sent: length, committed: 0, heardUs: ctx.now() }
   return state.memory.hops[to]
 }
 
 /** The members that have unacknowledged entries and have not replied for two lease periods. */
-export function missing(state: State, ctx: ReplicaCtx): readonly NodeId[] {
+export function unresponsiveMembers(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   const configuration = configurationOf(state)
   if (configuration === null) return []
   const latestUs = ctx.now() - 2 * configuration.leaseUs
@@ -119,7 +119,7 @@ export function refuse(state: State, to: NodeId, match: number, ctx: ReplicaCtx)
  * Rewinds the follower's progress so that the next Append starts after `index`. Entries already sent may have been
  * lost.
  */
-export function tryAfter(hop: Hop, index: number): void {
+export function rewindHop(hop: Hop, index: number): void {
   hop.next = index + 1
   hop.match = Math.min(hop.match, index)
   hop.sent = index

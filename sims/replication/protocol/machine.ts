@@ -41,10 +41,10 @@ export function isExecuted(machine: Machine, clientId: string, sequenceNum: numb
 }
 
 /** A frozen deep copy, so that node state never shares a mutable or borrowed object. */
-export function ownCopy(value: Json): Json {
+export function frozenCopy(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return Object.freeze(value.map(ownCopy)) as Json
-  return Object.freeze(Object.fromEntries(Object.entries(value).map(([key, part]) => [key, ownCopy(part)])))
+  if (Array.isArray(value)) return Object.freeze(value.map(frozenCopy)) as Json
+  return Object.freeze(Object.fromEntries(Object.entries(value).map(([key, part]) => [key, frozenCopy(part)])))
 }
 
 /** Applies the next log entry. */
@@ -53,32 +53,32 @@ export function execute(machine: Machine, entry: Entry, index: number): void {
   machine.applied = index
   if (entry.op === 'wipe') machine.cells = {}
   else if (entry.op === 'snapshot') machine.snapshot = Object.freeze(valuesOf(machine))
-  else if (entry.op === 'restore') machine.cells = restored(machine.snapshot, id, index)
-  else machine.cells[entry.key] = Object.freeze({ value: ownCopy(effect(machine, entry)), id, index })
+  else if (entry.op === 'restore') machine.cells = cellsFromSnapshot(machine.snapshot, id, index)
+  else machine.cells[entry.key] = Object.freeze({ value: frozenCopy(effect(machine, entry)), id, index })
   machine.sessions[entry.clientId] = Object.freeze({ sequenceNum: entry.sequenceNum, index })
 }
 
 function effect(machine: Machine, { op, key, value }: Entry): Json {
-  return op === 'append' ? added(cellOf(machine, key)?.value ?? null, value) : value
+  return op === 'append' ? appendItem(cellOf(machine, key)?.value ?? null, value) : value
 }
 
 /**
  * Returns the list `old` with `item` appended. null counts as an empty list, and any other non-list as a list of one.
  */
-export function added(old: Json, item: Json): Json {
+export function appendItem(old: Json, item: Json): Json {
   const before = old === null ? [] : Array.isArray(old) ? old : [old]
-  return ownCopy([...before, item])
+  return frozenCopy([...before, item])
 }
 
-function restored(values: Machine['snapshot'], id: string, index: number): Record<string, Cell> {
+function cellsFromSnapshot(values: Machine['snapshot'], id: string, index: number): Record<string, Cell> {
   const cells = Object.entries(values)
   return Object.fromEntries(
-    cells.map(([key, value]) => [key, Object.freeze({ value: ownCopy(value), id, index })]),
+    cells.map(([key, value]) => [key, Object.freeze({ value: frozenCopy(value), id, index })]),
   )
 }
 
 export function valuesOf(machine: Machine): Record<string, Json> {
-  return Object.fromEntries(Object.entries(machine.cells).map(([key, { value }]) => [key, ownCopy(value)]))
+  return Object.fromEntries(Object.entries(machine.cells).map(([key, { value }]) => [key, frozenCopy(value)]))
 }
 
 /** Conflicting values of one key, left for the client to resolve. */
@@ -91,8 +91,8 @@ export function isSiblings(value: Json): value is Json & Siblings {
 }
 
 /** Formats a value for notes and pictures: "7", "[tea milk]", "7 or 9". */
-export function shown(value: Json): Scalar {
-  if (Array.isArray(value)) return `[${value.map((item) => shown(item)).join(' ')}]`
-  if (isSiblings(value)) return value.either.map((one) => shown(one)).join(' or ')
+export function displayValue(value: Json): Scalar {
+  if (Array.isArray(value)) return `[${value.map((item) => displayValue(item)).join(' ')}]`
+  if (isSiblings(value)) return value.either.map((one) => displayValue(one)).join(' or ')
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : (value as Scalar)
 }

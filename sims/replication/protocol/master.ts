@@ -10,10 +10,10 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { acksFor } from '../settings.ts'
 import type { Ctx, Process, Reason } from '../system.ts'
 import {
-  answersNeeded,
+  fenceRepliesNeeded,
   type Choice,
   canKeepPrimary,
-  countAnswers,
+  countFenceReplies,
   type FencedLog,
   nextMembers,
   nextPrimary,
@@ -66,7 +66,7 @@ type State = NodeState<MasterDisk, MasterMemory>
 type MasterCtx = Ctx<MasterDisk>
 
 /** Safety factor for clock drift: the master treats a lease as lasting this many times its nominal duration. */
-const CAUTION = 1.25
+const CLOCK_DRIFT_FACTOR = 1.25
 /** The deadline for a pending configuration grows to at most 64 times its initial value. */
 const MAX_DOUBLINGS = 6
 
@@ -85,7 +85,7 @@ export const master: Process<MasterDisk, MasterMemory> = {
     return {
       change: null,
       heardUs: Object.fromEntries(replicas.map((id) => [id, nowUs])),
-      leaseUntilUs: Object.fromEntries(replicas.map((id) => [id, nowUs + cautious(leaseUs)])),
+      leaseUntilUs: Object.fromEntries(replicas.map((id) => [id, nowUs + withDriftMargin(leaseUs)])),
       reports: {},
       pendingSinceUs: nowUs,
       readyTimeouts: 0,
@@ -108,8 +108,8 @@ export const master: Process<MasterDisk, MasterMemory> = {
   },
 }
 
-export function cautious(us: number): number {
-  return Math.ceil(us * CAUTION)
+export function withDriftMargin(us: number): number {
+  return Math.ceil(us * CLOCK_DRIFT_FACTOR)
 }
 
 /** The pending configuration if there is one, otherwise the active one. */
@@ -151,14 +151,14 @@ function watch(state: State, current: Configuration, ctx: MasterCtx): void {
     return beginChange(state, 'memberSilent', ctx, { about: silent[0]! })
   if (disk.pending !== null) return watchPending(state, disk.pending, ctx)
   if (isOutdated(current, ctx)) return beginChange(state, 'settings', ctx)
-  const joining = caughtUp(state, current, ctx)
+  const joining = caughtUpSpares(state, current, ctx)
   if (joining.length > 0) beginChange(state, 'joins', ctx, { joining, about: joining[0]! })
 }
 
 /** A new epoch restarts the log check, so the deadline backs off: a long chain or slow disk may never meet a fixed one. */
 function watchPending(state: State, pending: Configuration, ctx: MasterCtx): void {
   const { memory } = state
-  const timeoutUs = 2 * cautious(pending.leaseUs) * (1 << Math.min(memory.readyTimeouts, MAX_DOUBLINGS))
+  const timeoutUs = 2 * withDriftMargin(pending.leaseUs) * (1 << Math.min(memory.readyTimeouts, MAX_DOUBLINGS))
   if (ctx.now() - memory.pendingSinceUs <= timeoutUs) return
   memory.readyTimeouts++
   memory.timedOutSize = Math.max(memory.timedOutSize, pending.members.length)
@@ -174,7 +174,7 @@ function resetBackoff({ memory }: State, ready: Configuration): void {
 }
 
 function isSilent({ memory }: State, id: NodeId, { leaseUs }: Configuration, ctx: MasterCtx): boolean {
-  return ctx.now() - (memory.heardUs[id] ?? 0) > cautious(leaseUs)
+  return ctx.now() - (memory.heardUs[id] ?? 0) > withDriftMargin(leaseUs)
 }
 
 /**
@@ -184,7 +184,7 @@ function isSilent({ memory }: State, id: NodeId, { leaseUs }: Configuration, ctx
 function canDoWithout(state: State, silent: readonly NodeId[], ctx: MasterCtx): boolean {
   const base = baseOf(state.disk, ctx)
   const left = base.members.filter((id) => !silent.includes(id)).length
-  return left >= answersNeeded(base) && (base.shape === 'chain' || left > acksOf(left, ctx))
+  return left >= fenceRepliesNeeded(base) && (base.shape === 'chain' || left > acksOf(left, ctx))
 }
 
 function acksOf(members: number, ctx: MasterCtx): number {
@@ -202,7 +202,7 @@ function shapeOf(ctx: MasterCtx): Configuration['shape'] {
 }
 
 /** The live non-members that have caught up with the primary's reported log in this epoch. */
-function caughtUp(state: State, current: Configuration, ctx: MasterCtx): readonly NodeId[] {
+function caughtUpSpares(state: State, current: Configuration, ctx: MasterCtx): readonly NodeId[] {
   const { members, epoch } = current
   const { reports } = state.memory
   const length = reports[members[0]!]?.length ?? 0
@@ -222,19 +222,19 @@ function onReport(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
   if (revealsLostEpoch(state, from, m)) recoverAbove(state, m.epoch, ctx)
   memory.heardUs[from] = ctx.now()
   memory.reports[from] = { epoch: m.epoch, length: m.length, matched: m.matched }
-  if (memory.change !== null) return onPromised(state, from, m, ctx)
+  if (memory.change !== null) return onFenceReply(state, from, m, ctx)
   const current = currentOf(disk)
   if (current === null) return
   const isFirst = from === current.members[0] && m.epoch === current.epoch
-  if (disk.pending !== null && isFirst && m.isReady) countFromNow(state, disk.pending, ctx)
+  if (disk.pending !== null && isFirst && m.isReady) activateConfiguration(state, disk.pending, ctx)
   if (m.epoch === current.epoch && m.cannotLead)
     return beginChange(state, m.$meta?.isWiped ? 'wiped' : 'restarted', ctx, { about: from })
   if (m.missing !== '' && m.epoch === current.epoch) {
     const missing = m.missing.split(' ')
-    if (disk.pending === null) return leaveOut(state, from, missing, ctx)
+    if (disk.pending === null) return removeUnreachable(state, from, missing, ctx)
     if (memory.readyTimeouts > 0) memory.unreachable = [...new Set([...memory.unreachable, ...missing])]
   }
-  memory.leaseUntilUs[from] = ctx.now() + cautious(current.leaseUs)
+  memory.leaseUntilUs[from] = ctx.now() + withDriftMargin(current.leaseUs)
   ctx.send(from, viewFor(state, current, m.sentUs, ctx))
 }
 
@@ -257,7 +257,7 @@ function recoverAbove(state: State, epoch: number, ctx: MasterCtx): void {
 }
 
 /** Starts removing members that the master can reach but the reporting replica cannot. */
-function leaveOut(state: State, from: NodeId, leaving: readonly NodeId[], ctx: MasterCtx): void {
+function removeUnreachable(state: State, from: NodeId, leaving: readonly NodeId[], ctx: MasterCtx): void {
   ctx.note('unreachable', from, leaving.join(' '))
   beginChange(state, 'unreachable', ctx, { leaving, about: leaving[0]! })
 }
@@ -269,7 +269,7 @@ function viewFor(state: State, current: Configuration, sentUs: number, ctx: Mast
 }
 
 /** Makes the pending configuration the active one and announces it. */
-function countFromNow(state: State, pending: Configuration, ctx: MasterCtx): void {
+function activateConfiguration(state: State, pending: Configuration, ctx: MasterCtx): void {
   ctx.write('base', pending)
   if (state.disk.isRecovering) ctx.write('isRecovering', false)
   ctx.write('pending', null)
@@ -285,14 +285,14 @@ function announce(state: State, current: Configuration, ctx: MasterCtx): void {
 
 // Reconfiguration.
 
-interface Occasion {
+interface ChangeDetails {
   readonly joining?: readonly NodeId[]
   readonly leaving?: readonly NodeId[]
   /** The replica that triggered the change. */
   readonly about?: NodeId
 }
 
-function beginChange(state: State, why: Reason, ctx: MasterCtx, occasion: Occasion = {}): void {
+function beginChange(state: State, why: Reason, ctx: MasterCtx, occasion: ChangeDetails = {}): void {
   const { disk, memory } = state
   const { joining = [], leaving = [], about = '' } = occasion
   ctx.write('epoch', disk.epoch + 1)
@@ -311,7 +311,7 @@ function fenceOthers({ disk, memory }: State, ctx: MasterCtx): void {
  * Records a report in the current epoch as the reply to the fence. A replica that reports an older epoch is fenced
  * again at the next tick.
  */
-function onPromised(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
+function onFenceReply(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
   const { change } = state.memory
   if (change === null || m.epoch !== state.disk.epoch || change.fenced[from] !== undefined) return
   change.fenced[from] = { length: m.length, lastEpoch: m.lastEpoch, ...m.$meta }
@@ -340,7 +340,7 @@ function decide(state: State, ctx: MasterCtx): void {
   const obstacle = obstacleTo(state, base, change, ctx)
   if (obstacle !== null) return ctx.note('waits', obstacle, Object.keys(change.fenced).length)
   const rule = disk.isRecovering ? 'caughtUp' : settings.failover
-  const choice = { rule, wanted: memory.wanted, leftOut: leftOut(ctx) }
+  const choice = { rule, wanted: memory.wanted, leftOut: brokenRule(ctx) }
   const primary = nextPrimary(base, change.fenced, choice)
   if (primary === null) return ctx.note('waits', 'hand', 0)
   const { fenced, joining, leaving } = change
@@ -353,7 +353,7 @@ function decide(state: State, ctx: MasterCtx): void {
   appoint(state, { members, acks, shape: shapeOf(ctx), epoch: disk.epoch, leaseUs: settings.leaseUs }, ctx)
 }
 
-function leftOut({ broken }: MasterCtx): Choice['leftOut'] {
+function brokenRule({ broken }: MasterCtx): Choice['leftOut'] {
   if (broken.promotesTooFew === true) return 'enough'
   return broken.promotesLaggard === true ? 'most' : null
 }
@@ -381,12 +381,12 @@ const GATHER_US = 100_000
 /** The reason why the next configuration cannot be chosen yet, or null if it can. */
 function obstacleTo(state: State, base: Configuration, change: Change, ctx: MasterCtx): Reason | null {
   const { failover } = ctx.settings
-  const answered = countAnswers(base, change.fenced)
+  const answered = countFenceReplies(base, change.fenced)
   if (state.disk.isRecovering && answered < base.members.length) return 'answers'
   const isHasty = failover === 'fastest' || ctx.broken.promotesTooFew === true
   const isAwaited = (id: NodeId) => change.fenced[id] === undefined && !isSilent(state, id, base, ctx)
   const keepsPrimary = canKeepPrimary(base, change.fenced) && !base.members.some(isAwaited)
-  if (answered < (isHasty ? 1 : answersNeeded(base)) && !keepsPrimary) return 'answers'
+  if (answered < (isHasty ? 1 : fenceRepliesNeeded(base)) && !keepsPrimary) return 'answers'
   const leaseUs = leaseLeftUs(state, change, ctx)
   if (leaseUs > 0) {
     ctx.setTimer('decide', leaseUs)

@@ -14,7 +14,7 @@ import {
 } from './state.ts'
 
 /** The fallback timeout under the broken rule `fallsBackSilently`, where a correct primary would keep waiting. */
-const IMPATIENCE_US = 60_000
+const SILENT_FALLBACK_US = 60_000
 
 /** Advances the primary's commit index. Called after a backup acknowledges entries or the local disk syncs. */
 export function onBackupProgress(state: State, ctx: ReplicaCtx): void {
@@ -28,7 +28,7 @@ export function onBackupProgress(state: State, ctx: ReplicaCtx): void {
   const acks = memory.isAsync ? 0 : configuration.acks
   const index = Math.min(durableLength(state, ctx), storedBy(state, acks, ctx))
   if (index <= memory.commitIndex) return
-  ctx.note('committed', index, acks, copies(state, index, ctx))
+  ctx.note('committed', index, acks, countBackupCopies(state, index, ctx))
   commit(state, index, ctx)
 }
 
@@ -46,28 +46,28 @@ function matchesOf(state: State, ctx: ReplicaCtx): number[] {
 }
 
 /** The number of backups that have the entry at `index`. */
-function copies(state: State, index: number, ctx: ReplicaCtx): number {
+function countBackupCopies(state: State, index: number, ctx: ReplicaCtx): number {
   return matchesOf(state, ctx).filter((match) => match >= index).length
 }
 
 // Fallback from semi-sync to async.
 
 /** Starts the semi-sync timeout when the first pending write is accepted. */
-export function beginPatience(state: State, ctx: ReplicaCtx): void {
-  const us = patienceUs(ctx)
+export function startFallbackTimer(state: State, ctx: ReplicaCtx): void {
+  const us = fallbackTimeoutUs(ctx)
   if (us > 0 && state.memory.waiting.length === 1) ctx.setTimer('patience', us)
 }
 
-function patienceUs(ctx: ReplicaCtx): number {
-  if (ctx.broken.fallsBackSilently === true) return IMPATIENCE_US
+function fallbackTimeoutUs(ctx: ReplicaCtx): number {
+  if (ctx.broken.fallsBackSilently === true) return SILENT_FALLBACK_US
   return ctx.settings.semiSyncTimeoutUs
 }
 
 /** Falls back to async replication if the oldest pending write has timed out waiting for backups. */
-export function onPatienceTimer(state: State, ctx: ReplicaCtx): void {
+export function onFallbackTimer(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   const oldest = memory.waiting[0]
-  const us = patienceUs(ctx)
+  const us = fallbackTimeoutUs(ctx)
   if (oldest === undefined || us === 0 || configurationOf(state)?.shape !== 'star') return
   const leftUs = oldest.sinceUs + us - ctx.now()
   if (leftUs > 0) return ctx.setTimer('patience', leftUs)

@@ -18,11 +18,11 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import { goAlone, handOver, onHandedOver, onHandover } from './alone.ts'
+import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './alone.ts'
 import { commit, onApplyTimer } from './apply.ts'
 import { onChainProgress } from './chain.ts'
 import type { ReplicationMessage } from './messages.ts'
-import { onBackupProgress, onPatienceTimer } from './primaryBackup.ts'
+import { onBackupProgress, onFallbackTimer } from './primaryBackup.ts'
 import { onAppend, onAppended, onShipTimer } from './replication.ts'
 import { onRequest } from './requests.ts'
 import {
@@ -35,7 +35,7 @@ import {
   type ReplicaCtx,
   type State,
 } from './state.ts'
-import { MASTER, noteLeaseOut, onFence, onTick, onView } from './views.ts'
+import { MASTER, noteLeaseExpired, onFence, onTick, onView } from './views.ts'
 
 export const replica: Process<Disk, Memory> = {
   name: 'replica',
@@ -69,12 +69,12 @@ export const replica: Process<Disk, Memory> = {
       handOver(state, ctx)
     }
     if (timer === 'lease') {
-      noteLeaseOut(state, ctx)
-      goAlone(state, ctx)
+      noteLeaseExpired(state, ctx)
+      acceptWaitingWritesLocally(state, ctx)
     }
     if (timer === 'apply') onApplyTimer(state, ctx)
     if (timer === 'ship') onShipTimer(state, ctx)
-    if (timer === 'patience') onPatienceTimer(state, ctx)
+    if (timer === 'patience') onFallbackTimer(state, ctx)
     flush(state, ctx)
   },
 

@@ -7,13 +7,13 @@
 // an acknowledged write.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { commit, follow } from './apply.ts'
-import { onChainProgress, onTailWord, tellPredecessor } from './chain.ts'
-import { refuse, sendable, sendNews, sendTo, tryAfter } from './hops.ts'
+import { commit, applyUpTo } from './apply.ts'
+import { onChainProgress, onTailAck, ackToPredecessor } from './chain.ts'
+import { refuse, sendableIndex, sendNewEntries, sendTo, rewindHop } from './hops.ts'
 import { type Entry, epochAt } from './log.ts'
 import type { Append, Appended } from './messages.ts'
 import { onBackupProgress } from './primaryBackup.ts'
-import { configurationOf, cutLog, type Hop, isFirst, persist, type ReplicaCtx, type State } from './state.ts'
+import { configurationOf, truncateLog, type Hop, isFirst, persist, type ReplicaCtx, type State } from './state.ts'
 
 // The sender.
 
@@ -25,7 +25,7 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
   if (atUs === ctx.now() && memory.toShip.length === 0) memory.shippable = index
   else memory.toShip.push({ index, atUs })
   if (memory.toShip.length === 1) ctx.setTimer('ship', atUs - ctx.now())
-  sendNews(state, ctx)
+  sendNewEntries(state, ctx)
 }
 
 /**
@@ -51,7 +51,7 @@ export function onShipTimer(state: State, ctx: ReplicaCtx): void {
     memory.shippable = memory.toShip.shift()!.index
   if (memory.toShip.length > 0) ctx.setTimer('ship', memory.toShip[0]!.atUs - ctx.now())
   ctx.note('ships', memory.shippable)
-  sendNews(state, ctx)
+  sendNewEntries(state, ctx)
 }
 
 export function onAppended(state: State, from: NodeId, m: Appended, ctx: ReplicaCtx): void {
@@ -60,7 +60,7 @@ export function onAppended(state: State, from: NodeId, m: Appended, ctx: Replica
   if (hop === undefined || m.epoch !== configurationOf(state)?.epoch) return
   hop.heardUs = ctx.now()
   if (m.success) onMatch(state, from, hop, m, ctx)
-  else if (m.match < hop.next - 1) goBack(state, from, hop, m.match, ctx)
+  else if (m.match < hop.next - 1) retryFromEarlier(state, from, hop, m.match, ctx)
 }
 
 function onMatch(state: State, from: NodeId, hop: Hop, m: Appended, ctx: ReplicaCtx): void {
@@ -71,14 +71,14 @@ function onMatch(state: State, from: NodeId, hop: Hop, m: Appended, ctx: Replica
   // far behind.
   const isAnswer = m.match >= hop.next
   hop.next = Math.max(hop.next, m.match + 1)
-  if (isAnswer && hop.sent < sendable(state, ctx)) sendTo(state, from, ctx)
+  if (isAnswer && hop.sent < sendableIndex(state, ctx)) sendTo(state, from, ctx)
   onBackupProgress(state, ctx)
-  onTailWord(state, m.tailMatch, ctx)
+  onTailAck(state, m.tailMatch, ctx)
 }
 
 /** Retries from an earlier index, because the follower's log is too short or does not match. */
-function goBack(state: State, to: NodeId, hop: Hop, match: number, ctx: ReplicaCtx): void {
-  tryAfter(hop, match)
+function retryFromEarlier(state: State, to: NodeId, hop: Hop, match: number, ctx: ReplicaCtx): void {
+  rewindHop(hop, match)
   ctx.note('goesBack', to, hop.next)
   sendTo(state, to, ctx)
 }
@@ -87,13 +87,13 @@ function goBack(state: State, to: NodeId, hop: Hop, match: number, ctx: ReplicaC
 function onHigherEpoch(state: State, from: NodeId, epoch: number, ctx: ReplicaCtx): void {
   if (ctx.broken.noFencing === true) return
   ctx.note('outdated', from, epoch, state.disk.epoch)
-  promise(state, epoch, ctx)
+  acceptEpoch(state, epoch, ctx)
 }
 
 /**
  * Moves to a higher epoch, so that lower ones are rejected from now on, and resets the match state of the old epoch.
  */
-export function promise({ disk, memory }: State, epoch: number, ctx: ReplicaCtx): void {
+export function acceptEpoch({ disk, memory }: State, epoch: number, ctx: ReplicaCtx): void {
   if (epoch <= disk.epoch) return
   ctx.write('epoch', epoch)
   memory.matched = -1
@@ -106,18 +106,18 @@ export function promise({ disk, memory }: State, epoch: number, ctx: ReplicaCtx)
 export function onAppend(state: State, from: NodeId, m: Append, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   if (m.epoch < disk.epoch && !isUnfenced(state, ctx)) return refuseOld(state, from, m, ctx)
-  promise(state, m.epoch, ctx)
-  if (!agrees(disk.log, m) && ctx.broken.skipsGaps !== true) return refuseGap(state, from, m, ctx)
+  acceptEpoch(state, m.epoch, ctx)
+  if (!matchesPrevEntry(disk.log, m) && ctx.broken.skipsGaps !== true) return refuseGap(state, from, m, ctx)
   const matched = m.prevIndex + m.entries.length
-  dropForeignEnd(state, m, ctx)
+  truncateStaleSuffix(state, m, ctx)
   const isChanged = takeEntries(state, from, m, ctx)
   const isNews = isChanged || matched > memory.matched
   memory.matched = Math.max(memory.matched, matched)
   memory.firstLength = Math.max(memory.firstLength, m.length)
   if (disk.isWiped && hasCaughtUp(state)) ctx.write('isWiped', false)
   persist(state, ctx)
-  sendNews(state, ctx)
-  tellPredecessor(state, from, m.epoch, isNews, ctx)
+  sendNewEntries(state, ctx)
+  ackToPredecessor(state, from, m.epoch, isNews, ctx)
   learnCommit(state, m, ctx)
   onChainProgress(state, ctx)
 }
@@ -135,12 +135,12 @@ function isUnfenced(state: State, ctx: ReplicaCtx): boolean {
 }
 
 /** The log consistency check: whether the log matches the sender's at the entry before the new ones. */
-function agrees(log: readonly Entry[], { prevIndex, prevEpoch }: Append): boolean {
+function matchesPrevEntry(log: readonly Entry[], { prevIndex, prevEpoch }: Append): boolean {
   return prevIndex <= log.length && epochAt(log, prevIndex) === prevEpoch
 }
 
 /** Once per epoch, truncates the entries beyond the end of the primary's log. They were never acknowledged. */
-function dropForeignEnd(state: State, m: Append, ctx: ReplicaCtx): void {
+function truncateStaleSuffix(state: State, m: Append, ctx: ReplicaCtx): void {
   const { disk } = state
   if (disk.verifiedEpoch >= m.epoch) return
   if (disk.log.length > m.length) dropFrom(state, m.length + 1, ctx)
@@ -173,8 +173,8 @@ function appendAll(state: State, from: NodeId, entries: readonly Entry[], ctx: R
 function dropFrom(state: State, index: number, ctx: ReplicaCtx): void {
   const { log } = state.disk
   ctx.note('dropped', index, log.length - index + 1, epochAt(log, index))
-  cutLog(state, index - 1, ctx)
-  follow(state, state.memory.commitIndex, ctx)
+  truncateLog(state, index - 1, ctx)
+  applyUpTo(state, state.memory.commitIndex, ctx)
 }
 
 /**

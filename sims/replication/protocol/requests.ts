@@ -1,11 +1,11 @@
 // Client request handling on a replica: accept a write, serve a read, redirect or reject.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { takeAlone } from './alone.ts'
-import { answer, answerFromHere, answerWrite, seenAt } from './apply.ts'
-import { cellOf, isExecuted, shown } from './machine.ts'
+import { acceptIsolatedWrite } from './alone.ts'
+import { replyForGroup, replyFromLocalState, acknowledgeWrite, localValueOf } from './apply.ts'
+import { cellOf, isExecuted, displayValue } from './machine.ts'
 import type { Request } from './messages.ts'
-import { beginPatience } from './primaryBackup.ts'
+import { startFallbackTimer } from './primaryBackup.ts'
 import { shipNew } from './replication.ts'
 import {
   configurationOf,
@@ -22,39 +22,39 @@ export function onRequest(state: State, from: NodeId, m: Request, ctx: ReplicaCt
   if (m.op === 'read') return onRead(state, from, m, ctx)
   if (isFirst(state, ctx.id) && mayAct(state, ctx)) return takeWrite(state, from, m, ctx)
   if (m.level === 'available' && isCutOff(state, ctx) && (m.op === 'write' || m.op === 'append'))
-    return takeAlone(state, from, { ...m, op: m.op }, ctx)
-  turnAway(state, from, m, ctx)
+    return acceptIsolatedWrite(state, from, { ...m, op: m.op }, ctx)
+  redirectOrReject(state, from, m, ctx)
 }
 
 /** On the primary or head: appends the write to the log and replicates it. */
 function takeWrite(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const { op, key, value, clientId, sequenceNum, level } = m
-  if (op === 'read' || (ctx.broken.noDedup !== true && isKnown(state, from, m, ctx))) return
+  if (op === 'read' || (ctx.broken.noDedup !== true && handleDuplicate(state, from, m, ctx))) return
   const isAlone = memory.waiting.length === 0
   memory.waiting = memory.waiting.filter((one) => one.clientId !== clientId)
   memory.waiting.push({ client: from, clientId, sequenceNum, level, key, value, op, sinceUs: ctx.now() })
   const stampUs = ctx.wallNow()
   ctx.append('log', { epoch: disk.epoch, op, key, value, clientId, sequenceNum, client: from, stampUs })
   ctx.write('committed', memory.commitIndex)
-  ctx.note('taken', op, key, shown(value), disk.log.length)
-  if (isAlone) beginPatience(state, ctx)
+  ctx.note('taken', op, key, displayValue(value), disk.log.length)
+  if (isAlone) startFallbackTimer(state, ctx)
   shipNew(state, ctx)
   if (ctx.broken.headAnswers === true && configurationOf(state)?.shape === 'chain')
-    answerWrite(state, from, m, disk.log.length, ctx)
+    acknowledgeWrite(state, from, m, disk.log.length, ctx)
 }
 
 /**
  * Whether the request is a duplicate: already applied, in progress, or superseded by a later one. Resends the reply if
  * it is the client's latest applied write.
  */
-function isKnown(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): boolean {
+function handleDuplicate(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): boolean {
   const { machine, waiting } = state.memory
   const session = machine.sessions[m.clientId]
   if (isExecuted(machine, m.clientId, m.sequenceNum)) {
     const isLatest = session?.sequenceNum === m.sequenceNum
     ctx.note('duplicateRequest', from, m.sequenceNum, isLatest ? 'done' : 'old')
-    if (isLatest) answerWrite(state, from, m, session.index, ctx)
+    if (isLatest) acknowledgeWrite(state, from, m, session.index, ctx)
     return true
   }
   const isUnderWay = waiting.some(
@@ -65,27 +65,27 @@ function isKnown(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): boole
 }
 
 function onRead(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
-  if (m.level === 'eventual') return readHere(state, from, m, ctx)
-  if (isReader(state, ctx.id) && mayAct(state, ctx)) return readForAll(state, from, m, ctx)
+  if (m.level === 'eventual') return readLocal(state, from, m, ctx)
+  if (isReader(state, ctx.id) && mayAct(state, ctx)) return readStrong(state, from, m, ctx)
   if (m.level === 'available' && isCutOff(state, ctx)) {
     ctx.note('readAlone', from, m.key)
-    return answerFromHere(state, from, m.sequenceNum, m.key, ctx)
+    return replyFromLocalState(state, from, m.sequenceNum, m.key, ctx)
   }
-  turnAway(state, from, m, ctx)
+  redirectOrReject(state, from, m, ctx)
 }
 
 /** Serves a strongly consistent read from the committed state of the primary or tail. */
-function readForAll(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
+function readStrong(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { memory } = state
   ctx.note('read', from, m.key)
   const cell = cellOf(memory.machine, m.key)
-  answer(state, from, m.sequenceNum, cell?.value ?? null, cell?.id ?? '', memory.machine.applied, ctx)
+  replyForGroup(state, from, m.sequenceNum, cell?.value ?? null, cell?.id ?? '', memory.machine.applied, ctx)
 }
 
 /**
  * Serves a read from local state. If the client sent a session token, waits until the replica has applied that index.
  */
-function readHere(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
+function readLocal(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { memory } = state
   if (m.seen > memory.machine.applied && ctx.broken.ignoresToken !== true) {
     ctx.note('readWaits', from, m.key, m.seen, memory.machine.applied)
@@ -93,15 +93,15 @@ function readHere(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void
     memory.reads.push({ client: from, sequenceNum: m.sequenceNum, key: m.key, seen: m.seen })
     return
   }
-  ctx.note('readHere', from, m.key, shown(seenAt(state, m.key).value))
-  answerFromHere(state, from, m.sequenceNum, m.key, ctx)
+  ctx.note('readHere', from, m.key, displayValue(localValueOf(state, m.key).value))
+  replyFromLocalState(state, from, m.sequenceNum, m.key, ctx)
 }
 
 /**
  * Redirects the client to the replica that can serve the request, if known. An isolated replica rejects the request
  * instead.
  */
-function turnAway(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
+function redirectOrReject(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const configuration = configurationOf(state)
   const isRefused = isCutOff(state, ctx)
   const place =

@@ -15,7 +15,7 @@ export interface Disk {
   /** The commit index at the time of the last log write. */
   readonly committed: number
   /** Writes accepted while isolated that have not been handed over yet. */
-  readonly alone: readonly AloneWrite[]
+  readonly alone: readonly IsolatedWrite[]
   /** The total number of writes ever accepted while isolated. Used to number the next one. */
   readonly aloneCount: number
   /** This disk replaces a lost one and has not caught up, so it may lack writes that the replica acknowledged. */
@@ -23,7 +23,7 @@ export interface Disk {
 }
 
 /** A write that an isolated replica accepted without replicating it. Frozen. */
-export interface AloneWrite {
+export interface IsolatedWrite {
   readonly number: number
   readonly op: 'write' | 'append'
   readonly key: string
@@ -268,7 +268,7 @@ export function durableLength({ disk, memory }: State, ctx: ReplicaCtx): number 
 }
 
 /** Truncates the log to `length` entries and rolls back the state derived from the removed ones. */
-export function cutLog({ disk, memory }: State, length: number, ctx: ReplicaCtx): void {
+export function truncateLog({ disk, memory }: State, length: number, ctx: ReplicaCtx): void {
   ctx.truncate('log', length)
   memory.durable = Math.min(memory.durable, length)
   memory.syncing = Math.min(memory.syncing, length)

@@ -5,11 +5,11 @@
 
 import { catchUp } from './apply.ts'
 import { onChainProgress } from './chain.ts'
-import { missing, sendAgain, sendNews } from './hops.ts'
+import { unresponsiveMembers, sendAgain, sendNewEntries } from './hops.ts'
 import { lastEpoch } from './log.ts'
 import type { Fence, View } from './messages.ts'
 import { onBackupProgress, storedBy } from './primaryBackup.ts'
-import { promise } from './replication.ts'
+import { acceptEpoch } from './replication.ts'
 import { configurationOf, isFirst, isReader, persist, type ReplicaCtx, type State } from './state.ts'
 
 /** The name of the master's process. */
@@ -29,7 +29,7 @@ export function report(state: State, ctx: ReplicaCtx): void {
     matched: isInForce ? memory.matched : -1,
     isReady: isReady(state, ctx),
     cannotLead: cannotLead(state, ctx) || memory.refusedEpoch === disk.epoch,
-    missing: missing(state, ctx).join(' '),
+    missing: unresponsiveMembers(state, ctx).join(' '),
     sentUs: ctx.now(),
     ...(!isInForce && {
       $meta: { verifiedEpoch: disk.verifiedEpoch, ...(disk.isWiped && { isWiped: true }) },
@@ -67,20 +67,20 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 }
 
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
-  if (m.epoch < state.disk.epoch || defies(state, m.epoch, ctx)) return
+  if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
   // The first fence after a disk loss may be a repeat of one that the replica answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
-  promise(state, m.epoch, ctx)
+  acceptEpoch(state, m.epoch, ctx)
   report(state, ctx)
 }
 
 export function onView(state: State, m: View, ctx: ReplicaCtx): void {
   const { memory } = state
-  if (m.epoch < state.disk.epoch || defies(state, m.epoch, ctx)) return
+  if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   memory.isDefiant = false
-  promise(state, m.epoch, ctx)
+  acceptEpoch(state, m.epoch, ctx)
   if (isRoleOfLostDisk(state, m, ctx)) {
     memory.refusedEpoch = m.epoch
     return
@@ -89,7 +89,7 @@ export function onView(state: State, m: View, ctx: ReplicaCtx): void {
   memory.spares = m.spares
   if (m.isActive && !memory.isActive && !cannotLead(state, ctx)) activate(state, ctx)
   if (m.sentUs >= 0) extendLease(state, m, ctx)
-  sendNews(state, ctx)
+  sendNewEntries(state, ctx)
 }
 
 /** Whether the master may have assigned this role based on a log that the replica has since lost. */
@@ -98,7 +98,7 @@ function isRoleOfLostDisk({ disk, memory }: State, { epoch, members }: View, ctx
 }
 
 /** Whether the replica ignores a newer epoch. An active primary does so under the broken rule `noFencing`. */
-function defies(state: State, epoch: number, ctx: ReplicaCtx): boolean {
+function ignoresNewerEpoch(state: State, epoch: number, ctx: ReplicaCtx): boolean {
   const { memory } = state
   const isOverruled = memory.configuration !== null && epoch > memory.configuration.epoch
   if (ctx.broken.noFencing !== true || !memory.isActive || !isFirst(state, ctx.id) || !isOverruled)
@@ -120,7 +120,7 @@ function adopt(state: State, { epoch, members, shape, acks, leaseUs }: View, ctx
   memory.shippable = disk.log.length
   if (!isFirst(state, ctx.id)) {
     memory.waiting = []
-    ctx.note('follows', members[0]!, epoch, placeIn(state, ctx))
+    ctx.note('follows', members[0]!, epoch, replicaRoleIn(state, ctx))
     return
   }
   memory.matched = disk.log.length
@@ -131,7 +131,7 @@ function adopt(state: State, { epoch, members, shape, acks, leaseUs }: View, ctx
 }
 
 /** The replica's role in its configuration: "primary", "middle", "spare" and so on. */
-export function placeIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly id: string }): Place {
+export function replicaRoleIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly id: string }): ReplicaRole {
   const configuration = configurationOf(state)
   const at = configuration?.members.indexOf(ctx.id) ?? -1
   if (configuration === null || at < 0) return 'spare'
@@ -140,7 +140,7 @@ export function placeIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly i
   return at === configuration.members.length - 1 ? 'tail' : 'middle'
 }
 
-export type Place = 'primary' | 'backup' | 'head' | 'middle' | 'tail' | 'spare'
+export type ReplicaRole = 'primary' | 'backup' | 'head' | 'middle' | 'tail' | 'spare'
 
 /** Starts serving clients, now that the master has made this configuration the active one. */
 function activate(state: State, ctx: ReplicaCtx): void {
@@ -150,7 +150,7 @@ function activate(state: State, ctx: ReplicaCtx): void {
     ctx.note(
       'activated',
       memory.configuration!.epoch,
-      placeIn(state, ctx),
+      replicaRoleIn(state, ctx),
       memory.configuration!.members.length,
     )
   if (isFirst(state, ctx.id) || isReader(state, ctx.id)) catchUp(state, ctx)
@@ -173,7 +173,7 @@ function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
 }
 
 /** Records a note that the lease expired without word from the master, so the replica may have been replaced. */
-export function noteLeaseOut(state: State, ctx: ReplicaCtx): void {
+export function noteLeaseExpired(state: State, ctx: ReplicaCtx): void {
   const acts = state.memory.isActive && (isFirst(state, ctx.id) || isReader(state, ctx.id))
   ctx.note(acts ? 'leaseOut' : 'cutOff', state.disk.epoch, ctx.now() - state.memory.masterHeardUs)
 }

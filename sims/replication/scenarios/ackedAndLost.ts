@@ -6,13 +6,13 @@ import {
   crash,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, has, nothingLost, onPrimary, told, topology, valueAt } from './cluster.ts'
+import { requestOf, hasLoggedWrite, nothingLost, onPrimary, completionWithValue, topology, valueAt } from './cluster.ts'
 
 const CRASH_US = 440 * MS
 
@@ -21,9 +21,9 @@ function lateRead(story: Story) {
 }
 
 /** Whether x=7 is acknowledged to c1 before the crash and before any other replica has it. */
-function isAlone(story: Story): boolean {
-  const done = told(story, 'c1', 7)
-  return done !== null && done.atUs < CRASH_US && !['n2', 'n3'].some((id) => has(story, id, done.row, 'x', 7))
+function isAckedUnreplicated(story: Story): boolean {
+  const done = completionWithValue(story, 'c1', 7)
+  return done !== null && done.atUs < CRASH_US && !['n2', 'n3'].some((id) => hasLoggedWrite(story, id, done.row, 'x', 7))
 }
 
 export const ackedAndLost: Scenario = {
@@ -50,7 +50,7 @@ export const ackedAndLost: Scenario = {
   opensAt: (story) => story.intervention('x7'),
   press: { label: 'Write x=7', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'x7'), say: '{node} asks {server} to write {key}={value}.' },
+    { at: (story) => requestOf(story, 'x7'), say: '{node} asks {server} to write {key}={value}.' },
     {
       at: (story) =>
         story.settings.acks === 'none' &&
@@ -62,13 +62,13 @@ export const ackedAndLost: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => (isAlone(story) ? told(story, 'c1', 7) : null),
+      at: (story) => (isAckedUnreplicated(story) ? completionWithValue(story, 'c1', 7) : null),
       say: '{node} gets an OK from {server}, although no other replica has {key}={value} yet.',
     },
     { at: (story) => onPrimary(story, 'crash'), say: 'The primary n1 crashes.' },
     {
       at: (story) =>
-        story.first('promotes', ({ row, fields }) => !has(story, fields.primary, row, 'x', 7), CRASH_US),
+        story.first('promotes', ({ row, fields }) => !hasLoggedWrite(story, fields.primary, row, 'x', 7), CRASH_US),
       say: 'The failover manager promotes {primary}, which does not have x=7.',
     },
     {
@@ -77,12 +77,12 @@ export const ackedAndLost: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => (story.count('writeLost') > 0 ? told(story, 'c2', 5) : null),
+      at: (story) => (story.count('writeLost') > 0 ? completionWithValue(story, 'c2', 5) : null),
       say: '{node} reads {key} from {server} and gets the old value, {value}.',
     },
   ],
   predict: {
-    at: (story) => (isAlone(story) ? onPrimary(story, 'crash') : null),
+    at: (story) => (isAckedUnreplicated(story) ? onPrimary(story, 'crash') : null),
     question: 'c1 got an OK for x=7. What will c2 read after the failover?',
     options: [
       {
@@ -104,11 +104,11 @@ export const ackedAndLost: Scenario = {
     say: 'The same crash with semi-sync replication: the primary waits for one replica',
     change: { settings: { acks: 'one' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       nothingLost,
       {
         text: 'c1 never got an OK from n1, so it retries, and the new primary accepts x=7',
-        holds: (story) => told(story, 'c1', 7, CRASH_US) !== null,
+        holds: (story) => completionWithValue(story, 'c1', 7, CRASH_US) !== null,
       },
     ],
     tradeoff: {
@@ -143,6 +143,6 @@ export const ackedAndLost: Scenario = {
       text: 'No living replica has x=7',
       holds: (story) => ['n2', 'n3'].every((id) => valueAt(story, id, 'x') === 5),
     },
-    promisesHold,
+    guaranteesHold,
   ],
 }

@@ -8,13 +8,13 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   type Row,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { asked, isRefused, onPrimary, shownAt, topology, valueAt } from './cluster.ts'
+import { requestOf, isRefused, onPrimary, appliedValueAt, topology, valueAt } from './cluster.ts'
 
 const CUT_US = 300 * MS
 const HEAL_US = 1_500 * MS
@@ -35,7 +35,7 @@ function refusal(story: Story): StoryNote<'refused'> | null {
 }
 
 /** The row at which c1's write finally fails, if that happens before the partition heals. */
-function refusedForGood(story: Story): Row | null {
+function finalFailure(story: Story): Row | null {
   const asked = writeOfC1(story)
   const isOverInTime = asked !== null && (asked.completedUs ?? HEAL_US) < HEAL_US
   return refusal(story) !== null && isOverInTime && asked.outcome !== 'ok' ? asked.completedRow : null
@@ -97,7 +97,7 @@ export const cap: Scenario = {
       say: 'On the other side, {server} accepts {key}={value} from {node}.',
     },
     {
-      at: refusedForGood,
+      at: finalFailure,
       say: 'c1 exhausts its retries: n1 rejects the write, and the other replicas are unreachable.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },
@@ -119,11 +119,11 @@ export const cap: Scenario = {
   ],
   predict: {
     at: (story) =>
-      refusal(story) === null || asked(story, 'x1') === null
+      refusal(story) === null || requestOf(story, 'x1') === null
         ? null
         : story.first(
             'leaseOut',
-            ({ node, row }) => node === 'n1' && shownAt(story, 'n1', row, 'x') === 5,
+            ({ node, row }) => node === 'n1' && appliedValueAt(story, 'n1', row, 'x') === 5,
             CUT_US,
           ),
     question: 'n1 is up but can reach only c1. What happens when c1 asks it to write x=1?',
@@ -163,7 +163,7 @@ export const cap: Scenario = {
         text: 'c2 reads x and gets both 2 and 1. The application must resolve the conflict',
         holds: (story) => story.first('completed', undefined, HEAL_US)?.fields.value === '2 or 1',
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'CP rejects writes. AP accepts writes that conflict.',
@@ -183,7 +183,7 @@ export const cap: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'c1 is refused',
       holds: (story) => writeOfC1(story)?.outcome === 'unknown' && writeOfC1(story)?.result === 'refused',

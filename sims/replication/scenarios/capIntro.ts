@@ -8,13 +8,13 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
-  STEADY,
+  STEADY_LATENCY,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { asked, has, labeledTopology, onPrimary, shownAt, told } from './cluster.ts'
+import { requestOf, hasLoggedWrite, labeledTopology, onPrimary, appliedValueAt, completionWithValue } from './cluster.ts'
 
 const START_US = 190 * MS
 const HEAL_US = 1_000 * MS
@@ -23,17 +23,17 @@ const partitionedRead = (story: Story) => operation(story, 'c2', 1)
 
 /** The acknowledgement of Alice's second write, if n3 has missed that write. */
 function missedWrite(story: Story): StoryNote<'completed'> | null {
-  const done = told(story, 'c1', 2)
-  const isMissed = done !== null && has(story, 'n2', done.row, 'x', 2) && !has(story, 'n3', done.row, 'x', 2)
+  const done = completionWithValue(story, 'c1', 2)
+  const isMissed = done !== null && hasLoggedWrite(story, 'n2', done.row, 'x', 2) && !hasLoggedWrite(story, 'n3', done.row, 'x', 2)
   return isMissed && story.intervention('cut') !== null ? done : null
 }
 
 function readOfStaleReplica(story: Story): StoryNote<'invoked'> | null {
-  const [request, missed] = [asked(story, 'read'), missedWrite(story)]
+  const [request, missed] = [requestOf(story, 'read'), missedWrite(story)]
   return request !== null &&
     missed !== null &&
     missed.row < request.row &&
-    shownAt(story, 'n3', request.row, 'x') === 1
+    appliedValueAt(story, 'n3', request.row, 'x') === 1
     ? request
     : null
 }
@@ -50,7 +50,7 @@ export const capIntro: Scenario = {
   minutes: 3,
   seed: '1',
   topology: labeledTopology(3, 2),
-  settings: { ...STEADY, acks: 'one', whenCutOff: 'answer', clientRetries: 0 },
+  settings: { ...STEADY_LATENCY, acks: 'one', whenCutOff: 'answer', clientRetries: 0 },
   rules: [],
   interventions: [
     write('x1', 200, 'c1', 'x', 1),
@@ -73,7 +73,7 @@ export const capIntro: Scenario = {
         story.first(
           'completed',
           ({ node, row, fields }) =>
-            node === 'c1' && fields.value === 1 && ['n2', 'n3'].every((id) => has(story, id, row, 'x', 1)),
+            node === 'c1' && fields.value === 1 && ['n2', 'n3'].every((id) => hasLoggedWrite(story, id, row, 'x', 1)),
         ),
       say: 'Alice writes x=1 to the primary, which copies it to both replicas.',
     },
@@ -81,7 +81,7 @@ export const capIntro: Scenario = {
       at: (story) =>
         story.first(
           'completed',
-          ({ node, row, fields }) => node === 'c2' && fields.value === 1 && !has(story, 'n1', row, 'x', 2),
+          ({ node, row, fields }) => node === 'c2' && fields.value === 1 && !hasLoggedWrite(story, 'n1', row, 'x', 2),
         ),
       say: 'Bob gets a response (availability), and it is the latest value (consistency).',
     },
@@ -99,7 +99,7 @@ export const capIntro: Scenario = {
       at: (story) =>
         missedWrite(story) &&
         story.first('staleRead') &&
-        story.first('appended', ({ node, row }) => node === 'n3' && has(story, 'n3', row, 'x', 2), HEAL_US),
+        story.first('appended', ({ node, row }) => node === 'n3' && hasLoggedWrite(story, 'n3', row, 'x', 2), HEAL_US),
       say: 'Only after the partition heals does n3 catch up to x=2.',
     },
   ],
@@ -122,7 +122,7 @@ export const capIntro: Scenario = {
     say: 'The same partition, but now an isolated replica rejects requests',
     change: { settings: { whenCutOff: 'refuse' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'n3 cannot tell whether its copy is current, so it rejects Bob’s read',
         holds: (story) => story.count('refused', by('n3')) === 1,
@@ -151,7 +151,7 @@ export const capIntro: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Every request succeeds',
       holds: ({ history }) => history.every(({ outcome }) => outcome === 'ok'),

@@ -1,9 +1,9 @@
 // Lesson: the middle server of a chain crashes while holding a write. Its predecessor resends the write to its
 // successor, because every server retains a write until the tail has it (van Renesse and Schneider, §3).
 
-import { clientRows, MS, operation, promisesHold, requestLatencyRow, write } from '../../../src/kit/index.ts'
+import { clientRows, MS, operation, guaranteesHold, requestLatencyRow, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, has, nothingLost, told, topology, valueAt } from './cluster.ts'
+import { requestOf, hasLoggedWrite, nothingLost, completionWithValue, topology, valueAt } from './cluster.ts'
 
 const CRASH_US = 321_500
 const HEAD_CRASH_US = 310_500
@@ -11,13 +11,13 @@ const HEAD_CRASH_US = 310_500
 const secondWrite = (story: Story) => operation(story, 'c1', 1)
 
 /** Whether n2 crashes with a write that n3 does not have yet. */
-function isHeldUp(story: Story): boolean {
+function crashesHoldingWrite(story: Story): boolean {
   const row = story.intervention('crash')
   return (
     row !== null &&
-    has(story, 'n2', row - 1, 'x', 7) &&
-    !has(story, 'n3', row, 'x', 7) &&
-    has(story, 'n1', row, 'x', 7)
+    hasLoggedWrite(story, 'n2', row - 1, 'x', 7) &&
+    !hasLoggedWrite(story, 'n3', row, 'x', 7) &&
+    hasLoggedWrite(story, 'n1', row, 'x', 7)
   )
 }
 
@@ -44,7 +44,7 @@ export const chainMiddle: Scenario = {
   press: { label: 'Write x=7', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'chain' ? asked(story, 'x7') : null),
+      at: (story) => (story.settings.protocol === 'chain' ? requestOf(story, 'x7') : null),
       say: 'Chain replication: {node} sends {key}={value} to the head {server}. It commits when it reaches the tail.',
     },
     {
@@ -63,11 +63,11 @@ export const chainMiddle: Scenario = {
     },
     {
       at: (story) =>
-        story.first('appended', ({ node, row }) => node === 'n2' && has(story, 'n2', row, 'x', 7), 300 * MS),
+        story.first('appended', ({ node, row }) => node === 'n2' && hasLoggedWrite(story, 'n2', row, 'x', 7), 300 * MS),
       say: '{node} receives the write and will forward it once it is on disk.',
     },
     {
-      at: (story) => (isHeldUp(story) ? story.intervention('crash') : null),
+      at: (story) => (crashesHoldingWrite(story) ? story.intervention('crash') : null),
       say: 'n2 crashes before it can forward the write.',
     },
     {
@@ -78,7 +78,7 @@ export const chainMiddle: Scenario = {
       at: (story) =>
         story.first(
           'appended',
-          ({ node, row, fields }) => node === 'n3' && fields.from === 'n1' && has(story, 'n3', row, 'x', 7),
+          ({ node, row, fields }) => node === 'n3' && fields.from === 'n1' && hasLoggedWrite(story, 'n3', row, 'x', 7),
           CRASH_US,
         ),
       say: 'n1 still has the write and resends it to its new successor, {node}.',
@@ -88,12 +88,12 @@ export const chainMiddle: Scenario = {
       at: (story) =>
         story.settings.protocol !== 'chain' || story.first('retries') === null || story.violations.length > 0
           ? null
-          : told(story, 'c1', 7, CRASH_US),
+          : completionWithValue(story, 'c1', 7, CRASH_US),
       say: '{node} retries with the same idempotency key. The write has reached the tail, so {server} can acknowledge {key}={value}.',
     },
   ],
   predict: {
-    at: (story) => (isHeldUp(story) ? story.intervention('crash') : null),
+    at: (story) => (crashesHoldingWrite(story) ? story.intervention('crash') : null),
     question: 'n2 crashes between n1 and n3. n1 has x=7, n3 does not. Is x=7 lost?',
     options: [
       {
@@ -119,7 +119,7 @@ export const chainMiddle: Scenario = {
       add: [{ id: 'head', atUs: HEAD_CRASH_US, do: { kind: 'crash', node: 'n1' } }],
     },
     claims: [
-      promisesHold,
+      guaranteesHold,
       nothingLost,
       {
         text: 'n2 becomes the new head, but it never received x=7',
@@ -141,7 +141,7 @@ export const chainMiddle: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     nothingLost,
     {
       text: 'x is 7 at both ends of what is left',

@@ -1,17 +1,17 @@
 // Lesson: reading from any node of a chain can return stale data. The tail is the first to know that a write is
 // committed, and the other nodes learn it as the acknowledgement travels back to the head.
 
-import { clientRows, count, MS, operation, promisesHold, read, write } from '../../../src/kit/index.ts'
+import { clientRows, count, MS, operation, guaranteesHold, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { asked, has, shownAt, told, topology } from './cluster.ts'
+import { requestOf, hasLoggedWrite, appliedValueAt, completionWithValue, topology } from './cluster.ts'
 
 const lateRead = (story: Story) => operation(story, 'c2', 0)
 
 /** The note in which the head serves a stale read, although the newer write is already in its log. */
-function oldAnswer(story: Story): StoryNote<'readHere'> | null {
+function staleHeadRead(story: Story): StoryNote<'readHere'> | null {
   return story.first(
     'readHere',
-    ({ node, row, fields }) => node === 'n1' && fields.value === 5 && has(story, 'n1', row, 'x', 7),
+    ({ node, row, fields }) => node === 'n1' && fields.value === 5 && hasLoggedWrite(story, 'n1', row, 'x', 7),
   )
 }
 
@@ -44,34 +44,34 @@ export const chainReads: Scenario = {
   press: { label: 'Write x=7', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'chain' ? asked(story, 'x7') : null),
+      at: (story) => (story.settings.protocol === 'chain' ? requestOf(story, 'x7') : null),
       say: '{node} sends {key}={value} to the head of the chain, {server}. Messages from the tail back to n2 have become slow.',
     },
     {
       at: (story) =>
         story.first(
           'atTail',
-          ({ row }) => ['n1', 'n2', 'n3'].every((id) => has(story, id, row, 'x', 7)),
+          ({ row }) => ['n1', 'n2', 'n3'].every((id) => hasLoggedWrite(story, id, row, 'x', 7)),
           300 * MS,
         ),
       say: 'The write has reached the tail {node}. All three replicas have it, so it is committed.',
     },
-    { at: (story) => told(story, 'c1', 7), say: '{node} gets an OK from {server}.' },
+    { at: (story) => completionWithValue(story, 'c1', 7), say: '{node} gets an OK from {server}.' },
     {
-      at: oldAnswer,
+      at: staleHeadRead,
       say: '{client} reads {key} from the head, {node}, which does not know yet that x=7 is committed and returns {value}.',
     },
     {
-      at: (story) => (oldAnswer(story) === null ? null : story.first('staleRead')),
+      at: (story) => (staleHeadRead(story) === null ? null : story.first('staleRead')),
       say: '{client} gets the stale {reply} from the replica that received the write first.',
     },
     {
       at: (story) =>
-        oldAnswer(story) === null
+        staleHeadRead(story) === null
           ? null
           : story.first(
               'learnsDone',
-              ({ node, row }) => node === 'n1' && shownAt(story, 'n1', row, 'x') === 7,
+              ({ node, row }) => node === 'n1' && appliedValueAt(story, 'n1', row, 'x') === 7,
               360 * MS,
             ),
       say: 'The tail’s acknowledgment reaches the head. Only now would {node} return 7.',
@@ -79,7 +79,7 @@ export const chainReads: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (oldAnswer(story) === null ? null : asked(story, 'read')),
+    at: (story) => (staleHeadRead(story) === null ? null : requestOf(story, 'read')),
     question: 'n1 received x=7 first, and c1 got an OK. What does c2 read from n1?',
     options: [
       {
@@ -99,7 +99,7 @@ export const chainReads: Scenario = {
     say: 'The same write, but only the tail serves reads',
     change: { settings: { reads: 'primary' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'The head redirects c2 to the tail, which returns the latest value, 7',
         holds: (story) => lateRead(story)?.result === 7,
@@ -118,7 +118,7 @@ export const chainReads: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c2 reads 5, after x=7 was acknowledged', holds: (story) => lateRead(story)?.result === 5 },
     { text: 'That is known to be stale', holds: (story) => story.count('staleRead') === 1 },
   ],

@@ -9,18 +9,18 @@ import {
   heal,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { told, topology, valueAt } from './cluster.ts'
+import { completionWithValue, topology, valueAt } from './cluster.ts'
 
 const dropped = (story: Story) => story.first('writeDropped')?.fields.write ?? null
 
 /** Whether x is written on both sides before the partition heals, first on n1. */
-function isTwice(story: Story): boolean {
+function isWrittenOnBothSides(story: Story): boolean {
   const [alone, other] = [story.first('takenAlone'), story.first('taken', ({ fields }) => fields.value === 2)]
   return (
     alone !== null &&
@@ -89,13 +89,13 @@ export const clocks: Scenario = {
       say: 'The acknowledged write {write} is silently discarded.',
     },
     {
-      at: (story) => (dropped(story) === 'x=2' ? told(story, 'c2', 1) : null),
+      at: (story) => (dropped(story) === 'x=2' ? completionWithValue(story, 'c2', 1) : null),
       say: '{node} reads {key}={value}, the older write.',
     },
   ],
   predict: {
     at: (story) =>
-      isTwice(story) && story.intervention('clock') !== null ? story.intervention('heal') : null,
+      isWrittenOnBothSides(story) && story.intervention('clock') !== null ? story.intervention('heal') : null,
     question: 'x=2 was written after x=1, but n1’s clock was 500 ms fast. Which write survives?',
     options: [
       {
@@ -133,7 +133,7 @@ export const clocks: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c2 reads 1, the older write', holds: (story) => operation(story, 'c2', 1)?.result === 1 },
     { text: 'x=2 was acknowledged and is dropped', holds: (story) => dropped(story) === 'x=2' },
   ],

@@ -44,7 +44,7 @@ export function slowDisk(id: string, atMs: number, node: string, syncMs: number)
 // Story queries.
 
 /** The request that a client sends in the same event as the given intervention, or null. */
-export function asked(story: Story, intervention: string): StoryNote<'invoked'> | null {
+export function requestOf(story: Story, intervention: string): StoryNote<'invoked'> | null {
   const row = story.intervention(intervention)
   return row === null ? null : story.first('invoked', (note) => note.row === row)
 }
@@ -61,13 +61,13 @@ export function onPrimary(story: Story, intervention: string): Row | null {
 }
 
 /** Whether the replica's log contains this write just after `row`. */
-export function has(story: Story, replica: string, row: Row, key: string, value: Json): boolean {
+export function hasLoggedWrite(story: Story, replica: string, row: Row, key: string, value: Json): boolean {
   const log: readonly Entry[] = story.node(replica, row, 'replica').disk.log
   return log.some((one) => one.key === key && one.value === value)
 }
 
 /** The replica's applied value of the key just after `row`. */
-export function shownAt(story: Story, replica: string, row: Row, key: string): Json {
+export function appliedValueAt(story: Story, replica: string, row: Row, key: string): Json {
   return story.node(replica, row, 'replica').memory?.machine.cells[key]?.value ?? null
 }
 
@@ -77,7 +77,7 @@ export function isRefused(story: Story, { row, fields }: StoryNote<'refused'>): 
 }
 
 /** The first completion, from `fromUs` on, in which the client reads this value or has a write of it acknowledged. */
-export function told(story: Story, client: string, value: Json, fromUs = 0): StoryNote<'completed'> | null {
+export function completionWithValue(story: Story, client: string, value: Json, fromUs = 0): StoryNote<'completed'> | null {
   return story.first('completed', ({ node, fields }) => node === client && fields.value === value, fromUs)
 }
 

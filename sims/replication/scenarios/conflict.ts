@@ -1,9 +1,9 @@
 // Lesson: both sides of a partition add to the same cart. After the heal, the store either keeps both versions for the
 // next reader or, in the variant, merges them into their union.
 
-import { between, clientRows, cut, heal, MS, operation, promisesHold, read } from '../../../src/kit/index.ts'
+import { between, clientRows, cut, heal, MS, operation, guaranteesHold, read } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { append, has, nothingLost, shownAt, told, topology } from './cluster.ts'
+import { append, hasLoggedWrite, nothingLost, appliedValueAt, completionWithValue, topology } from './cluster.ts'
 
 const HEAL_US = 1_300 * MS
 const MERGED = '["tea","eggs","milk"]'
@@ -14,14 +14,14 @@ const lastRead = (story: Story) => JSON.stringify(operation(story, 'c2', 1)?.res
 /**
  * The acknowledgement of c2's "eggs", if it arrives before the heal while n1 holds an unreplicated change to the cart.
  */
-function eggs(story: Story): StoryNote<'completed'> | null {
-  const done = told(story, 'c2', 'eggs', 700 * MS)
+function eggsAcknowledged(story: Story): StoryNote<'completed'> | null {
+  const done = completionWithValue(story, 'c2', 'eggs', 700 * MS)
   const isApart = story.count('takenAlone') > 0 && done !== null && done.atUs < HEAL_US
   if (!isApart || story.node('n1', done.row, 'replica').disk.alone.length === 0) return null
-  return has(story, done.fields.server, done.row, 'cart', 'eggs') ? done : null
+  return hasLoggedWrite(story, done.fields.server, done.row, 'cart', 'eggs') ? done : null
 }
 
-function lastAnswer(story: Story): StoryNote<'completed'> | null {
+function lastReadReply(story: Story): StoryNote<'completed'> | null {
   return story.last('completed', ({ node, fields }) => node === 'c2' && fields.result === 'readDone')
 }
 
@@ -55,7 +55,7 @@ export const conflict: Scenario = {
       at: (story) => {
         const row = story.intervention('cut')
         return row !== null &&
-          ['n1', 'n2'].every((id) => JSON.stringify(shownAt(story, id, row, 'cart')) === '["tea"]')
+          ['n1', 'n2'].every((id) => JSON.stringify(appliedValueAt(story, id, row, 'cart')) === '["tea"]')
           ? row
           : null
       },
@@ -65,31 +65,31 @@ export const conflict: Scenario = {
       at: (story) =>
         story.first(
           'takenAlone',
-          ({ node, row, fields }) => node === 'n1' && !has(story, 'n1', row, 'cart', fields.value ?? null),
+          ({ node, row, fields }) => node === 'n1' && !hasLoggedWrite(story, 'n1', row, 'cart', fields.value ?? null),
         ),
       say: '{node} adds {value} to the cart for {client} but cannot replicate the change.',
     },
     {
-      at: eggs,
+      at: eggsAcknowledged,
       say: '{server} adds {value} for {node}. Now the two sides have different carts.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },
     {
-      at: (story) => (eggs(story) === null ? null : story.first('conflict')),
+      at: (story) => (eggsAcknowledged(story) === null ? null : story.first('conflict')),
       say: '{replica} sends its cart to the new primary, which has a conflicting version.',
     },
     {
-      at: (story) => (eggs(story) !== null && lastRead(story).includes('either') ? lastAnswer(story) : null),
+      at: (story) => (eggsAcknowledged(story) !== null && lastRead(story).includes('either') ? lastReadReply(story) : null),
       say: '{node} reads the cart and gets both versions: {value}. The application has to merge them.',
     },
     {
-      at: (story) => (lastRead(story) === MERGED ? lastAnswer(story) : null),
+      at: (story) => (lastRead(story) === MERGED ? lastReadReply(story) : null),
       say: '{node} reads one cart with everything in it.',
       isForChangedRuns: true,
     },
   ],
   predict: {
-    at: (story) => (eggs(story) !== null && story.count('conflict') > 0 ? story.intervention('heal') : null),
+    at: (story) => (eggsAcknowledged(story) !== null && story.count('conflict') > 0 ? story.intervention('heal') : null),
     question:
       'One cart has tea and milk, the other tea and eggs. The store keeps conflicting versions. What will c2 read?',
     options: [
@@ -112,7 +112,7 @@ export const conflict: Scenario = {
     say: 'The same conflict, but the store merges lists',
     change: { settings: { conflicts: 'merge' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       nothingLost,
       {
         text: 'The store took the union: tea, eggs and milk',
@@ -133,7 +133,7 @@ export const conflict: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     nothingLost,
     { text: 'There is a conflict', holds: (story) => story.count('conflict') === 1 },
     {

@@ -8,23 +8,23 @@ import {
   isWaiting,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { shownAt, told, topology } from './cluster.ts'
+import { appliedValueAt, completionWithValue, topology } from './cluster.ts'
 
 const CUT_US = 700 * MS
 
-const before = (story: Story) => story.history.filter(({ invokedUs }) => invokedUs < CUT_US)
+const operationsBeforeCut = (story: Story) => story.history.filter(({ invokedUs }) => invokedUs < CUT_US)
 const lastRead = (story: Story) => operation(story, 'c1', 3)
 
 /** Whether every request before the partition succeeds without a stale read. */
-function isFine(story: Story): boolean {
+function isHealthyBeforeCut(story: Story): boolean {
   const isAnswered =
-    before(story).length === 5 &&
-    before(story).every((one) => one.outcome === 'ok' && Number(one.completedUs) < CUT_US)
+    operationsBeforeCut(story).length === 5 &&
+    operationsBeforeCut(story).every((one) => one.outcome === 'ok' && Number(one.completedUs) < CUT_US)
   return isAnswered && story.first('staleRead', ({ atUs }) => atUs < CUT_US) === null
 }
 
@@ -61,7 +61,7 @@ export const consistentAndAvailable: Scenario = {
       say: 'This store has two replicas, and every write waits for both.',
     },
     {
-      at: (story) => (isFine(story) ? story.at(CUT_US - 1) : null),
+      at: (story) => (isHealthyBeforeCut(story) ? story.at(CUT_US - 1) : null),
       say: 'Five requests succeed with no stale reads. On a healthy network, the store is both consistent and available.',
     },
     {
@@ -69,7 +69,7 @@ export const consistentAndAvailable: Scenario = {
       say: 'A network partition isolates n2 and client c1.',
     },
     {
-      at: (story) => told(story, 'c2', 4, CUT_US),
+      at: (story) => completionWithValue(story, 'c2', 4, CUT_US),
       say: '{server} writes {key}={value} for {node}, without n2.',
     },
     {
@@ -90,7 +90,7 @@ export const consistentAndAvailable: Scenario = {
   predict: {
     at: (story) => {
       const row = story.intervention('cut')
-      return row !== null && isFine(story) && shownAt(story, 'n2', row, 'x') === 3 ? row : null
+      return row !== null && isHealthyBeforeCut(story) && appliedValueAt(story, 'n2', row, 'x') === 3 ? row : null
     },
     question: 'c2 writes x=4 at n1. Then c1 asks n2, the only replica it can reach, for x. What can n2 do?',
     options: [
@@ -141,11 +141,11 @@ export const consistentAndAvailable: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Before the partition everything is answered, and nothing is stale',
       holds: (story) =>
-        before(story).every(({ outcome }) => outcome === 'ok') && story.count('staleRead') === 0,
+        operationsBeforeCut(story).every(({ outcome }) => outcome === 'ok') && story.count('staleRead') === 0,
     },
     {
       text: 'After it c1 is refused',

@@ -8,7 +8,7 @@ import {
   cut,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
@@ -18,17 +18,17 @@ import { nothingLost, onPrimary, topology } from './cluster.ts'
 const CUT_US = 250 * MS
 const CRASH_US = 460 * MS
 
-function toldUs(story: Story): number {
+function writeCompletedUs(story: Story): number {
   return operation(story, 'c1', 1)?.completedUs ?? Number.POSITIVE_INFINITY
 }
 
 /** Whether x=7 is acknowledged to c1 before the crash. */
-function isToldOk(story: Story): boolean {
-  return toldUs(story) < CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok'
+function isAckedBeforeCrash(story: Story): boolean {
+  return writeCompletedUs(story) < CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok'
 }
 
 /** The note in which n1 accepts x=7 while it needs an ack from a replica that it cannot reach. */
-function waitsInVain(story: Story): StoryNote<'taken'> | null {
+function blockedWrite(story: Story): StoryNote<'taken'> | null {
   return story.first(
     'taken',
     ({ node, row, fields }) =>
@@ -71,12 +71,12 @@ export const fallback: Scenario = {
       say: 'The primary n1 can no longer reach its replicas. It still reaches its clients and the failover manager.',
     },
     {
-      at: waitsInVain,
+      at: blockedWrite,
       say: '{node} appends {key}={value} to its log and waits until one replica has it.',
       show: 'log',
     },
     {
-      at: (story) => (isToldOk(story) && waitsInVain(story) !== null ? story.first('fallsBack') : null),
+      at: (story) => (isAckedBeforeCrash(story) && blockedWrite(story) !== null ? story.first('fallsBack') : null),
       say: 'After {waitedUs:ms} without a response, {node} falls back to async replication and acknowledges the write.',
     },
     { at: (story) => onPrimary(story, 'crash'), say: 'The primary n1 crashes.' },
@@ -86,7 +86,7 @@ export const fallback: Scenario = {
     },
   ],
   predict: {
-    at: waitsInVain,
+    at: blockedWrite,
     question: 'The write needs one replica, but n1 cannot reach any. What does c1 get?',
     options: [
       {
@@ -103,17 +103,17 @@ export const fallback: Scenario = {
         feedback: 'The timeout exists to keep writes succeeding, at the cost of durability.',
       },
     ],
-    answer: (story) => (isToldOk(story) ? 1 : null),
+    answer: (story) => (isAckedBeforeCrash(story) ? 1 : null),
   },
   contrast: {
     say: 'The same failure with no timeout: the primary keeps waiting for a replica',
     change: { settings: { semiSyncTimeoutUs: 0 } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       nothingLost,
       {
         text: 'c1 never got an OK from n1, so it retries until the new primary accepts the write',
-        holds: (story) => toldUs(story) > CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok',
+        holds: (story) => writeCompletedUs(story) > CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok',
       },
     ],
     tradeoff: {
@@ -134,8 +134,8 @@ export const fallback: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 gets an OK before n1 crashes', holds: (story) => toldUs(story) < CRASH_US },
+    guaranteesHold,
+    { text: 'c1 gets an OK before n1 crashes', holds: (story) => writeCompletedUs(story) < CRASH_US },
     { text: 'The acknowledged write is lost', holds: (story) => story.count('writeLost') === 1 },
   ],
 }

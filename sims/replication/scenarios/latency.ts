@@ -5,20 +5,20 @@ import {
   count,
   isWaiting,
   MS,
-  promisesHold,
+  guaranteesHold,
   requestLatencyRow,
-  type ToldMoment,
+  type NarratedMoment,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { asked, latenciesUs, topology } from './cluster.ts'
+import { requestOf, latenciesUs, topology } from './cluster.ts'
 
 const ONE_WAY_US = 40 * MS
 
 /** The moment of a note, with `tookUs` set to the time since the first write was sent. */
-function since(story: Story, note: StoryNote | null): ToldMoment | null {
-  const sent = asked(story, 'x1')
+function withElapsedTime(story: Story, note: StoryNote | null): NarratedMoment | null {
+  const sent = requestOf(story, 'x1')
   return note === null || sent === null
     ? null
     : withFields({ row: note.row, node: note.node }, { tookUs: note.atUs - sent.atUs })
@@ -53,7 +53,7 @@ export const latency: Scenario = {
       say: 'Nothing is broken. Every message takes {tookUs:ms}.',
     },
     {
-      at: (story) => since(story, story.first('taken')),
+      at: (story) => withElapsedTime(story, story.first('taken')),
       say: '{node} receives the first write after {tookUs:ms} and could acknowledge it now.',
     },
     {
@@ -65,7 +65,7 @@ export const latency: Scenario = {
       at: (story) =>
         story.first('committed', ({ fields }) => fields.acks === 2) === null
           ? null
-          : since(story, story.first('completed')),
+          : withElapsedTime(story, story.first('completed')),
       say: '{node} gets an OK after {tookUs:ms}. This is PACELC: even without a partition, consistency costs latency.',
       show: 'sequence',
     },
@@ -131,7 +131,7 @@ export const latency: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Every write takes at least 160 ms',
       holds: (story) =>

@@ -5,15 +5,15 @@ import {
   count,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, topology } from './cluster.ts'
+import { requestOf, topology } from './cluster.ts'
 
-const mine = (story: Story) => operation(story, 'c1', 1)
+const writersRead = (story: Story) => operation(story, 'c1', 1)
 
 export const mineAndYours: Scenario = {
   id: 'replication/mine-and-yours',
@@ -41,7 +41,7 @@ export const mineAndYours: Scenario = {
   beats: [
     {
       at: (story) => {
-        const request = asked(story, 'x7')
+        const request = requestOf(story, 'x7')
         return request === null ? null : withFields(request, { delayUs: Number(story.settings.applyDelayUs) })
       },
       say: '{node} writes {key}={value} to {server}. The replicas apply each write {delayUs:ms} later.',
@@ -68,7 +68,7 @@ export const mineAndYours: Scenario = {
   ],
   predict: {
     at: (story) =>
-      mine(story) !== null && operation(story, 'c1', 0)?.outcome === 'ok' ? asked(story, 'yours') : null,
+      writersRead(story) !== null && operation(story, 'c1', 0)?.outcome === 'ok' ? requestOf(story, 'yours') : null,
     question: 'x=7 was acknowledged to c1. Now c2 reads x at {server}. What does it get?',
     options: [
       {
@@ -89,10 +89,10 @@ export const mineAndYours: Scenario = {
     say: 'The same lag, with all reads at the primary',
     change: { settings: { reads: 'primary' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Both clients read the latest value, 7, but the primary now handles every read',
-        holds: (story) => mine(story)?.result === 7 && operation(story, 'c2', 1)?.result === 7,
+        holds: (story) => writersRead(story)?.result === 7 && operation(story, 'c2', 1)?.result === 7,
       },
     ],
     tradeoff: {
@@ -117,8 +117,8 @@ export const mineAndYours: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 reads its own 7', holds: (story) => mine(story)?.result === 7 },
+    guaranteesHold,
+    { text: 'c1 reads its own 7', holds: (story) => writersRead(story)?.result === 7 },
     {
       text: 'c2 reads 5, after x=7 was acknowledged',
       holds: (story) => operation(story, 'c2', 1)?.result === 5 && story.count('staleRead') === 1,

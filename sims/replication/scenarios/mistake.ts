@@ -1,8 +1,8 @@
 // Lesson: replicas are not backups. An accidental deletion of all data is replicated immediately, like any other write.
 
-import { count, MS, nodeNamed, operation, promisesHold, read, tell, write } from '../../../src/kit/index.ts'
+import { count, MS, nodeNamed, operation, guaranteesHold, read, tell, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, shownAt, topology, valueAt } from './cluster.ts'
+import { requestOf, appliedValueAt, topology, valueAt } from './cluster.ts'
 
 const WIPE_US = 500 * MS
 const RESTORE_US = 1_000 * MS
@@ -49,7 +49,7 @@ export const mistake: Scenario = {
       at: (story) => story.first('taken', ({ fields }) => fields.op === 'snapshot'),
       say: 'c1 takes a backup, a point-in-time copy that later writes do not change.',
     },
-    { at: (story) => asked(story, 'wipe'), say: '{node} accidentally deletes everything.' },
+    { at: (story) => requestOf(story, 'wipe'), say: '{node} accidentally deletes everything.' },
     {
       at: (story) => story.first('applied', ({ node, fields }) => node === 'n3' && fields.op === 'wipe'),
       say: 'The deletion is replicated like any other write. {node} has applied it too.',
@@ -61,22 +61,22 @@ export const mistake: Scenario = {
           'foundNothing',
           ({ row }) =>
             story.settings.applyDelayUs === 0 &&
-            ['n1', 'n2', 'n3'].every((id) => shownAt(story, id, row, 'x') === null),
+            ['n1', 'n2', 'n3'].every((id) => appliedValueAt(story, id, row, 'x') === null),
         ),
       say: 'The data is now gone from all three replicas.',
     },
-    { at: (story) => asked(story, 'restore'), say: '{node} restores the backup.' },
+    { at: (story) => requestOf(story, 'restore'), say: '{node} restores the backup.' },
     {
       at: (story) =>
         story.last(
           'foundNothing',
-          ({ row, fields }) => fields.key === 'y' && shownAt(story, 'n1', row, 'x') === 1,
+          ({ row, fields }) => fields.key === 'y' && appliedValueAt(story, 'n1', row, 'x') === 1,
         ),
       say: 'x is back. y was written after the backup and is lost.',
     },
   ],
   predict: {
-    at: (story) => asked(story, 'wipe'),
+    at: (story) => requestOf(story, 'wipe'),
     question: 'Everything is deleted at the primary. What does a replica hold 300 ms later?',
     options: [
       {
@@ -100,7 +100,7 @@ export const mistake: Scenario = {
     say: 'The same mistake, with replicas that apply every write two seconds late',
     change: { settings: { applyDelayUs: 2_000 * MS }, without: ['restore', 'again', 'gap'] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Only the primary has applied the deletion, so an operator has two seconds to stop the replicas',
         holds: (story) =>
@@ -131,7 +131,7 @@ export const mistake: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'No replica has x before the snapshot is back',
       holds: (story) => readBeforeRestore(story)?.result === null,

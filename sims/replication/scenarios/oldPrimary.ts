@@ -1,9 +1,9 @@
 // Lesson: a primary is paused, replaced, and resumes unaware of the failover. Its expired lease and the fencing of the
 // other replicas stop it, without any notification.
 
-import { breaks, clientRows, MS, operation, promisesHold, write } from '../../../src/kit/index.ts'
+import { breaks, clientRows, MS, operation, guaranteesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isPrimary, onPrimary, told, topology, valueAt } from './cluster.ts'
+import { requestOf, isPrimary, onPrimary, completionWithValue, topology, valueAt } from './cluster.ts'
 
 const PAUSE_US = 300 * MS
 const RESUME_US = 900 * MS
@@ -67,12 +67,12 @@ export const oldPrimary: Scenario = {
       say: 'Once n1’s lease has expired, {node} becomes the primary.',
     },
     {
-      at: (story) => told(story, 'c2', 7),
+      at: (story) => completionWithValue(story, 'c2', 7),
       say: '{server} writes {key}={value} for {node}.',
     },
     {
       at: (story) => {
-        const request = asked(story, 'x9')
+        const request = requestOf(story, 'x9')
         return request !== null && request.fields.server === 'n1' && story.node('n1', request.row).paused
           ? request
           : null
@@ -139,7 +139,7 @@ export const oldPrimary: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'n1 answers nobody after the pause', holds: (story) => answerOfN1(story) === null },
     {
       text: 'Both writes are acknowledged, and in the end all hold x=9',

@@ -8,12 +8,12 @@ import {
   cut,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onPrimary, shownAt, told, topology } from './cluster.ts'
+import { requestOf, onPrimary, appliedValueAt, completionWithValue, topology } from './cluster.ts'
 
 const CUT_US = 300 * MS
 
@@ -21,13 +21,13 @@ const lateRead = (story: Story) => operation(story, 'c1', 1)
 
 /** Whether c1 sends its read after x=7 was acknowledged, while the old primary n1 still has x=5. */
 function isReplaced(story: Story): boolean {
-  const request = asked(story, 'read')
-  const written = told(story, 'c2', 7)
+  const request = requestOf(story, 'read')
+  const written = completionWithValue(story, 'c2', 7)
   return (
     request !== null &&
     written !== null &&
     written.row < request.row &&
-    shownAt(story, 'n1', request.row, 'x') === 5
+    appliedValueAt(story, 'n1', request.row, 'x') === 5
   )
 }
 
@@ -70,7 +70,7 @@ export const partialCut: Scenario = {
       at: (story) => story.first('activated', ({ node }) => node !== 'n1', CUT_US),
       say: 'To the failover manager, this looks like a crash. It waits for the lease to expire and promotes {node}.',
     },
-    { at: (story) => told(story, 'c2', 7), say: '{server} writes {key}={value} for {node}.' },
+    { at: (story) => completionWithValue(story, 'c2', 7), say: '{server} writes {key}={value} for {node}.' },
     {
       at: (story) => story.first('refused', ({ node, fields }) => node === 'n1' && fields.client === 'c1'),
       say: '{client} can still reach {node}, but {node} rejects its read.',
@@ -85,7 +85,7 @@ export const partialCut: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isReplaced(story) ? asked(story, 'read') : null),
+    at: (story) => (isReplaced(story) ? requestOf(story, 'read') : null),
     question:
       'n1 can reach every node except the failover manager. The new primary has x=7. What happens when c1 reads from n1?',
     options: [
@@ -118,7 +118,7 @@ export const partialCut: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'n2 or n3 is promoted', holds: (story) => story.first('promotes', undefined, CUT_US) !== null },
     { text: 'c1 reads 7 in the end', holds: (story) => lateRead(story)?.result === 7 },
   ],

@@ -8,12 +8,12 @@ import {
   isWaiting,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { has, shownAt, told, topology } from './cluster.ts'
+import { hasLoggedWrite, appliedValueAt, completionWithValue, topology } from './cluster.ts'
 
 const CUT_US = 300 * MS
 const HEAL_US = 1_300 * MS
@@ -22,7 +22,7 @@ const strong = (story: Story) => operation(story, 'c1', 0)
 const eventual = (story: Story) => operation(story, 'c2', 0)
 
 /** Whether both reads are pending when the second one is sent. */
-function isAskedTwice(story: Story): boolean {
+function areBothReadsPending(story: Story): boolean {
   const row = story.intervention('eventual')
   return row !== null && isWaiting(strong(story), row) && isWaiting(eventual(story), row)
 }
@@ -60,7 +60,7 @@ export const perOperation: Scenario = {
     {
       at: (story) => {
         const row = story.intervention('cut')
-        return row !== null && shownAt(story, 'n3', row, 'x') === 5 ? row : null
+        return row !== null && appliedValueAt(story, 'n3', row, 'x') === 5 ? row : null
       },
       say: 'A network partition cuts off n3, c1 and c2. On n3, x is 5.',
     },
@@ -69,13 +69,13 @@ export const perOperation: Scenario = {
         story.first(
           'completed',
           ({ node, atUs, row, fields }) =>
-            node === 'c3' && fields.value === 7 && atUs < HEAL_US && !has(story, 'n3', row, 'x', 7),
+            node === 'c3' && fields.value === 7 && atUs < HEAL_US && !hasLoggedWrite(story, 'n3', row, 'x', 7),
           CUT_US,
         ),
       say: 'On the other side {server} writes {key}={value} for {node}. The value on n3 is stale now.',
     },
     {
-      at: (story) => (isAskedTwice(story) ? story.intervention('eventual') : null),
+      at: (story) => (areBothReadsPending(story) ? story.intervention('eventual') : null),
       say: 'c1 sends n3 a strongly consistent read, and c2 an eventually consistent one.',
     },
     {
@@ -92,12 +92,12 @@ export const perOperation: Scenario = {
       say: 'The partition heals. c1 is still waiting.',
     },
     {
-      at: (story) => (eventual(story)?.result === 5 ? told(story, 'c1', 7, HEAL_US) : null),
+      at: (story) => (eventual(story)?.result === 5 ? completionWithValue(story, 'c1', 7, HEAL_US) : null),
       say: '{node} finally reads the latest value, {key}={value}. Each request made its own choice between consistency and availability.',
     },
   ],
   predict: {
-    at: (story) => (isAskedTwice(story) ? story.intervention('eventual') : null),
+    at: (story) => (areBothReadsPending(story) ? story.intervention('eventual') : null),
     question: 'Both clients read from n3. Which gets a value before the partition heals?',
     options: [
       {
@@ -121,7 +121,7 @@ export const perOperation: Scenario = {
         : null,
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'c2 reads 5 while the cut stands, and that is stale',
       holds: (story) =>

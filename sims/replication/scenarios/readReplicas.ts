@@ -9,16 +9,16 @@ const SHIFT_US = 800 * MS
 const END_US = 1_400 * MS
 
 /** The number of operations that succeeded in [fromUs, untilUs). */
-function answered(story: Story, fromUs: number, untilUs: number): number {
+function countSucceeded(story: Story, fromUs: number, untilUs: number): number {
   return story.history.filter(
     ({ outcome, completedUs }) =>
       outcome === 'ok' && completedUs !== null && completedUs >= fromUs && completedUs < untilUs,
   ).length
 }
 
-const reading = (story: Story) => answered(story, BEGIN_US, SHIFT_US)
-const isAsManyWrites = (story: Story) => {
-  const writing = answered(story, SHIFT_US, END_US)
+const readPhaseCount = (story: Story) => countSucceeded(story, BEGIN_US, SHIFT_US)
+const isWriteThroughputInRange = (story: Story) => {
+  const writing = countSucceeded(story, SHIFT_US, END_US)
   return writing >= 35 && writing <= 48
 }
 
@@ -69,21 +69,21 @@ export const readReplicas: Scenario = {
     {
       at: (story) => {
         const row = story.intervention('shift')
-        return row === null ? null : withFields({ row }, { count: reading(story) })
+        return row === null ? null : withFields({ row }, { count: readPhaseCount(story) })
       },
       say: '{count} requests completed in 600 ms. Now the workload shifts to 90% writes.',
     },
     {
       at: (story) => {
-        const count = answered(story, SHIFT_US, END_US)
-        return count * 2 < reading(story) ? withFields({ row: story.at(END_US) }, { count }) : null
+        const count = countSucceeded(story, SHIFT_US, END_US)
+        return count * 2 < readPhaseCount(story) ? withFields({ row: story.at(END_US) }, { count }) : null
       },
       say: 'Only {count} requests completed in the next 600 ms, because every write goes through the primary.',
     },
   ],
   predict: {
     at: (story) =>
-      answered(story, SHIFT_US, END_US) * 2 < reading(story) ? story.intervention('shift') : null,
+      countSucceeded(story, SHIFT_US, END_US) * 2 < readPhaseCount(story) ? story.intervention('shift') : null,
     question: 'With three replicas instead of one, how many writes can the store handle?',
     options: [
       {
@@ -107,7 +107,7 @@ export const readReplicas: Scenario = {
     claims: [
       {
         text: 'Only the read-heavy phase was slower: write throughput is about the same as with read replicas',
-        holds: (story) => reading(story) < 80 && isAsManyWrites(story),
+        holds: (story) => readPhaseCount(story) < 80 && isWriteThroughputInRange(story),
       },
       { text: 'No read was stale', holds: (story) => story.count('staleRead') === 0 },
     ],
@@ -118,9 +118,9 @@ export const readReplicas: Scenario = {
         { name: 'Primary reads', chooseWhen: 'Reads must be current, and one server can handle the load.' },
       ],
       rows: [
-        { measure: (story) => count('Requests completed at 90% reads', reading(story)), better: 'higher' },
+        { measure: (story) => count('Requests completed at 90% reads', readPhaseCount(story)), better: 'higher' },
         {
-          measure: (story) => count('Requests completed at 90% writes', answered(story, SHIFT_US, END_US)),
+          measure: (story) => count('Requests completed at 90% writes', countSucceeded(story, SHIFT_US, END_US)),
           better: 'neither',
         },
         clientRows.staleReads,
@@ -130,11 +130,11 @@ export const readReplicas: Scenario = {
   claims: [
     {
       text: 'More than 90 operations are answered while most are reads',
-      holds: (story) => reading(story) > 90,
+      holds: (story) => readPhaseCount(story) > 90,
     },
     {
       text: 'Between 35 and 48 are answered while most are writes',
-      holds: (story) => isAsManyWrites(story),
+      holds: (story) => isWriteThroughputInRange(story),
     },
     { text: 'Some reads are stale', holds: (story) => story.count('staleRead') > 0 },
   ],

@@ -5,14 +5,14 @@ import {
   clientRows,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, told, topology } from './cluster.ts'
+import { requestOf, completionWithValue, topology } from './cluster.ts'
 
 const LAG_US = 800 * MS
 
@@ -42,16 +42,16 @@ export const readYourWrites: Scenario = {
   opensAt: (story) => story.intervention('post'),
   press: { label: 'Post a comment', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'post'), say: '{node} posts a comment at {server}.' },
+    { at: (story) => requestOf(story, 'post'), say: '{node} posts a comment at {server}.' },
     {
       at: (story) => {
-        const done = told(story, 'c1', 'hello')
+        const done = completionWithValue(story, 'c1', 'hello')
         const delayUs = Number(story.settings.applyDelayUs)
         return done === null || delayUs === 0 ? null : withFields(done, { delayUs })
       },
       say: '{server} acknowledges the write. The replicas apply it {delayUs:ms} later, which is called replication lag.',
     },
-    { at: (story) => asked(story, 'reload'), say: '{node} reloads the page. This read goes to {server}.' },
+    { at: (story) => requestOf(story, 'reload'), say: '{node} reloads the page. This read goes to {server}.' },
     {
       at: (story) => (operation(story, 'c1', 0)?.outcome === 'ok' ? story.first('foundNothing') : null),
       say: '{server} has not applied the comment yet. This store does not guarantee read-your-writes consistency.',
@@ -65,7 +65,7 @@ export const readYourWrites: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (operation(story, 'c1', 0)?.outcome === 'ok' ? asked(story, 'reload') : null),
+    at: (story) => (operation(story, 'c1', 0)?.outcome === 'ok' ? requestOf(story, 'reload') : null),
     question: 'The comment was acknowledged. What does c1 see when it reads from {server}?',
     options: [
       {
@@ -87,7 +87,7 @@ export const readYourWrites: Scenario = {
     say: 'The same lag, but c1 sends a session token with the position of its last write',
     change: { settings: { session: 'token' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'The replica holds the read until it catches up, so c1 sees its comment',
         holds: (story) => reload(story)?.result === 'hello',
@@ -104,7 +104,7 @@ export const readYourWrites: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 does not find its own comment', holds: (story) => reload(story)?.result === null },
     { text: 'It is answered at once', holds: (story) => waitUs(story) < 40 * MS },
     {

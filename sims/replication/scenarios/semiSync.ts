@@ -7,20 +7,20 @@ import {
   crash,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   tell,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, has, nothingLost, onPrimary, told, topology } from './cluster.ts'
+import { requestOf, hasLoggedWrite, nothingLost, onPrimary, completionWithValue, topology } from './cluster.ts'
 
 const CRASH_US = 400 * MS
 
 /** Whether n3 is promoted without x=7, which n2 has. */
 function isLaggard(story: Story): boolean {
   const row = story.intervention('promote')
-  return row !== null && has(story, 'n2', row, 'x', 7) && !has(story, 'n3', row, 'x', 7)
+  return row !== null && hasLoggedWrite(story, 'n2', row, 'x', 7) && !hasLoggedWrite(story, 'n3', row, 'x', 7)
 }
 
 export const semiSync: Scenario = {
@@ -54,7 +54,7 @@ export const semiSync: Scenario = {
   press: { label: 'Write x=7', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'x7'),
+      at: (story) => requestOf(story, 'x7'),
       say: '{node} asks {server} to write {key}={value}. Messages from n1 to n3 take 400 ms now.',
     },
     {
@@ -62,14 +62,14 @@ export const semiSync: Scenario = {
         story.first(
           'committed',
           ({ row, fields }) =>
-            fields.acks === 1 && has(story, 'n2', row, 'x', 7) && !has(story, 'n3', row, 'x', 7),
+            fields.acks === 1 && hasLoggedWrite(story, 'n2', row, 'x', 7) && !hasLoggedWrite(story, 'n3', row, 'x', 7),
           300 * MS,
         ),
       say: 'n2 has the write on disk. Semi-sync needs only one replica, so {node} commits it.',
       show: 'log',
     },
     {
-      at: (story) => ((told(story, 'c1', 7)?.atUs ?? CRASH_US) < CRASH_US ? onPrimary(story, 'crash') : null),
+      at: (story) => ((completionWithValue(story, 'c1', 7)?.atUs ?? CRASH_US) < CRASH_US ? onPrimary(story, 'crash') : null),
       say: 'c1 gets an OK. Then the primary n1 crashes.',
     },
     {
@@ -85,7 +85,7 @@ export const semiSync: Scenario = {
       at: (story) =>
         story.first(
           'dropped',
-          ({ node, row }) => node === 'n2' && has(story, 'n2', row - 1, 'x', 7),
+          ({ node, row }) => node === 'n2' && hasLoggedWrite(story, 'n2', row - 1, 'x', 7),
           CRASH_US,
         ),
       say: '{node} truncates {count:entries} to match the new primary’s log.',
@@ -119,7 +119,7 @@ export const semiSync: Scenario = {
     say: 'The same crash, but the failover manager promotes the most up-to-date replica',
     change: { settings: { failover: 'caughtUp' }, without: ['promote'] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       nothingLost,
       {
         text: 'n2 has the longest log, so it is promoted',
@@ -137,7 +137,7 @@ export const semiSync: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 got an OK', holds: (story) => operation(story, 'c1', 1)?.outcome === 'ok' },
     { text: 'The acknowledged write is lost', holds: (story) => story.count('writeLost') === 1 },
     { text: 'c2 reads 5', holds: (story) => operation(story, 'c2', 0)?.result === 5 },

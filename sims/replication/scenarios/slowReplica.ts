@@ -7,20 +7,20 @@ import {
   isOk,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   type Row,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { asked, has, latenciesUs, slowDisk, told, tookUs, topology } from './cluster.ts'
+import { requestOf, hasLoggedWrite, latenciesUs, slowDisk, completionWithValue, tookUs, topology } from './cluster.ts'
 
 const CRASH_US = 900 * MS
 /** A latency threshold that separates the writes that wait for the slow disk from those that do not. */
 const SLOW_US = 65 * MS
 
-const early = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
+const firstWriteLatenciesUs = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
 
 /** The primary's backups if it waits for all of them, otherwise an empty list. */
 function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
@@ -38,7 +38,7 @@ function waitsForSlow(story: Story): StoryNote<'stored'> | null {
     ({ node, row, fields }) =>
       fields.replica === 'n2' &&
       waitsFor(story, node, row).includes('n3') &&
-      !has(story, 'n3', row - 1, 'x', 2) &&
+      !hasLoggedWrite(story, 'n3', row - 1, 'x', 2) &&
       operation(story, 'c1', 0)?.outcome === 'ok',
     200 * MS,
   )
@@ -69,7 +69,7 @@ export const slowReplica: Scenario = {
   press: { label: 'Send four writes', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'x1'),
+      at: (story) => requestOf(story, 'x1'),
       say: '{node} sends four writes in sequence. n3 has a slow disk: each fsync takes 50 ms.',
     },
     {
@@ -102,7 +102,7 @@ export const slowReplica: Scenario = {
     },
     {
       at: (story) => {
-        const last = told(story, 'c1', 5, CRASH_US)
+        const last = completionWithValue(story, 'c1', 5, CRASH_US)
         const [waited, left] = [
           tookUs(operation(story, 'c1', 4)),
           last === null ? [] : waitsFor(story, 'n1', last.row),
@@ -131,16 +131,16 @@ export const slowReplica: Scenario = {
         feedback: 'n3 is slow, but it still sends heartbeats to the failover manager.',
       },
     ],
-    answer: (story) => ((early(story)[0] ?? 0) > SLOW_US ? 1 : null),
+    answer: (story) => ((firstWriteLatenciesUs(story)[0] ?? 0) > SLOW_US ? 1 : null),
   },
   contrast: {
     say: 'The same slow disk with semi-sync replication: one replica is enough',
     change: { settings: { acks: 'one' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'No write had to wait for the slow disk',
-        holds: (story) => early(story).every((us) => us < SLOW_US),
+        holds: (story) => firstWriteLatenciesUs(story).every((us) => us < SLOW_US),
       },
       {
         text: 'The next write still succeeds, because n2’s acknowledgment is enough',
@@ -169,10 +169,10 @@ export const slowReplica: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Every write waits for the slow disk',
-      holds: (story) => early(story).every((us) => us > SLOW_US),
+      holds: (story) => firstWriteLatenciesUs(story).every((us) => us > SLOW_US),
     },
     {
       text: 'The write after the crash waits until the failover manager has removed n3',

@@ -10,14 +10,14 @@ import {
   isOk,
   MS,
   operation,
-  promisesHold,
+  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { has, labeledTopology, onPrimary, told, tookUs } from './cluster.ts'
+import { hasLoggedWrite, labeledTopology, onPrimary, completionWithValue, tookUs } from './cluster.ts'
 
 const START_US = 190 * MS
 const CRASH_US = 560 * MS
@@ -28,8 +28,8 @@ const LINK = between(['n1'], ['n2'])
  * the write by then.
  */
 function acknowledged(story: Story, value: number, isReplicated: boolean): StoryNote<'completed'> | null {
-  const done = told(story, 'c1', value)
-  if (done?.fields.result !== 'writeDone' || has(story, 'n2', done.row, 'x', value) !== isReplicated)
+  const done = completionWithValue(story, 'c1', value)
+  if (done?.fields.result !== 'writeDone' || hasLoggedWrite(story, 'n2', done.row, 'x', value) !== isReplicated)
     return null
   return withFields(done, {
     tookUs: tookUs(story.history.find((one) => one.completedRow === done.row) ?? null),
@@ -86,7 +86,7 @@ export const syncVsAsync: Scenario = {
     {
       at: (story) =>
         acknowledged(story, 1, false) &&
-        story.first('appended', ({ node, row }) => node === 'n2' && has(story, 'n2', row, 'x', 1)),
+        story.first('appended', ({ node, row }) => node === 'n2' && hasLoggedWrite(story, 'n2', row, 'x', 1)),
       say: 'The copy reaches n2 a moment later. This delay is replication lag.',
     },
     {
@@ -143,7 +143,7 @@ export const syncVsAsync: Scenario = {
     say: 'The same failures with sync replication: n1 waits for n2 before it replies',
     change: { settings: { acks: 'all' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Alice reads x=2. She waited longer, but no acknowledged write was lost',
         holds: (story) => finalRead(story)?.result === 2 && story.count('writeLost') === 0,
@@ -172,7 +172,7 @@ export const syncVsAsync: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'x=2 is acknowledged and then lost',
       holds: (story) =>

@@ -1,7 +1,7 @@
 // Lesson: CAP availability is not uptime. Three of four clients are barely affected, but the system is not
 // CAP-available because a live replica rejects requests.
 
-import { between, cut, MS, promisesHold } from '../../../src/kit/index.ts'
+import { between, cut, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { isRefused, topology } from './cluster.ts'
 
@@ -10,15 +10,15 @@ const CUT_US = 400 * MS
 const SETTLED_US = 800 * MS
 const REST = ['n1', 'n2', 'm', 'c2', 'c3', 'c4']
 
-function asked(story: Story, isC1: boolean) {
+function finishedOperations(story: Story, isC1: boolean) {
   return story.history.filter(
     ({ client, invokedUs, outcome }) =>
       (client === 'c1') === isC1 && invokedUs > SETTLED_US && outcome !== 'pending',
   )
 }
 
-function shareAnswered(story: Story, isC1: boolean): number {
-  const all = asked(story, isC1)
+function successRatio(story: Story, isC1: boolean): number {
+  const all = finishedOperations(story, isC1)
   return all.filter(({ outcome }) => outcome === 'ok').length / Math.max(1, all.length)
 }
 
@@ -30,7 +30,7 @@ function isServed(story: Story): boolean {
 }
 
 function isMostlyServed(story: Story): boolean {
-  return shareAnswered(story, false) === 1 && refusal(story) !== null
+  return successRatio(story, false) === 1 && refusal(story) !== null
 }
 
 function refusal(story: Story): StoryNote<'refused'> | null {
@@ -97,14 +97,14 @@ export const uptime: Scenario = {
     answer: (story) => (isMostlyServed(story) ? 1 : null),
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Once the failover manager has removed n3, all requests of the other three clients are answered',
-      holds: (story) => shareAnswered(story, false) === 1,
+      holds: (story) => successRatio(story, false) === 1,
     },
     {
       text: 'c1 is answered nothing',
-      holds: (story) => asked(story, true).length > 0 && shareAnswered(story, true) === 0,
+      holds: (story) => finishedOperations(story, true).length > 0 && successRatio(story, true) === 0,
     },
   ],
 }

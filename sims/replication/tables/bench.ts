@@ -3,10 +3,10 @@
 import {
   type AnyProcess,
   createWorld,
-  evenNetwork,
+  uniformNetwork,
   type Intervention,
   type Settings,
-  steadyDisk,
+  constantLatencyDisk,
   type World,
 } from '../../../src/kit/index.ts'
 import { master } from '../protocol/master.ts'
@@ -34,8 +34,8 @@ export function benchWorld({ seed, replicas, clients, client, settings, interven
     ],
     settings: { ...defaults, ...settings },
     broken: [],
-    network: evenNetwork,
-    disk: steadyDisk,
+    network: uniformNetwork,
+    disk: constantLatencyDisk,
     observer: null,
     interventions,
   })

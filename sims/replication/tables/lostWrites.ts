@@ -26,7 +26,7 @@ interface Memory {
 }
 
 /** An open-loop client: sends writes at random times, however many are pending. Each write uses its own session. */
-const restlessClient: Process<object, Memory, ReplicationMessage> = {
+const openLoopClient: Process<object, Memory, ReplicationMessage> = {
   name: 'client',
   format: () => ({}),
   boot(_disk, ctx) {
@@ -52,12 +52,12 @@ function pauseUs(ctx: Ctx<object, ReplicationMessage>): number {
 }
 
 /** Runs until another replica is primary, and returns the number of acknowledged writes that it lacks. */
-function lostIn(seed: string): number {
+function countLostWrites(seed: string): number {
   const world = benchWorld({
     seed,
     replicas: 3,
     clients: 1,
-    client: restlessClient,
+    client: openLoopClient,
     settings: { acks: 'none', shipDelayUs: LAG_US, latencyMinUs: 1_000, latencyMaxUs: 1_000, diskSyncUs: 1 },
     interventions: [{ id: 'crash', atUs: CRASH_US, do: { kind: 'crash', node: 'n1' } }],
   })
@@ -76,7 +76,7 @@ function nextPrimary({ nodes }: World): { readonly disk: Disk } | null {
 
 function rows(effort: 'short' | 'full'): readonly TableRow[] {
   const trials = effort === 'full' ? 2000 : 200
-  const lost = Array.from({ length: trials }, (_, i) => lostIn(String(i + 1)))
+  const lost = Array.from({ length: trials }, (_, i) => countLostWrites(String(i + 1)))
   const mean = lost.reduce((sum, n) => sum + n, 0) / trials
   const variance = lost.reduce((sum, n) => sum + (n - mean) * (n - mean), 0) / (trials - 1)
   const expected = (RATE * LAG_US) / 1_000_000

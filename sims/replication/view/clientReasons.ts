@@ -1,10 +1,10 @@
 // Explains why a client's request was stale, refused or unanswered. Each sentence names the request.
 
 import {
-  counted,
+  pluralize,
   describeStaleRead,
-  haltOf,
-  isApart,
+  haltText,
+  isDisconnected,
   milliseconds,
   type Operation,
   recentWrongAnswers,
@@ -73,7 +73,7 @@ function explainFailure(id: string, view: PictureView): string | null {
   const end = `${id} gave up on the ${nameRequest(failed)} ${describeTime({ atUs: failed.completedUs! })}`
   if (failed.result === REFUSED) return `${end}: a node without a lease refused it, and no other served it`
   return failed.level === 'eventual'
-    ? `${end}: ${counted(view.settings.clientRetries + 1, 'attempt')} timed out`
+    ? `${end}: ${pluralize(view.settings.clientRetries + 1, 'attempt')} timed out`
     : null
 }
 
@@ -83,7 +83,7 @@ function explainUnresponsiveReplica({ id, memory }: Client, view: PictureView): 
   if (level !== 'eventual' && server === view.truth.chief) return null
   const request = level === 'eventual' ? 'local read' : nameRequest(view.history[operation]!)
   const isSlow = view.faults.some(({ command }) => command.kind === 'slow' && command.node === server)
-  const trouble = haltOf(view, server) ?? (isApart(view, id, server) ? 'is cut off' : isSlow && 'is slow')
+  const trouble = haltText(view, server) ?? (isDisconnected(view, id, server) ? 'is cut off' : isSlow && 'is slow')
   return trouble
     ? `${id}’s ${request} went to ${server}, which ${trouble}. A client tries the next node only after a ${describeTimeout(view)}`
     : null
@@ -92,9 +92,9 @@ function explainUnresponsiveReplica({ id, memory }: Client, view: PictureView): 
 function explainWrongServer({ id, memory }: Client, view: PictureView): string | null {
   if (!memory?.task || memory.level !== 'strong' || view.settings.protocol === 'chain') return null
   const { chief, promotedUs } = view.truth
-  if (chief !== '' && isApart(view, id, chief))
+  if (chief !== '' && isDisconnected(view, id, chief))
     return `Only the primary can serve this request, and ${id} is cut off from ${chief}`
-  return promotedUs >= 0 && memory.server !== chief && haltOf(view, memory.server) !== null
+  return promotedUs >= 0 && memory.server !== chief && haltText(view, memory.server) !== null
     ? `Clients are not told about a failover, so ${id} tries ${memory.server} until that attempt times out`
     : null
 }

@@ -2,20 +2,20 @@
 // sides of a partition accepted writes.
 
 import { agreementOn, type Copy, type Hue, hueOf, type KeyPicture } from '../../../src/kit/index.ts'
-import { seenAt } from '../protocol/apply.ts'
+import { localValueOf } from '../protocol/apply.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { isSiblings, shown } from '../protocol/machine.ts'
+import { isSiblings, displayValue } from '../protocol/machine.ts'
 import type { LiveReplica, Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
-export function keysShown({ truth }: PictureView, replicas: readonly Replica[]): readonly KeyPicture[] {
+export function keyPictures({ truth }: PictureView, replicas: readonly Replica[]): readonly KeyPicture[] {
   const live = replicas.filter((each): each is LiveReplica => each.memory !== null)
   // Hues denote epochs in these pictures, so values use only hues that no current epoch has.
   const epochs = [...new Set(live.map(({ disk }) => hueOf(disk.epoch)))]
-  return Object.keys(truth.versions).map((key) => keyShown(key, live, epochs))
+  return Object.keys(truth.versions).map((key) => keyPicture(key, live, epochs))
 }
 
-function keyShown(key: string, live: readonly LiveReplica[], epochs: readonly Hue[]): KeyPicture {
+function keyPicture(key: string, live: readonly LiveReplica[], epochs: readonly Hue[]): KeyPicture {
   const copies = live.map((each) => copyAt(each, key))
   const seen = new Map(live.map((each) => [each.id, writesSeen(each, key)]))
   const lacks = (one: Copy, other: Copy) =>
@@ -26,7 +26,7 @@ function keyShown(key: string, live: readonly LiveReplica[], epochs: readonly Hu
 }
 
 function copyAt(replica: LiveReplica, key: string): Copy {
-  const { value, version } = seenAt(replica, key)
+  const { value, version } = localValueOf(replica, key)
   return {
     node: replica.id,
     name: version,
@@ -35,9 +35,9 @@ function copyAt(replica: LiveReplica, key: string): Copy {
   }
 }
 
-export function valueText(value: Parameters<typeof shown>[0]): string {
+export function valueText(value: Parameters<typeof displayValue>[0]): string {
   if (value === null) return '\u2013'
-  return isSiblings(value) ? value.either.map((one) => String(shown(one))).join('|') : String(shown(value))
+  return isSiblings(value) ? value.either.map((one) => String(displayValue(one))).join('|') : String(displayValue(value))
 }
 
 /** The sum of the numbers in a write id such as "c1#3". */
@@ -48,11 +48,11 @@ function toneOf(id: string): number {
 /** The ids of all writes that contributed to the key's value on this replica. */
 function writesSeen({ disk, memory }: LiveReplica, key: string): ReadonlySet<string> {
   const followed = disk.log.slice(0, memory.machine.applied)
-  const log = followed.filter((entry) => entry.key === key || WHOLE.includes(entry.op))
+  const log = followed.filter((entry) => entry.key === key || ALL_KEYS_OPS.includes(entry.op))
   const alone = disk.alone.filter((write) => write.key === key)
   const ids = log.flatMap((entry) => [idOf(entry), ...(entry.takes ?? []), ...(entry.drops ?? [])])
   return new Set([...ids, ...alone.map(idOf)])
 }
 
 /** Operations that affect all keys. */
-const WHOLE: readonly Entry['op'][] = ['wipe', 'restore']
+const ALL_KEYS_OPS: readonly Entry['op'][] = ['wipe', 'restore']

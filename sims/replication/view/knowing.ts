@@ -1,11 +1,11 @@
 // The "See as one node" view: the node's own card, without the observer's verdicts.
 
-import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { ReplicationSystem } from '../system.ts'
 import { drawManager } from './managerCard.ts'
 import { drawReplica } from './replicaCard.ts'
 
-export const knowing: Knowing<ReplicationSystem> = {
+export const knowing: LocalViewRenderer<ReplicationSystem> = {
   self(past) {
     const { self } = past
     if (self.process === 'replica') return drawReplica(self, past, null)

@@ -5,9 +5,9 @@
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { shown } from '../protocol/machine.ts'
-import type { AloneWrite, Disk } from '../protocol/state.ts'
-import { chiefOf, type LiveReplica, type Replica } from '../replicas.ts'
+import { displayValue } from '../protocol/machine.ts'
+import type { IsolatedWrite, Disk } from '../protocol/state.ts'
+import { activePrimaryOf, type LiveReplica, type Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
 /** Earlier entries are hidden and shown only as a count. */
@@ -18,8 +18,8 @@ export function logTable(view: PictureView, replicas: readonly Replica[]): Table
   const lengths = replicas.map(({ disk }) => disk.log.length + disk.alone.length)
   const longest = Math.max(0, removed.from - 1 + removed.entries.length, ...lengths)
   const hidden = Math.max(0, longest - MAX_COLUMNS)
-  const told = lastTold(view.truth, replicas)
-  const chief = chiefOf(replicas)
+  const told = lastSeenIndex(view.truth, replicas)
+  const chief = activePrimaryOf(replicas)
   return {
     title: 'log',
     endTitle: 'applied',
@@ -34,7 +34,7 @@ export function logTable(view: PictureView, replicas: readonly Replica[]): Table
 }
 
 /** The highest index, in any log, of a write that a client has seen. */
-function lastTold(truth: Truth, replicas: readonly Replica[]): number {
+function lastSeenIndex(truth: Truth, replicas: readonly Replica[]): number {
   const isTold = (entry: Entry) => (truth.writes[idOf(entry)]?.toldUs ?? -1) >= 0
   return Math.max(0, ...replicas.map(({ disk }) => disk.log.findLastIndex(isTold) + 1))
 }
@@ -85,12 +85,12 @@ function cell(
   const entry = disk.log[index - 1]
   const struck = removed.entries[index - removed.from]
   if (entry === undefined) {
-    if (struck !== undefined && index >= removed.from) return { ...ofEntry(struck), state: 'overwritten' }
+    if (struck !== undefined && index >= removed.from) return { ...entryCell(struck), state: 'overwritten' }
     const alone = disk.alone[index - disk.log.length - 1]
-    return alone === undefined ? null : ofAlone(alone, index - disk.log.length <= (syncedLengths.alone ?? 0))
+    return alone === undefined ? null : isolatedWriteCell(alone, index - disk.log.length <= (syncedLengths.alone ?? 0))
   }
   return {
-    ...ofEntry(entry),
+    ...entryCell(entry),
     state: memory !== null && index <= memory.commitIndex ? 'committed' : 'appended',
     isApplied: memory !== null && index <= memory.machine.applied,
     isOnDisk: index <= (syncedLengths.log ?? 0),
@@ -98,7 +98,7 @@ function cell(
   }
 }
 
-function ofEntry(entry: Entry): CellPicture {
+function entryCell(entry: Entry): CellPicture {
   return {
     tag: String(entry.epoch),
     text: entryText(entry),
@@ -110,7 +110,7 @@ function ofEntry(entry: Entry): CellPicture {
   }
 }
 
-function ofAlone(write: AloneWrite, isOnDisk: boolean): CellPicture {
+function isolatedWriteCell(write: IsolatedWrite, isOnDisk: boolean): CellPicture {
   const text = entryText(write)
   return { tag: '!', text, hue: null, state: 'committed', isApplied: true, isOnDisk, isMatched: false }
 }
@@ -128,12 +128,12 @@ export function shortEntryText(entry: Pick<Entry, 'op' | 'key' | 'value'>): stri
   const text = entryText(entry)
   if (text.length <= MAX_SHORT_LENGTH) return text
   return entry.op === 'append'
-    ? `+${shown(entry.value)}`
-    : (SHORT_NAMES[entry.op] ?? String(shown(entry.value)))
+    ? `+${displayValue(entry.value)}`
+    : (SHORT_NAMES[entry.op] ?? String(displayValue(entry.value)))
 }
 
 export function entryText({ op, key, value }: Pick<Entry, 'op' | 'key' | 'value'>): string {
   if (op === 'wipe') return 'delete all'
   if (op === 'snapshot' || op === 'restore') return op
-  return op === 'append' ? `${key}+=${shown(value)}` : `${key}=${shown(value)}`
+  return op === 'append' ? `${key}+=${displayValue(value)}` : `${key}=${displayValue(value)}`
 }

@@ -6,12 +6,12 @@ import {
   hueOf,
   type NodeId,
   type NodePart,
-  PLAIN,
+  PLAIN_NODE,
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { answersNeeded, canKeepPrimary, countAnswers } from '../protocol/failover.ts'
-import { type Change, cautious, currentOf, type MasterMemory } from '../protocol/master.ts'
+import { fenceRepliesNeeded, canKeepPrimary, countFenceReplies } from '../protocol/failover.ts'
+import { type Change, withDriftMargin, currentOf, type MasterMemory } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { PictureView } from '../system.ts'
 
@@ -28,10 +28,10 @@ export function drawManager(node: Manager, view: Settings): DrawnNode {
   const current = (memory?.change && disk.base) || currentOf(disk)
   const isChain = view.settings.protocol === 'chain'
   const live = memory === null ? null : (node as LiveManager)
-  const silent = live === null || current === null ? [] : silentIn(live, cautious(current.leaseUs))
+  const silent = live === null || current === null ? [] : silentIn(live, withDriftMargin(current.leaseUs))
   const toItems = (ids: readonly NodeId[]) => ids.map((text) => ({ text }))
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'coordinator',
     letter: 'F',
     role: 'failover manager',
@@ -65,7 +65,7 @@ function drawTimer(node: Manager, current: Configuration | null, view: Settings)
   const late = silentIn(node as LiveManager, lateAfterUs(view))
   const watched = current.members.find((id) => late.includes(id)) ?? current.members[0]!
   const setUs = view.nowUs - clock.monotonicUs + memory.heardUs[watched]!
-  return timerPart(`${watched} timeout`, { setUs, dueUs: setUs + cautious(current.leaseUs) })
+  return timerPart(`${watched} timeout`, { setUs, dueUs: setUs + withDriftMargin(current.leaseUs) })
 }
 
 function describeStatus(node: LiveManager, current: Configuration | null, view: Settings): string | null {
@@ -88,7 +88,7 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
   if (base === null)
     return unfenced.length > 0 ? `waits for ${nameSome(unfenced)} to answer` : 'chooses a primary'
   const { failover } = view.settings
-  const [answered, needed] = [countAnswers(base, fenced), failover === 'fastest' ? 1 : answersNeeded(base)]
+  const [answered, needed] = [countFenceReplies(base, fenced), failover === 'fastest' ? 1 : fenceRepliesNeeded(base)]
   if (answered < needed && !canKeepPrimary(base, fenced))
     return `fence: ${answered} of ${base.members.length} replied, needs ${needed}`
   const leased = unfenced.filter((id) => memory.leaseUntilUs[id]! >= clock.monotonicUs)

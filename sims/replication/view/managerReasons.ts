@@ -1,9 +1,9 @@
 // Why the failover manager waits, or why it chose a primary, shown beside its card.
 
-import { haltOf, isApart, isCut, listNodes, milliseconds } from '../../../src/kit/index.ts'
+import { haltText, isDisconnected, isCut, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
-import { answersNeeded, countAnswers, fencedMembers } from '../protocol/failover.ts'
-import { type Change, cautious, currentOf } from '../protocol/master.ts'
+import { fenceRepliesNeeded, countFenceReplies, fencedMembers } from '../protocol/failover.ts'
+import { type Change, withDriftMargin, currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { isLeaseExpired, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
@@ -42,7 +42,7 @@ function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: Pi
   if (clock.monotonicUs - sinceUs < 2 * heartbeatUs) return null
   const diskLoss = explainBlockedFailover(view.nodes)
   if (diskLoss !== null || base === null) return diskLoss
-  const [answered, needed] = [countAnswers(base, fenced), failover === 'fastest' ? 1 : answersNeeded(base)]
+  const [answered, needed] = [countFenceReplies(base, fenced), failover === 'fastest' ? 1 : fenceRepliesNeeded(base)]
   const primary = base.members[0]!
   if (answered < needed && fenced[primary] === undefined)
     return needed === 1
@@ -66,7 +66,7 @@ function explainSilence(
   view: PictureView,
 ): string | null {
   const silentFor = (us: number) => silentIn(node, us).filter((id) => members.includes(id))
-  const [late, timeoutUs] = [silentFor(lateAfterUs(view)), cautious(leaseUs)]
+  const [late, timeoutUs] = [silentFor(lateAfterUs(view)), withDriftMargin(leaseUs)]
   if (late.length === 0) return null
   if (late.includes(members[0]!))
     return `${node.id} starts a failover only after ${milliseconds(timeoutUs)} ms without a heartbeat from ${members[0]}`
@@ -78,7 +78,7 @@ function explainSilence(
 
 function explainLostRenewals(id: string, { members }: Configuration, view: PictureView): string | null {
   const primary = members[0]!
-  return isCut(view, id, primary) && !isCut(view, primary, id) && haltOf(view, primary) === null
+  return isCut(view, id, primary) && !isCut(view, primary, id) && haltText(view, primary) === null
     ? `${id}’s lease renewals do not reach ${primary}, but ${primary}’s heartbeats still arrive, so ${id} sees no failure`
     : null
 }
@@ -97,9 +97,9 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
 /** Explains why an impaired primary is not replaced: its heartbeats still arrive. */
 function explainNoFailover(id: string, { members }: Configuration, view: PictureView): string | null {
   const primary = members[0]!
-  if (isApart(view, id, primary) || hasRecentStaleRead(view)) return null
+  if (isDisconnected(view, id, primary) || hasRecentStaleRead(view)) return null
   const peers = view.nodes.filter((node) => node.process === 'replica' && node.id !== primary)
-  const isCutOff = (node: { readonly id: string }) => isApart(view, primary, node.id)
+  const isCutOff = (node: { readonly id: string }) => isDisconnected(view, primary, node.id)
   const isImpaired =
     (peers.length > 0 && peers.every(isCutOff)) ||
     view.nodes.some((node) => node.process === 'client' && isCutOff(node)) ||
@@ -108,7 +108,7 @@ function explainNoFailover(id: string, { members }: Configuration, view: Picture
         ? command.node === primary
         : command.kind === 'loss' || command.kind === 'latency',
     )
-  return isImpaired && haltOf(view, primary) === null
+  return isImpaired && haltText(view, primary) === null
     ? `${primary}’s heartbeats still reach ${id} before the timeout, so ${id} keeps it as the primary`
     : null
 }
@@ -119,7 +119,7 @@ function explainNoFailover(id: string, { members }: Configuration, view: Picture
  */
 function explainRemoval({ members }: Configuration, view: PictureView): string | null {
   const removed = replicasIn(view).find(
-    (node) => !members.includes(node.id) && (haltOf(view, node.id) !== null || isLeaseExpired(node)),
+    (node) => !members.includes(node.id) && (haltText(view, node.id) !== null || isLeaseExpired(node)),
   )
   return removed === undefined ? null : describeRemoval(removed.id, view)
 }

@@ -1,33 +1,33 @@
 // Replication metrics: lost writes, stale reads, latency, availability on each side of a partition, and diverged keys.
 
 import {
-  type Answers,
-  answersTo,
+  type ResponseTimes,
+  responseTimesOf,
   count,
   duration,
   harm,
   type Metric,
-  within,
+  latencyPercentile,
 } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
 import { replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
-import { keysShown } from './keysShown.ts'
+import { keyPictures } from './keysShown.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   const { truth } = view
   const staleReads = truth.wrong.filter(({ word }) => word === 'stale')
   const stale = staleReads.length
   const writes = answersOf(view, false)
-  const apart = keysShown(view, replicasIn(view)).filter(({ isApart }) => isApart).length
+  const apart = keyPictures(view, replicasIn(view)).filter(({ isApart }) => isApart).length
   return [
     harm('stale reads', stale, truth.reads),
     harm('acknowledged writes lost', truth.wrong.length - stale),
-    { ...within('write p50', 0.5, writes), insteadOf: 'slowest write' },
-    within('write p99', 0.99, writes),
+    { ...latencyPercentile('write p50', 0.5, writes), insteadOf: 'slowest write' },
+    latencyPercentile('write p99', 0.99, writes),
     ...sides(truth),
     harm('divergent keys', apart),
-    within('read p50', 0.5, answersOf(view, true)),
+    latencyPercentile('read p50', 0.5, answersOf(view, true)),
     duration(
       'max staleness',
       stale === 0 ? null : Math.max(...staleReads.map(({ behindUs = 0 }) => behindUs)),
@@ -35,8 +35,8 @@ export function metrics(view: PictureView): readonly Metric[] {
   ]
 }
 
-function answersOf({ history, nowUs }: PictureView, isRead: boolean): Answers {
-  return answersTo(
+function answersOf({ history, nowUs }: PictureView, isRead: boolean): ResponseTimes {
+  return responseTimesOf(
     history.filter(({ f }) => (f === 'read') === isRead),
     nowUs,
   )

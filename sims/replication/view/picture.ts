@@ -1,13 +1,13 @@
 // Builds the replication picture: a card for each replica and the failover manager, the clients, and the logs side by
 // side.
 
-import { CLIENT, type DrawnNode, type Operation, told, waiting } from '../../../src/kit/index.ts'
+import { CLIENT, type DrawnNode, type Operation, lastResultCaption, waitingCaption } from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'
-import { shown } from '../protocol/machine.ts'
+import { displayValue } from '../protocol/machine.ts'
 import { replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { explainClient } from './clientReasons.ts'
-import { keysShown } from './keysShown.ts'
+import { keyPictures } from './keysShown.ts'
 import { logTable } from './logTable.ts'
 import { drawManager } from './managerCard.ts'
 import { explainManager } from './managerReasons.ts'
@@ -29,7 +29,7 @@ export function picture(view: PictureView) {
     }),
     table: view.isBrief ? null : logTable(view, replicas),
     charts: [chartOf(replicas, view.before)],
-    keys: view.isBrief ? [] : keysShown(view, replicas),
+    keys: view.isBrief ? [] : keyPictures(view, replicas),
   }
 }
 
@@ -40,16 +40,16 @@ function withReason(card: DrawnNode, reason: string | null): DrawnNode {
 function client({ memory }: View<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue } = memory
-  if (task === null) return { ...CLIENT, ...told(finished, view, label, answer) }
+  if (task === null) return { ...CLIENT, ...lastResultCaption(finished, view, label, resultText) }
   const { op: f, key, value } = task
-  return { ...CLIENT, caption: waiting(label({ f, key, value }), operation, queue.length, view) }
+  return { ...CLIENT, caption: waitingCaption(label({ f, key, value }), operation, queue.length, view) }
 }
 
-export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
+export function resultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome !== 'ok' && result === REFUSED) return 'refused'
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return 'failed'
   if (f !== 'read') return 'OK'
-  return result === null ? 'nothing' : String(shown(result))
+  return result === null ? 'nothing' : String(displayValue(result))
 }

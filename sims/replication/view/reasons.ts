@@ -2,7 +2,7 @@
 
 import {
   ALL_COPIES_LOST,
-  counted,
+  pluralize,
   listNodes,
   milliseconds,
   recentWrongAnswers,
@@ -228,8 +228,8 @@ function explainMissingAcks(
   if (shape === 'chain') return `${silence}, and a write must pass through the whole chain`
   if (acks === 0 || memory.isAsync) return `${silence}, but async replication does not wait for replicas`
   return next.length - late.length >= acks
-    ? `${silence}, but a write needs only ${counted(acks, 'replica')}`
-    : `${silence}, and ${id} confirms a write only once it is on ${acks === next.length ? 'every member' : counted(acks, 'replica')}`
+    ? `${silence}, but a write needs only ${pluralize(acks, 'replica')}`
+    : `${silence}, and ${id} confirms a write only once it is on ${acks === next.length ? 'every member' : pluralize(acks, 'replica')}`
 }
 
 function explainSmallerGroup({ members }: Configuration, view: PictureView): string | null {

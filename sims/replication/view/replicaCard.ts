@@ -10,14 +10,14 @@ import {
   type NodePart,
   nodeValue,
   type PartValue,
-  PLAIN,
+  PLAIN_NODE,
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { seenAt } from '../protocol/apply.ts'
+import { localValueOf } from '../protocol/apply.ts'
 import { entryAt, idOf } from '../protocol/log.ts'
 import { configurationOf } from '../protocol/state.ts'
-import { type Place, placeIn } from '../protocol/views.ts'
+import { type ReplicaRole, replicaRoleIn } from '../protocol/views.ts'
 import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { valueText } from './keysShown.ts'
@@ -29,7 +29,7 @@ import { countLosses, describeLoss, isGone, isReplaced, judgeValue } from './ver
 const MAX_LOCAL_WRITES = 4
 const MAX_ITEM_LENGTH = 20
 
-const LETTERS: Readonly<Record<Place, string>> = {
+const LETTERS: Readonly<Record<ReplicaRole, string>> = {
   primary: 'P',
   backup: 'R',
   head: 'H',
@@ -48,7 +48,7 @@ export function drawReplica(node: Replica, rules: Rules, observed: PictureView |
   const parts = [log, queuePart('applied', 1, data)]
   const detail = describeStatus(node, rules, observed)
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     ...drawRole(node, observed),
     hue: hueFor(node.disk.epoch),
     headline: counterPart('epoch', node.disk.epoch),
@@ -77,7 +77,7 @@ function drawRole(
     const role = memory.bootEpoch === disk.epoch ? 'starting' : 'fenced'
     return { glyph: 'candidate', letter: 'R', role, caption: `${role}, epoch ${disk.epoch}` }
   }
-  const place = placeIn(live, node)
+  const place = replicaRoleIn(live, node)
   const isFirst = place === 'primary' || place === 'head'
   const isOld = isFirst && observed !== null && isReplaced(node, observed)
   const role = `${isOld ? 'old ' : ''}${place === 'backup' ? 'replica' : place}`
@@ -136,7 +136,7 @@ function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
   const own = [...Object.keys(node.memory.machine.cells), ...node.disk.alone.map(({ key }) => key)]
   const keys = [...new Set([...own, ...Object.keys(observed?.truth.versions ?? {})])].sort()
   const items = keys.flatMap((key): DataItem[] => {
-    const { value, version } = seenAt(node as LiveReplica, key)
+    const { value, version } = localValueOf(node as LiveReplica, key)
     const state = observed === null ? undefined : judgeValue(observed.truth, key, version)
     if (value === null && state === undefined) return []
     const text = value === null ? `no ${key}` : `${key}=${valueText(value)}`

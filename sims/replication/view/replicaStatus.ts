@@ -1,6 +1,6 @@
 // The last line of a replica's card: what it waits for, or why it refuses requests.
 
-import { counted, describeCrashLoss, isCut } from '../../../src/kit/index.ts'
+import { pluralize, describeCrashLoss, isCut } from '../../../src/kit/index.ts'
 import { entryAt } from '../protocol/log.ts'
 import { isSiblings } from '../protocol/machine.ts'
 import type { Configuration } from '../protocol/messages.ts'
@@ -67,7 +67,7 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   const label = isPrimary && observed !== null && isReplaced(node, observed) ? 'split brain' : 'no lease'
   if (memory.isDefiant) return 'split brain: ignores the fence'
   const local = disk.alone.at(-1)
-  if (!isLeaseExpired(node)) return local ? `merging ${counted(disk.alone.length, 'local write')}` : null
+  if (!isLeaseExpired(node)) return local ? `merging ${pluralize(disk.alone.length, 'local write')}` : null
   if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
   const { whenCutOff, reads } = rules.settings
@@ -125,7 +125,7 @@ function missingAcks(
   const awaited = backups.filter((backup) => (memory.hops[backup]?.match ?? 0) < index)
   const needed = configuration.acks - (backups.length - awaited.length)
   if (needed <= 0) return null
-  if (awaited.length > MAX_NAMES) return counted(needed, 'more ack')
+  if (awaited.length > MAX_NAMES) return pluralize(needed, 'more ack')
   return needed === 1 ? `an ack from ${awaited.join(' or ')}` : `acks from ${awaited.join(', ')}`
 }
 
@@ -139,7 +139,7 @@ function describePrimary(node: LiveReplica, configuration: Configuration, sole: 
   if (acks === 0) return 'async: replies before replicating'
   return acks === members.length - 1 && acks <= MAX_NAMES
     ? `each write must reach ${members.slice(1).join(' and ')}`
-    : `each write must reach ${counted(acks, 'replica')}`
+    : `each write must reach ${pluralize(acks, 'replica')}`
 }
 
 // The other replicas.

@@ -4,7 +4,7 @@
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { configurationOf, isFirst } from '../protocol/state.ts'
-import { placeIn } from '../protocol/views.ts'
+import { replicaRoleIn } from '../protocol/views.ts'
 import type { NodeView } from '../system.ts'
 
 export type Role = 'down' | 'waits' | 'follows' | 'takesOver' | 'leads' | 'spare'
@@ -44,7 +44,7 @@ export function roleOf({ disk, memory, id }: Pick<NodeView<'replica'>, 'id' | 'd
   if (memory === null) return 'down'
   const state = { disk, memory }
   if (configurationOf(state) === null) return 'waits'
-  if (placeIn(state, { id }) === 'spare') return 'spare'
+  if (replicaRoleIn(state, { id }) === 'spare') return 'spare'
   if (!isFirst(state, id)) return 'follows'
   return memory.isActive ? 'leads' : 'takesOver'
 }

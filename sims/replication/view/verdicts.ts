@@ -1,9 +1,9 @@
 // The observer's annotations on a replica's card: which values are stale or lost, and which writes other replicas lack.
 
-import { ALL_COPIES_LOST, counted, recentWrongAnswers } from '../../../src/kit/index.ts'
-import { isLost, latestTold, type Truth, versionNumber } from '../observer/truth.ts'
+import { ALL_COPIES_LOST, pluralize, recentWrongAnswers } from '../../../src/kit/index.ts'
+import { isLost, latestSeenVersionNumber, type Truth, versionNumber } from '../observer/truth.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { chiefOf, type Replica, replicasIn } from '../replicas.ts'
+import { activePrimaryOf, type Replica, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 
@@ -20,7 +20,7 @@ export function isGone(truth: Truth, id: string): boolean {
 /** `id` names the write that a read of the key would return. */
 export function judgeValue(truth: Truth, key: string, id: string): 'lost' | 'stale' | undefined {
   if (isGone(truth, id)) return 'lost'
-  return versionNumber(truth, key, id) < latestTold(truth, key) ? 'stale' : undefined
+  return versionNumber(truth, key, id) < latestSeenVersionNumber(truth, key) ? 'stale' : undefined
 }
 
 export function isReplaced({ disk }: Replica, view: PictureView): boolean {
@@ -73,11 +73,11 @@ export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAn
 /** Text with the total number of lost writes. It stays on the primary's card for the rest of the run. */
 export function countLosses({ truth }: PictureView): string | null {
   const { length } = truth.wrong.filter(({ word }) => word !== 'stale')
-  return length === 0 ? null : `${counted(length, 'acked write')} lost so far`
+  return length === 0 ? null : `${pluralize(length, 'acked write')} lost so far`
 }
 
 export function describeLag({ disk }: Replica, view: PictureView): string | null {
-  const chief = chiefOf(replicasIn(view))
+  const chief = activePrimaryOf(replicasIn(view))
   const missing = chief === null ? 0 : chief.memory.commitIndex - disk.log.length
-  return missing > 0 ? `has not received ${counted(missing, 'write')}` : null
+  return missing > 0 ? `has not received ${pluralize(missing, 'write')}` : null
 }

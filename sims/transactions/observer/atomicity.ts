@@ -7,8 +7,8 @@ import type { TransactionSettings } from '../settings.ts'
 import type { Report, SiteView, WorldView } from '../system.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
 import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'
-import { addHalfTime, onLostRecord, onSagaRecord, onStepRecord } from './sagas.ts'
-import { type Fate, fateOf, isParted, type Logged, type NodeMemo, requestOf, type Truth } from './truth.ts'
+import { addPartialTime, onLostRecord, onSagaRecord, onStepRecord } from './sagas.ts'
+import { type Fate, fateOf, hasSplitOutcome, type Logged, type NodeMemo, requestOf, type Truth } from './truth.ts'
 
 /** Step records tracked per node. This is more than a crash can lose from one unfinished sync. */
 const MAX_STEPS = 512
@@ -30,7 +30,7 @@ export function watchLog(
     const record = log[i]!
     truth.records++
     if (record.isForced) truth.forced++
-    note(truth, {
+    addRecentRecord(truth, {
       node: node.id,
       atUs: world.nowUs,
       tx: record.tx,
@@ -57,7 +57,7 @@ function loseSteps(truth: Truth, memo: NodeMemo, length: number): void {
 const MAX_LOGGED = 300
 
 /** Adds a record to the bounded list of recent log records from all nodes. */
-export function note(truth: Truth, logged: Logged): void {
+export function addRecentRecord(truth: Truth, logged: Logged): void {
   truth.logged.push(logged)
   if (truth.logged.length > MAX_LOGGED) truth.logged.shift()
 }
@@ -79,7 +79,7 @@ function onRecord(
       onEffect(truth, fate, node, report)
       onInstalled(truth.isolation, fate, record.effects)
     }
-    end(truth, fate, world, node, record.kind, report)
+    recordSiteOutcome(truth, fate, world, node, record.kind, report)
   }
 }
 
@@ -87,7 +87,7 @@ function onRecord(
  * Records a participant's outcome. Checks AC1 (all nodes reach the same decision) and AC2 (no node reverses its
  * decision).
  */
-function end(
+function recordSiteOutcome(
   truth: Truth,
   fate: Fate,
   world: WorldView,
@@ -97,11 +97,11 @@ function end(
 ): void {
   const before = fate.ended[node]
   if (before !== undefined && before !== outcome) report.violate('ac2', node, fate.tx, before, outcome)
-  halfway(truth, fate, world.nowUs)
-  const wasParted = isParted(fate)
+  trackPartialCommit(truth, fate, world.nowUs)
+  const wasParted = hasSplitOutcome(fate)
   fate.ended[node] ??= outcome
   if (fate.counted === null) count(truth, fate, outcome)
-  if (isParted(fate) && !wasParted) truth.parted++
+  if (hasSplitOutcome(fate) && !wasParted) truth.parted++
   if (fate.ended[node] === 'commit') onCommitted(truth.isolation, fate)
   const other = fate.writers.find((site) => (fate.ended[site] ?? outcome) !== outcome)
   if (other !== undefined) report.violate('ac1', fate.tx, node, outcome, other)
@@ -113,9 +113,9 @@ function end(
 /**
  * Accumulates the time between the first and last site's commit. Locks hide this partial state from other transactions.
  */
-function halfway(truth: Truth, fate: Fate, nowUs: number): void {
+function trackPartialCommit(truth: Truth, fate: Fate, nowUs: number): void {
   const done = fate.writers.filter((site) => fate.ended[site] === 'commit').length
-  if (done > 0 && done < fate.writers.length) addHalfTime(truth, fate, nowUs)
+  if (done > 0 && done < fate.writers.length) addPartialTime(truth, fate, nowUs)
   fate.movedUs = nowUs
 }
 
@@ -205,14 +205,14 @@ function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void 
   if (coordinator !== 'abort' || writers.length === 0 || !writers.every((site) => yes[site] === true)) return
   const { settings } = world
   const isCalm = world.faults.length === 0 && world.disturbedUs < sinceUs && settings.lossProbability === 0
-  if (isCalm && decidedUs - sinceUs < patienceUs(settings)) report.violate('ac4', tx)
+  if (isCalm && decidedUs - sinceUs < shortestTimeoutUs(settings)) report.violate('ac4', tx)
 }
 
 /**
  * The shortest timeout that can cause an abort. If other coordinators can finish a transaction, a participant's inquiry
  * can cause one too.
  */
-function patienceUs({ voteTimeoutUs, inquireUs, place, protocol }: TransactionSettings): number {
+function shortestTimeoutUs({ voteTimeoutUs, inquireUs, place, protocol }: TransactionSettings): number {
   const isOpenToAll = place === 'replicated' || protocol === 'paxosCommit'
   return isOpenToAll ? Math.min(voteTimeoutUs, inquireUs) : voteTimeoutUs
 }

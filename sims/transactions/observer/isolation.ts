@@ -19,7 +19,7 @@ import type { Report, SiteView } from '../system.ts'
 import type { Fate, Truth } from './truth.ts'
 
 /** A read of a row. `by` is the transaction that wrote the version read, or empty for the initial value. */
-export interface Sight {
+export interface RowRead {
   readonly node: string
   readonly key: string
   readonly by: string
@@ -40,7 +40,7 @@ interface RowUse {
 
 export interface Isolation {
   /** By transaction. */
-  seen: Record<string, Sight[]>
+  seen: Record<string, RowRead[]>
   wrote: Record<string, Write[]>
   versions: number
   /** The most recent committed transactions, in the order in which they began. */
@@ -69,7 +69,7 @@ export function freshIsolation(): Isolation {
 const WINDOW = 48
 
 /** Records the row versions that a transaction reads at a site once it holds all its locks there. */
-export function watchSight(
+export function watchReads(
   { isolation, fates }: Truth,
   { id, memory }: SiteView,
   touched: readonly string[],
@@ -83,7 +83,7 @@ export function watchSight(
     if (seen.some(({ node }) => node === id)) continue
     for (const key of keysOf(task.ops)) seen.push({ node: id, key, by: rows[key]?.by ?? '' })
     const fate = fates[tx]
-    if (fate !== undefined && fate.commitRank >= 0) suspect(isolation, fate)
+    if (fate !== undefined && fate.commitRank >= 0) markSuspect(isolation, fate)
   }
 }
 
@@ -96,7 +96,7 @@ export function onInstalled(isolation: Isolation, fate: Fate, effects: readonly 
     wrote.push({ key, version: isolation.versions++ })
     const row = rowIn(isolation, key)
     row.by = fate.tx
-    if (row.commitRank > fate.commitRank) suspect(isolation, fate)
+    if (row.commitRank > fate.commitRank) markSuspect(isolation, fate)
     else row.commitRank = fate.commitRank
   }
 }
@@ -107,7 +107,7 @@ function rank(isolation: Isolation, fate: Fate): void {
   fate.commitRank = isolation.commits++
   for (const { key, by } of isolation.seen[fate.tx] ?? []) {
     const row = rowIn(isolation, key)
-    if (row.by !== by) suspect(isolation, fate)
+    if (row.by !== by) markSuspect(isolation, fate)
     row.commitRank = fate.commitRank
   }
 }
@@ -118,7 +118,7 @@ function rowIn({ rows }: Isolation, key: string): RowUse {
 }
 
 /** Marks a transaction that may not be serializable in commit order. */
-export function suspect(isolation: Isolation, { nth }: Fate): void {
+export function markSuspect(isolation: Isolation, { nth }: Fate): void {
   isolation.lastSuspect = Math.max(isolation.lastSuspect, nth)
 }
 
@@ -149,12 +149,12 @@ export function checkIsolation(truth: Truth, report: Report): void {
   const anomaly = anomalyIn(historyOf(isolation, names))
   if (anomaly === null) return
   isolation.isBroken = true
-  const { one, other, key } = shownBy(anomaly)
+  const { one, other, key } = witnessOf(anomaly)
   report.violate('serializable', anomaly.name, names[one]!, names[other]!, key)
 }
 
 /** The two conflicting transactions of an anomaly, and the row on which they conflict. */
-function shownBy({ cycle, read }: Anomaly): {
+function witnessOf({ cycle, read }: Anomaly): {
   readonly one: number
   readonly other: number
   readonly key: string

@@ -2,8 +2,8 @@
 
 import type { EventRef, NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
-import type { Standing } from '../protocol/messages.ts'
-import type { Wish } from '../protocol/requests.ts'
+import type { TerminationState } from '../protocol/messages.ts'
+import type { TransactionRequest } from '../protocol/requests.ts'
 import { isSite, type LogRecord } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { NodeView, WorldView } from '../system.ts'
@@ -12,7 +12,7 @@ import { oversold, type Truth } from './truth.ts'
 
 export interface Requested extends Pick<TransactionSettings, 'protocol' | 'seat'> {
   readonly request: string
-  readonly wish: Wish
+  readonly wish: TransactionRequest
 }
 
 export interface LogChange extends EventRef {
@@ -31,7 +31,7 @@ export interface Takeover {
   /** The first participant known to have the pre-commit, possibly the one taking over. */
   readonly preCommitAt: NodeId | undefined
   /** The states that the peers reported. */
-  readonly standings: Readonly<Record<NodeId, Standing>>
+  readonly standings: Readonly<Record<NodeId, TerminationState>>
 }
 
 export interface Ledger {

@@ -1,7 +1,7 @@
 // Checks AC5: after a long enough period without faults, every node has decided and no locks are held for finished
 // transactions. Nothing is checked during a fault or for a while afterwards.
 
-import { atFarthest } from '../../../src/kit/index.ts'
+import { withMaxLatency } from '../../../src/kit/index.ts'
 import type { Memory } from '../protocol/state.ts'
 import { isSagaIn, isSite } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
@@ -9,7 +9,7 @@ import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkStuck, isMoney, totalMoney } from './sagas.ts'
 import { openSpans, type Span, type Truth } from './truth.ts'
 
-const LOOK_EVERY_US = 100_000
+const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
 /** The provider calls that a charge with an unknown outcome may need: the charge, a lookup and a retry. */
 const CHARGE_TRIES = 3
@@ -18,7 +18,7 @@ const CHARGE_TRIES = 3
  * The fault-free time within which every transaction must finish: enough for all timeouts to fire repeatedly, plus some
  * message delays.
  */
-export function calmUs(settings: TransactionSettings, hasProvider = false): number {
+export function livenessBoundUs(settings: TransactionSettings, hasProvider = false): number {
   const { lockTimeoutUs, voteTimeoutUs, idleUs, inquireUs, resendUs, sendGapUs } = settings
   const patienceUs = lockTimeoutUs + voteTimeoutUs + idleUs + inquireUs + resendUs + 10 * sendGapUs
   const tryUs = lockTimeoutUs + 8 * settings.backoffUs
@@ -29,9 +29,9 @@ export function calmUs(settings: TransactionSettings, hasProvider = false): numb
 
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
-  truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const { settings } = atFarthest(world)
-  const sinceUs = world.nowUs - calmUs(settings, truth.hasProvider)
+  truth.nextLookUs = world.nowUs + CHECK_INTERVAL_US
+  const { settings } = withMaxLatency(world)
+  const sinceUs = world.nowUs - livenessBoundUs(settings, truth.hasProvider)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   for (const node of world.nodes) checkNode(truth, node, sinceUs, report)
   if (settings.undoFails === 0) checkStuck(truth, sinceUs, report)

@@ -7,7 +7,7 @@ import { isProvider, isSagaIn, isSite } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, SiteView, WorldView } from '../system.ts'
 import { watchLog, watchTransactions } from './atomicity.ts'
 import { checkPromises, watchAcceptor } from './instances.ts'
-import { freshIsolation, watchSight } from './isolation.ts'
+import { freshIsolation, watchReads } from './isolation.ts'
 import { emptyLedger, updateLedger } from './ledger.ts'
 import { checkLiveness } from './liveness.ts'
 import { watchBooks, watchProvider } from './payments.ts'
@@ -77,16 +77,16 @@ function watchSite(truth: Truth, world: WorldView, node: SiteView, memo: NodeMem
     if (memo.up) onDown(truth, node, world.nowUs)
   } else {
     if (!memo.up) checkPromises(truth, node, report)
-    watchSight(truth, node, memory.touched)
+    watchReads(truth, node, memory.touched)
     watchTransactions(truth, world, node, report)
     watchBooks(truth, world, node, report)
-    watchTasks(truth, node, memo.up ? memory.touched : underWay(truth, node), world.nowUs)
+    watchTasks(truth, node, memo.up ? memory.touched : transactionsInProgress(truth, node), world.nowUs)
   }
   memo.up = node.up
 }
 
 /** The transactions in progress at a site that has just started. */
-function underWay(truth: Truth, { id, memory }: SiteView): readonly string[] {
+function transactionsInProgress(truth: Truth, { id, memory }: SiteView): readonly string[] {
   const { tasks, errands } = memory!
   const unknown = openSpans(truth, id)
     .filter(({ kind }) => kind === 'unknown')

@@ -6,7 +6,7 @@ import { isCard } from '../protocol/requests.ts'
 import type { LogRecord } from '../protocol/state.ts'
 import { isProvider, isSite } from '../protocol/state.ts'
 import type { NodeView, Report, SiteView, WorldView } from '../system.ts'
-import { note } from './atomicity.ts'
+import { addRecentRecord } from './atomicity.ts'
 import { isAllIdle } from './liveness.ts'
 import { requestOf, type Truth } from './truth.ts'
 
@@ -20,7 +20,7 @@ export function watchProvider(
   const { touched, charges } = memory!
   const charge = charges[touched]
   if (charge !== undefined)
-    note(truth, { node: id, atUs: world.nowUs, tx: touched, kind: charge.standing, isForced: true })
+    addRecentRecord(truth, { node: id, atUs: world.nowUs, tx: touched, kind: charge.standing, isForced: true })
   if (charge?.standing !== 'captured') return
   const order = requestOf(touched.split('/')[0]!)
   const before = truth.charged[order]
@@ -43,7 +43,7 @@ export function watchBooks(truth: Truth, world: WorldView, { memory }: SiteView,
  */
 function checkCharges(truth: Truth, world: WorldView, report: Report): void {
   if (!isAllIdle(world.nodes)) return
-  const wrong = cardsOf(truth, world.nodes).find(isOff)
+  const wrong = cardsOf(truth, world.nodes).find(isMismatched)
   if (wrong !== undefined) report.violate('chargesMatch', wrong.card, wrong.paid + wrong.held, wrong.booked)
 }
 
@@ -55,7 +55,7 @@ interface Card {
   readonly booked: number
 }
 
-function isOff({ paid, held, booked }: Card): boolean {
+function isMismatched({ paid, held, booked }: Card): boolean {
   return paid + held !== booked
 }
 
@@ -90,6 +90,6 @@ export function openCharges(log: readonly LogRecord[]): readonly string[] {
 }
 
 /** Whether the provider's and the company's records disagree although all sites are idle. */
-export function isAdrift(truth: Truth, nodes: readonly NodeView[]): boolean {
-  return isAllIdle(nodes) && cardsOf(truth, nodes).some(isOff)
+export function hasUnreconciledCharge(truth: Truth, nodes: readonly NodeView[]): boolean {
+  return isAllIdle(nodes) && cardsOf(truth, nodes).some(isMismatched)
 }

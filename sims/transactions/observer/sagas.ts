@@ -44,7 +44,7 @@ export function onStepRecord(truth: Truth, world: WorldView, record: StepRecord,
   if (record.emits !== null) saga.parts = record.emits.parts
   if (record.kind === 'refused') saga.refused = step
   if (record.kind !== 'done') saga.isGoingBack = true
-  move(truth, saga, world.nowUs)
+  recordSagaProgress(truth, saga, world.nowUs)
   if (record.kind === 'done' && record.effects.length > 0) onDone(truth, saga, step, record, report)
   if (record.kind === 'undone') onUndone(saga, step, record, report)
 }
@@ -96,7 +96,7 @@ export function onSagaRecord(truth: Truth, world: WorldView, record: SagaRecord,
     if (record.outcome === 'commit') truth.committed++
     else truth.aborted++
   }
-  move(truth, saga, world.nowUs)
+  recordSagaProgress(truth, saga, world.nowUs)
   saga.ended = record.outcome
   checkEnd(saga, record.step, report)
 }
@@ -109,13 +109,13 @@ function checkEnd({ tx, net, ended }: SagaFate, steps: number, report: Report): 
 }
 
 /** Records that the saga made progress, adding the time since its last progress if it was partially applied. */
-function move(truth: Truth, saga: SagaFate, nowUs: number): void {
-  if (isHalfDone(saga)) addHalfTime(truth, saga, nowUs)
+function recordSagaProgress(truth: Truth, saga: SagaFate, nowUs: number): void {
+  if (isHalfDone(saga)) addPartialTime(truth, saga, nowUs)
   saga.movedUs = nowUs
 }
 
 /** Adds the time since `movedUs` to the time that a saga or transaction has spent partially applied. */
-export function addHalfTime(truth: Truth, one: Pick<SagaFate, 'movedUs' | 'halfUs'>, nowUs: number): void {
+export function addPartialTime(truth: Truth, one: Pick<SagaFate, 'movedUs' | 'halfUs'>, nowUs: number): void {
   one.halfUs += nowUs - one.movedUs
   truth.longestHalfUs = Math.max(truth.longestHalfUs, one.halfUs)
 }
@@ -125,17 +125,17 @@ export function isHalfDone({ net, ended }: SagaFate): boolean {
 }
 
 /** The longest time that any saga or transaction was partially applied, and whether it still is. */
-export function longestHalf(
+export function longestPartialTime(
   { longestHalfUs, sagas, fates }: Truth,
   nowUs: number,
 ): { readonly us: number; readonly isOpen: boolean } {
-  const open = [...Object.values(sagas).filter(isHalfDone), ...Object.values(fates).filter(isEnding)]
+  const open = [...Object.values(sagas).filter(isHalfDone), ...Object.values(fates).filter(isPartlyCommitted)]
   const openUs = Math.max(0, ...open.map(({ movedUs, halfUs }) => halfUs + nowUs - movedUs))
   return openUs > longestHalfUs ? { us: openUs, isOpen: true } : { us: longestHalfUs, isOpen: false }
 }
 
 /** Whether the transaction is committed at some of its writers but not yet at all of them. */
-export function isEnding({ writers, ended }: Fate): boolean {
+export function isPartlyCommitted({ writers, ended }: Fate): boolean {
   const done = writers.filter((site) => ended[site] === 'commit').length
   return done > 0 && done < writers.length
 }

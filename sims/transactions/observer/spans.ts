@@ -70,7 +70,7 @@ function close(truth: Truth, span: Span, nowUs: number): void {
  * doubt, even if the crash erased their outcome record, and logged charges stay unknown.
  */
 export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
-  const promised = openPromises(node.disk)
+  const promised = inDoubtRowCounts(node.disk)
   const open = openSpans(truth, node.id)
   const charging = openCharges(node.disk.log)
   const stands = ({ tx, kind }: Span) =>
@@ -87,7 +87,7 @@ export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
 }
 
 /** For each prepared transaction with no outcome in the log, the number of rows that it writes. */
-function openPromises({ log }: Disk): Readonly<Record<string, number>> {
+function inDoubtRowCounts({ log }: Disk): Readonly<Record<string, number>> {
   const promised: Record<string, number> = {}
   for (const record of log) {
     if (record.role !== 'participant') continue

@@ -3,10 +3,10 @@
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
 import type { Choice, Part } from '../protocol/messages.ts'
-import type { Standing } from '../protocol/payment/providerMessages.ts'
+import type { ChargeStatus } from '../protocol/payment/providerMessages.ts'
 import { ITEM } from '../protocol/requests.ts'
 import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../protocol/state.ts'
-import { forget, type Isolation, suspect } from './isolation.ts'
+import { forget, type Isolation, markSuspect } from './isolation.ts'
 import type { Ledger } from './ledger.ts'
 
 /** The observer's record of one transaction. */
@@ -93,7 +93,7 @@ export interface NodeMemo {
   accepting: { readonly at: number; readonly after: number; readonly record: AcceptorRecord }[]
 }
 
-export interface Wrong extends WrongAnswer {
+export interface WrongResult extends WrongAnswer {
   readonly operation: number
 }
 
@@ -102,7 +102,7 @@ export interface Logged {
   readonly node: NodeId
   readonly atUs: number
   readonly tx: string
-  readonly kind: LogRecord['kind'] | Standing
+  readonly kind: LogRecord['kind'] | ChargeStatus
   readonly isForced: boolean
 }
 
@@ -149,7 +149,7 @@ export interface Truth {
   records: number
   forced: number
   nextLookUs: number
-  wrong: Wrong[]
+  wrong: WrongResult[]
 }
 
 /** Only finished transactions are evicted to stay within this limit. */
@@ -161,7 +161,7 @@ function isOver({ coordinator, writers, ended }: Fate): boolean {
 }
 
 /** Whether the transaction committed at one site and aborted at another. */
-export function isParted({ writers, ended }: Fate): boolean {
+export function hasSplitOutcome({ writers, ended }: Fate): boolean {
   return writers.some((site) => ended[site] === 'abort') && writers.some((site) => ended[site] === 'commit')
 }
 
@@ -185,7 +185,7 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   truth.fates[tx] = fate
   truth.names.push(tx)
   // An earlier record of this transaction may have been evicted, losing its position in commit order.
-  if (truth.done[requestOf(tx)] !== undefined) suspect(truth.isolation, fate)
+  if (truth.done[requestOf(tx)] !== undefined) markSuspect(truth.isolation, fate)
   while (truth.names.length > MAX_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!
     delete truth.fates[oldest]

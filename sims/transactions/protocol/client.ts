@@ -1,10 +1,10 @@
 // A client that runs one transaction at a time and retries with the same request id until it gets a reply. It persists
 // its request counter so that no id is reused.
 
-import { type NodeId, type NodeState, type Order as Told, think } from '../../../src/kit/index.ts'
+import { type NodeId, type NodeState, type Order as Told, scheduleNextOperation } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Answer } from './messages.ts'
-import { accountName, amountOf, keyOf, partsOf, total, type Wish } from './requests.ts'
+import { accountName, amountOf, keyOf, partsOf, total, type TransactionRequest } from './requests.ts'
 
 export interface ClientDisk {
   readonly n: number
@@ -12,12 +12,12 @@ export interface ClientDisk {
 
 export interface ClientMemory {
   /** The request in progress, or null when idle. */
-  wish: Wish | null
+  wish: TransactionRequest | null
   request: string
   coordinator: NodeId
   attempts: number
   operation: number
-  queue: Wish[]
+  queue: TransactionRequest[]
   /** The latest finished operation, for the observer. */
   finished: { readonly operation: number; readonly request: string } | null
 }
@@ -31,7 +31,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
   format: () => ({ n: 0 }),
 
   boot(_disk, ctx) {
-    think(ctx)
+    scheduleNextOperation(ctx)
     return { wish: null, request: '', coordinator: '', attempts: 0, operation: -1, queue: [], finished: null }
   },
 
@@ -45,27 +45,27 @@ export const client: Process<ClientDisk, ClientMemory> = {
   },
 
   onOrder(state, order, ctx) {
-    const wish = wishOf(order, ctx)
+    const wish = parseOrder(order, ctx)
     if (wish === null) ctx.note('orderUnknown', order.name)
     else accept(state, wish, ctx)
   },
 }
 
-function wishOf(order: Told, ctx: ClientCtx): Wish | null {
+function parseOrder(order: Told, ctx: ClientCtx): TransactionRequest | null {
   if (order.name === 'order') return { f: 'order' }
   if (order.name === 'audit') return { f: 'audit', accounts: ctx.settings.workloadKeys }
   if (order.name !== 'transfer' && order.name !== 'deposit') return null
   return { f: order.name, from: String(order.from), to: String(order.to), amount: Number(order.amount) }
 }
 
-function accept(state: State, wish: Wish, ctx: ClientCtx): void {
+function accept(state: State, wish: TransactionRequest, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.wish === null) return begin(state, wish, ctx)
   memory.queue.push(wish)
   ctx.note('queued', memory.queue.length)
 }
 
-function begin(state: State, wish: Wish, ctx: ClientCtx): void {
+function begin(state: State, wish: TransactionRequest, ctx: ClientCtx): void {
   const { memory } = state
   ctx.write('n', state.disk.n + 1)
   ctx.sync()
@@ -75,13 +75,13 @@ function begin(state: State, wish: Wish, ctx: ClientCtx): void {
   memory.coordinator = coordinatorFor(wish, ctx)
   memory.operation = ctx.invoke({ f: wish.f, key: keyOf(wish), value: amountOf(wish) })
   ctx.note('asks', memory.request, wish.f, memory.coordinator)
-  ask(memory, wish, ctx)
+  sendRequest(memory, wish, ctx)
 }
 
 /**
  * Picks the node that coordinates a request. Clients are spread over the coordinators, and retries go to the same one.
  */
-function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
+function coordinatorFor(wish: TransactionRequest, ctx: ClientCtx): NodeId {
   const { settings } = ctx
   const { protocol, place } = settings
   const sites = ctx.group('participant')
@@ -92,7 +92,7 @@ function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
   return all.length === 1 ? all[0]! : all[ctx.group('client').indexOf(ctx.id) % all.length]!
 }
 
-function ask(memory: ClientMemory, wish: Wish, ctx: ClientCtx): void {
+function sendRequest(memory: ClientMemory, wish: TransactionRequest, ctx: ClientCtx): void {
   const parts = partsOf(
     wish,
     ctx.id,
@@ -113,7 +113,7 @@ function onRetry(state: State, ctx: ClientCtx): void {
     return end(state, memory.wish.f === 'audit' ? 'fail' : 'unknown', null, ctx)
   }
   ctx.note('retries', memory.request, memory.coordinator)
-  ask(memory, memory.wish, ctx)
+  sendRequest(memory, memory.wish, ctx)
 }
 
 function onAnswer(state: State, from: NodeId, m: Answer, ctx: ClientCtx): void {
@@ -166,5 +166,5 @@ function onWorkload(state: State, ctx: ClientCtx): void {
     const f = amount % 3 === 0 ? 'deposit' : 'transfer'
     accept(state, { f, from: accountName(from), to: accountName(to), amount }, ctx)
   }
-  think(ctx)
+  scheduleNextOperation(ctx)
 }

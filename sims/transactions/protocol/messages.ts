@@ -31,7 +31,7 @@ export interface Part {
 }
 
 /** A value that was read. */
-export interface Seen {
+export interface ReadValue {
   readonly key: string
   readonly value: number
 }
@@ -51,7 +51,7 @@ export interface Answer {
   readonly outcome: 'commit' | 'abort'
   /** The abort reason code. Empty for a commit. */
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 // The work phase, before voting.
@@ -74,7 +74,7 @@ export interface Worked {
   readonly tx: string
   readonly isDone: boolean
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 /** Discards a transaction's work before the prepare phase, when no agreement is needed. */
@@ -184,7 +184,7 @@ export interface PreAck {
  * A participant's state during 3PC termination. 'recovered' means that it has restarted and cannot influence the
  * outcome.
  */
-export type Standing = 'commit' | 'abort' | 'pre' | 'uncertain' | 'recovered'
+export type TerminationState = 'commit' | 'abort' | 'pre' | 'uncertain' | 'recovered'
 
 export interface StateAsk {
   readonly type: 'StateAsk'
@@ -194,7 +194,7 @@ export interface StateAsk {
 export interface StateTell {
   readonly type: 'StateTell'
   readonly tx: string
-  readonly standing: Standing
+  readonly standing: TerminationState
 }
 
 // Paxos Commit. Ballots are plain numbers, and ballot 0 is reserved for the participants' own votes.
@@ -209,7 +209,7 @@ export interface AcceptorGroup {
 }
 
 /** The vote accepted in one site's Paxos instance, and its ballot. */
-export interface Kept {
+export interface AcceptedVote {
   readonly site: NodeId
   readonly vote: Choice
   readonly ballot: number
@@ -228,7 +228,7 @@ export interface Promised {
   readonly type: 'Promised'
   readonly tx: string
   readonly ballot: number
-  readonly kept: readonly Kept[]
+  readonly kept: readonly AcceptedVote[]
 }
 
 /**
@@ -240,7 +240,7 @@ export interface Propose {
   readonly tx: string
   readonly ballot: number
   readonly council: AcceptorGroup
-  readonly kept: readonly Kept[]
+  readonly kept: readonly AcceptedVote[]
 }
 
 /** Phase 2b, for all instances at once. */
@@ -248,7 +248,7 @@ export interface Accepted {
   readonly type: 'Accepted'
   readonly tx: string
   readonly ballot: number
-  readonly kept: readonly Kept[]
+  readonly kept: readonly AcceptedVote[]
 }
 
 /** A rejection: the acceptor has promised a higher ballot. */
@@ -291,7 +291,7 @@ export interface Stepped {
   readonly isUndo: boolean
   readonly isDone: boolean
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 /** A choreography event, sent directly from one site to the next without an orchestrator. */
@@ -305,7 +305,7 @@ export interface Event {
   readonly parts: readonly Part[]
   readonly outcome: 'commit' | 'abort'
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 /** Acknowledges an event once its effect is on disk. */

@@ -4,11 +4,11 @@
 
 import { acceptanceFrom } from './paxosCommit/acceptor.ts'
 import { freshLead } from './paxosCommit/acceptorGroup.ts'
-import { recovered } from './payment/charge.ts'
+import { recoverChargeStep } from './payment/charge.ts'
 import { recoveredHold, resumeHold } from './payment/hold.ts'
 import type { PaymentRecord } from './payment/paymentState.ts'
 import { freshTransaction } from './phases/transaction.ts'
-import { outName } from './saga/outbox.ts'
+import { outboxKey } from './saga/outbox.ts'
 import { acquire } from './site/locks.ts'
 import { rowOf } from './site/rows.ts'
 import {
@@ -29,27 +29,27 @@ export function recover(disk: Disk, nowUs: number, isForgetful: boolean): Memory
   const memory = freshMemory({ ...disk.rows })
   const promised: Record<string, ParticipantRecord> = {}
   for (const record of disk.log) {
-    if (record.role === 'coordinator') remember(memory, record, nowUs)
+    if (record.role === 'coordinator') replayCoordinatorRecord(memory, record, nowUs)
     else if (record.role === 'acceptor') memory.acceptances[record.tx] = acceptanceFrom(record)
-    else if (record.role === 'saga') resume(memory, record, nowUs)
+    else if (record.role === 'saga') replaySagaRecord(memory, record, nowUs)
     else if (record.role === 'step') redo(memory, record, nowUs)
-    else if (record.role === 'payment') pay(memory, record, nowUs)
+    else if (record.role === 'payment') replayPayment(memory, record, nowUs)
     else if (record.kind === 'prepared') promised[record.tx] = record
-    else conclude(memory, record, promised)
+    else replayOutcome(memory, record, promised)
   }
-  if (!isForgetful) for (const tx of Object.keys(promised)) doubt(memory, promised[tx]!, nowUs)
+  if (!isForgetful) for (const tx of Object.keys(promised)) restoreInDoubtTask(memory, promised[tx]!, nowUs)
   for (const hold of Object.values(memory.holds))
     resumeHold(hold, memory.tasks[hold.tx] !== undefined, memory.decided[hold.tx], nowUs)
   return memory
 }
 
-function pay(memory: Memory, record: PaymentRecord, nowUs: number): void {
-  if (record.kind === 'charging') memory.errands[record.name] = recovered(record, nowUs)
+function replayPayment(memory: Memory, record: PaymentRecord, nowUs: number): void {
+  if (record.kind === 'charging') memory.errands[record.name] = recoverChargeStep(record, nowUs)
   else if (record.kind === 'holding') memory.holds[record.tx] = recoveredHold(record)
   else delete memory.holds[record.tx]
 }
 
-function conclude(
+function replayOutcome(
   memory: Memory,
   record: ParticipantRecord,
   promised: Record<string, ParticipantRecord>,
@@ -60,7 +60,7 @@ function conclude(
   delete promised[record.tx]
 }
 
-function doubt(memory: Memory, record: ParticipantRecord, nowUs: number): void {
+function restoreInDoubtTask(memory: Memory, record: ParticipantRecord, nowUs: number): void {
   const { tx, coordinator, presumption, writers, effects, reads = [], council } = record
   const ops = [
     ...effects.map(({ key }) => ({ key, kind: 'add' as const, add: 0, least: null })),
@@ -94,7 +94,7 @@ function doubt(memory: Memory, record: ParticipantRecord, nowUs: number): void {
  * Replays a coordinator record. A begin record without a decision becomes an abort that must be sent to all
  * participants.
  */
-function remember(memory: Memory, record: CoordinatorRecord, nowUs: number): void {
+function replayCoordinatorRecord(memory: Memory, record: CoordinatorRecord, nowUs: number): void {
   const { tx, kind, request, presumption, values, sites } = record
   const why = kind === 'commit' ? '' : 'restarted'
   if (kind === 'end' || (kind === 'commit' && presumption === 'commit')) delete memory.deals[tx]
@@ -121,7 +121,7 @@ function transactionOf(record: CoordinatorRecord, nowUs: number, why: string): T
 
 // Sagas.
 
-function resume(memory: Memory, record: SagaRecord, nowUs: number): void {
+function replaySagaRecord(memory: Memory, record: SagaRecord, nowUs: number): void {
   const { tx, kind, request, parts, outcome, why, values } = record
   if (kind === 'begun') {
     const start = { direction: 'forward', step: 0, attempts: 0, values: [], why: '' } as const
@@ -132,10 +132,10 @@ function resume(memory: Memory, record: SagaRecord, nowUs: number): void {
   if (kind === 'ended') {
     delete memory.sagas[tx]
     memory.requests[request] = { tx, outcome, why, values }
-  } else if (saga !== undefined) goTo(saga, record)
+  } else if (saga !== undefined) restoreSagaProgress(saga, record)
 }
 
-function goTo(saga: Saga, { kind, step, why, values }: SagaRecord): void {
+function restoreSagaProgress(saga: Saga, { kind, step, why, values }: SagaRecord): void {
   if (kind === 'did') {
     saga.step = step + 1
     saga.values = values
@@ -159,5 +159,5 @@ function redo(memory: Memory, { kind, tx, name, effects, emits }: StepRecord, no
   memory.steps[name] = kind
   delete memory.errands[name]
   if (emits !== null)
-    memory.outbox[outName(emits)] = { to: emits.parts[emits.step]!.site, event: emits, dueUs: nowUs }
+    memory.outbox[outboxKey(emits)] = { to: emits.parts[emits.step]!.site, event: emits, dueUs: nowUs }
 }

@@ -4,7 +4,7 @@
 
 import type { IsAnswer, Json, NodeId } from '../../../src/kit/index.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { AcceptorGroup, Op, Part, Seen } from './messages.ts'
+import type { AcceptorGroup, Op, Part, ReadValue } from './messages.ts'
 import { isSagaIn } from './state.ts'
 
 export const PRICE = 40
@@ -13,7 +13,7 @@ export const PRICE = 40
 export const ITEM = 'item'
 
 /** A client's request. */
-export type Wish =
+export type TransactionRequest =
   | { readonly f: 'order' }
   | { readonly f: 'transfer'; readonly from: string; readonly to: string; readonly amount: number }
   /** A read-modify-write transfer: reads `to`, debits `from`, then sets `to` to the value read plus `amount`. */
@@ -21,18 +21,18 @@ export type Wish =
   | { readonly f: 'audit'; readonly accounts: number }
 
 /** Business rejections, which a retry would not change. */
-const NO: readonly Json[] = ['tooFew', 'declined']
+const BUSINESS_REJECTIONS: readonly Json[] = ['tooFew', 'declined']
 
 /**
  * Whether the client got a real answer: a success or a business rejection, but not a transient abort such as a lock
  * timeout.
  */
 export const isAnswered: IsAnswer = ({ outcome, result }) =>
-  outcome === 'ok' || (outcome === 'fail' && NO.includes(result))
+  outcome === 'ok' || (outcome === 'fail' && BUSINESS_REJECTIONS.includes(result))
 
 /** Splits a request into per-site parts, in execution order. */
 export function partsOf(
-  wish: Wish,
+  wish: TransactionRequest,
   client: NodeId,
   sites: readonly NodeId[],
   settings: Pick<TransactionSettings, 'protocol' | 'seat'>,
@@ -63,7 +63,7 @@ function reservedOrder(client: NodeId, sites: readonly NodeId[], isCharged: bool
   return [look, ...between, takeIt]
 }
 
-type Move = Extract<Wish, { f: 'transfer' | 'deposit' }>
+type Move = Extract<TransactionRequest, { f: 'transfer' | 'deposit' }>
 
 function depositSteps({ from, to, amount }: Move, sites: readonly NodeId[]): readonly Part[] {
   const common = { key: to, least: null } as const
@@ -113,26 +113,26 @@ function siteOf(account: string, sites: readonly NodeId[]): NodeId {
   return sites[(Number(account.slice(1)) - 1) % sites.length]!
 }
 
-export function total(values: readonly Seen[]): number {
+export function total(values: readonly ReadValue[]): number {
   return values.reduce((sum, { value }) => sum + value, 0)
 }
 
 /** The `key` of the request's operation in the client history. */
-export function keyOf(wish: Wish): string {
+export function keyOf(wish: TransactionRequest): string {
   if (wish.f === 'order') return 'one'
   return wish.f === 'audit' ? 'accounts' : `${wish.from} to ${wish.to}`
 }
 
-export function amountOf(wish: Wish): Json {
+export function amountOf(wish: TransactionRequest): Json {
   return 'amount' in wish ? wish.amount : null
 }
 
 /** A deep copy for a log record, which must share no mutable state. */
-export function copyOf(parts: readonly Part[]): readonly Part[] {
+export function copyOfParts(parts: readonly Part[]): readonly Part[] {
   return parts.map(({ site, ops }) => ({ site, ops: ops.map((op) => ({ ...op })) }))
 }
 
-export function copyOfSeen(values: readonly Seen[]): readonly Seen[] {
+export function copyOfReadValues(values: readonly ReadValue[]): readonly ReadValue[] {
   return values.map(({ key, value }) => ({ key, value }))
 }
 

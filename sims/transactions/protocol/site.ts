@@ -22,7 +22,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import { onHoldDue, onHoldTold } from './commit/authorisation.ts'
+import { onHoldDue, onHoldReply } from './commit/authorisation.ts'
 import {
   onAck,
   onInquiry,
@@ -32,28 +32,28 @@ import {
   onVote,
   onWorked,
 } from './commit/coordinator.ts'
-import { goOn, onAbort, onCancel, onCommit, onPrepare, onWork } from './commit/participant.ts'
+import { resumeIfLocksHeld, onAbort, onCancel, onCommit, onPrepare, onWork } from './commit/participant.ts'
 import { onGiveWay, onProbe } from './commit/probes.ts'
 import { onClientReply, onProposalDue } from './commit/replicated.ts'
-import { onImpatient, onPeerInquiry, onUnsure } from './commit/termination.ts'
+import { onTaskTimeout, onPeerInquiry, onUnsure } from './commit/termination.ts'
 import { onLearned, onPreAck, onRecovered } from './commit/thirdPhase.ts'
 import { onPreCommit, onStateAsk, onStateTell } from './commit/threePhase.ts'
 import type { Event, Order, TransactionMessage } from './messages.ts'
 import { onClaim, onPropose } from './paxosCommit/acceptor.ts'
 import { onAccepted, onOutbid, onPromised, onSettled } from './paxosCommit/leader.ts'
 import { onAcceptedHere } from './paxosCommit/voter.ts'
-import type { Told } from './payment/providerMessages.ts'
+import type { ProviderReply } from './payment/providerMessages.ts'
 import { recover } from './recovery.ts'
-import { emit, onEnded, onGot, onOrderHere } from './saga/outbox.ts'
+import { emit, onEnded, onGot, onChoreographedOrder } from './saga/outbox.ts'
 import { onSagaDue, onSagaOrder, onStepped } from './saga/saga.ts'
-import { onChargeTold, onSilence } from './saga/settlement.ts'
+import { onChargeReply, onProviderTimeout } from './saga/settlement.ts'
 import { onStep, onStepLogged, onUndo, refuse, wake } from './saga/steps.ts'
-import { actual, appointAll, nextUs, takeDue } from './site/deadlines.ts'
-import { nextOwn, onForced, wakeAt } from './site/siteLog.ts'
+import { stillDue, addRecoveredDeadlines, nextDeadlineUs, takeDue } from './site/deadlines.ts'
+import { nextLocalMessage, onForced, wakeAt } from './site/siteLog.ts'
 import type { Disk, Memory, PendingStep, SiteCtx, State } from './state.ts'
 
 /** Creates the site process. Participants and coordinators run the same code, so that one node can be both. */
-export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Memory> {
+export function createSiteProcess(name: 'participant' | 'coordinator'): Process<Disk, Memory> {
   return {
     name,
 
@@ -72,7 +72,7 @@ export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Me
       const unpaid =
         Object.keys(errands).length + Object.values(holds).filter(({ dueUs }) => dueUs >= 0).length
       if (unpaid > 0) ctx.note('recoversCharges', unpaid)
-      appointAll(memory)
+      addRecoveredDeadlines(memory)
       if (inDoubt + open + unpaid > 0) wakeAt(state, ctx.now(), ctx)
       return memory
     },
@@ -81,13 +81,13 @@ export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Me
       if (state.memory.touched.length > 0) state.memory.touched = []
       if (message.type === 'ClientReply') onClientReply(state, from, message, ctx)
       else receive(state, from, message as TransactionMessage, ctx)
-      hearOneself(state, ctx)
+      drainLocalMessages(state, ctx)
     },
 
     onTimer(state, timer, ctx) {
       if (state.memory.touched.length > 0) state.memory.touched = []
       if (timer === 'tick') onTick(state, ctx)
-      hearOneself(state, ctx)
+      drainLocalMessages(state, ctx)
     },
 
     onOrder(state, order, ctx) {
@@ -98,27 +98,27 @@ export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Me
     onSynced(state, ctx) {
       if (state.memory.touched.length > 0) state.memory.touched = []
       onForced(state)
-      hearOneself(state, ctx)
+      drainLocalMessages(state, ctx)
     },
   }
 }
 
-function hearOneself(state: State, ctx: SiteCtx): void {
+function drainLocalMessages(state: State, ctx: SiteCtx): void {
   for (;;) {
-    serveLucky(state, ctx)
-    const message = nextOwn(state)
+    resumeGrantedWaiters(state, ctx)
+    const message = nextLocalMessage(state)
     if (message === null) return
     receive(state, ctx.id, message, ctx)
   }
 }
 
 /** Resumes the tasks and saga steps that were granted a lock in this event. */
-function serveLucky(state: State, ctx: SiteCtx): void {
+function resumeGrantedWaiters(state: State, ctx: SiteCtx): void {
   const { memory } = state
   for (let id = memory.ready.shift(); id !== undefined; id = memory.ready.shift()) {
     const task = memory.tasks[id]
     const pendingStep = memory.errands[id]
-    if (task !== undefined) goOn(state, task, ctx)
+    if (task !== undefined) resumeIfLocksHeld(state, task, ctx)
     if (pendingStep !== undefined) wake(state, pendingStep, ctx)
   }
 }
@@ -191,7 +191,7 @@ function receive(state: State, from: NodeId, message: TransactionMessage, ctx: S
     case 'Got':
       return onGot(state, from, message, ctx)
     case 'Told':
-      return onTold(state, from, message, ctx)
+      return onProviderReply(state, from, message, ctx)
     case 'Answer':
     case 'Charge':
     case 'Capture':
@@ -203,7 +203,7 @@ function receive(state: State, from: NodeId, message: TransactionMessage, ctx: S
 
 function begin(state: State, from: NodeId, message: Order, ctx: SiteCtx): void {
   const { protocol } = ctx.settings
-  if (protocol === 'choreographed') onOrderHere(state, from, message, ctx)
+  if (protocol === 'choreographed') onChoreographedOrder(state, from, message, ctx)
   else if (protocol === 'orchestrated') onSagaOrder(state, from, message, ctx)
   else onOrder(state, from, message, ctx)
 }
@@ -216,7 +216,7 @@ function onEvent(state: State, from: NodeId, message: Event, ctx: SiteCtx): void
 
 /** Handles a saga step's timeout while waiting for a lock or for the provider. */
 function onPendingStepDue(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
-  if (pendingStep.phase === 'pays') onSilence(state, pendingStep, ctx)
+  if (pendingStep.phase === 'pays') onProviderTimeout(state, pendingStep, ctx)
   else refuse(state, pendingStep, 'lockTimeout', ctx)
 }
 
@@ -227,9 +227,9 @@ function onOwnLogged(state: State, name: string, ctx: SiteCtx): void {
 }
 
 /** Routes a provider reply by its key: a saga's charge is keyed by step name, a hold by transaction id. */
-function onTold(state: State, from: NodeId, message: Told, ctx: SiteCtx): void {
-  if (message.key.includes('/')) onChargeTold(state, from, message, ctx)
-  else onHoldTold(state, from, message, ctx)
+function onProviderReply(state: State, from: NodeId, message: ProviderReply, ctx: SiteCtx): void {
+  if (message.key.includes('/')) onChargeReply(state, from, message, ctx)
+  else onHoldReply(state, from, message, ctx)
 }
 
 /** Handles all expired deadlines, then sets the timer for the next one. */
@@ -238,14 +238,14 @@ function onTick(state: State, ctx: SiteCtx): void {
   const nowUs = ctx.now()
   const due = takeDue(memory, nowUs)
   memory.tickUs = -1
-  for (const task of actual(memory.tasks, due.tasks, nowUs)) onImpatient(state, task, ctx)
-  for (const transaction of actual(memory.deals, due.deals, nowUs)) onTransactionDue(state, transaction, ctx)
-  for (const pendingStep of actual(memory.errands, due.errands, nowUs))
+  for (const task of stillDue(memory.tasks, due.tasks, nowUs)) onTaskTimeout(state, task, ctx)
+  for (const transaction of stillDue(memory.deals, due.deals, nowUs)) onTransactionDue(state, transaction, ctx)
+  for (const pendingStep of stillDue(memory.errands, due.errands, nowUs))
     onPendingStepDue(state, pendingStep, ctx)
-  for (const hold of actual(memory.holds, due.holds, nowUs)) onHoldDue(state, hold, ctx)
-  for (const saga of actual(memory.sagas, due.sagas, nowUs)) onSagaDue(state, saga, ctx)
-  for (const proposal of actual(memory.proposals, due.proposals, nowUs)) onProposalDue(state, proposal, ctx)
-  for (const outgoing of actual(memory.outbox, due.outbox, nowUs)) emit(state, outgoing, ctx)
-  const next = nextUs(memory)
+  for (const hold of stillDue(memory.holds, due.holds, nowUs)) onHoldDue(state, hold, ctx)
+  for (const saga of stillDue(memory.sagas, due.sagas, nowUs)) onSagaDue(state, saga, ctx)
+  for (const proposal of stillDue(memory.proposals, due.proposals, nowUs)) onProposalDue(state, proposal, ctx)
+  for (const outgoing of stillDue(memory.outbox, due.outbox, nowUs)) emit(state, outgoing, ctx)
+  const next = nextDeadlineUs(memory)
   if (next !== null) wakeAt(state, next, ctx)
 }

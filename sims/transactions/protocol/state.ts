@@ -8,12 +8,12 @@ import type {
   AcceptorGroup,
   Choice,
   Event,
-  Kept,
+  AcceptedVote,
   Op,
   Part,
   Presumption,
-  Seen,
-  Standing,
+  ReadValue,
+  TerminationState,
   Step,
   TransactionMessage,
   Undo,
@@ -47,7 +47,7 @@ export interface CoordinatorRecord {
   /** The sites that voted yes or may have. */
   readonly sites: readonly NodeId[]
   /** The values read, to be returned to the client. */
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
   readonly council?: AcceptorGroup
 }
 
@@ -75,7 +75,7 @@ export interface AcceptorRecord {
   /** The promised ballot. The acceptor rejects lower ones. */
   readonly ballot: number
   readonly council: AcceptorGroup
-  readonly kept: readonly Kept[]
+  readonly kept: readonly AcceptedVote[]
 }
 
 export interface Effect {
@@ -96,7 +96,7 @@ export interface SagaRecord {
   readonly step: number
   readonly outcome: Outcome
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 /** A site's log record of a saga step: its writes and, under choreography, the follow-up event. */
@@ -144,11 +144,11 @@ export interface Task {
    */
   isPre: boolean
   readonly isRecovered: boolean
-  standings: Record<NodeId, Standing> | null
+  standings: Record<NodeId, TerminationState> | null
   /** Waiting for locks, work done, or voted yes. */
   phase: 'waits' | 'worked' | 'prepared'
   effects: readonly Effect[]
-  values: readonly Seen[]
+  values: readonly ReadValue[]
   /** Under optimistic concurrency control: the version read of each row. */
   versions?: Readonly<Record<string, string>>
   /**
@@ -178,7 +178,7 @@ export interface Transaction {
   phase: 'works' | 'votes' | 'precommits' | 'decides' | 'tells' | 'asks' | 'claims' | 'proposes'
   worked: Record<NodeId, true>
   votes: Record<NodeId, Choice>
-  values: readonly Seen[]
+  values: readonly ReadValue[]
   outcome: Outcome | null
   why: string
   /** The sites that must learn the outcome, in sending order. */
@@ -201,9 +201,9 @@ export interface Lead {
   tries: number
   seen: number
   /** By acceptor: the phase 1b replies for the current ballot. */
-  promised: Record<NodeId, readonly Kept[]>
+  promised: Record<NodeId, readonly AcceptedVote[]>
   /** By acceptor: the latest phase 2b message, in any ballot. */
-  accepted: Record<NodeId, { readonly ballot: number; readonly kept: readonly Kept[] }>
+  accepted: Record<NodeId, { readonly ballot: number; readonly kept: readonly AcceptedVote[] }>
 }
 
 /** A Paxos Commit acceptor's state for one transaction. */
@@ -213,7 +213,7 @@ export interface Acceptance {
   /** The promised ballot. The acceptor rejects lower ones. */
   promised: number
   /** By site: the vote accepted in that site's instance. */
-  kept: Record<NodeId, Kept>
+  kept: Record<NodeId, AcceptedVote>
   /** The ballot in which the votes of all instances were accepted and logged, or -1 while votes are missing. */
   whole: number
   /** The sync count since boot at which the latest record is on disk. */
@@ -234,7 +234,7 @@ export interface Saga {
   step: number
   attempts: number
   /** The values read by the completed steps. */
-  values: readonly Seen[]
+  values: readonly ReadValue[]
   why: string
   readonly sinceUs: number
   dueUs: number
@@ -249,7 +249,7 @@ export interface PendingStep {
   payment?: Payment
   /** The rejection reason to report, if any. */
   why?: string
-  values: readonly Seen[]
+  values: readonly ReadValue[]
   readonly sinceUs: number
   dueUs: number
 }
@@ -276,11 +276,11 @@ export interface Proposal {
 }
 
 /** A coordinator's record of a request, for deduplicating retries. */
-export interface Known {
+export interface RequestRecord {
   readonly tx: string
   readonly outcome: Outcome | null
   readonly why: string
-  readonly values: readonly Seen[]
+  readonly values: readonly ReadValue[]
 }
 
 export interface Memory {
@@ -303,7 +303,7 @@ export interface Memory {
   // As a coordinator
   sagas: Record<string, Saga>
   deals: Record<string, Transaction>
-  requests: Record<string, Known>
+  requests: Record<string, RequestRecord>
 
   // As an acceptor
   acceptances: Record<string, Acceptance>

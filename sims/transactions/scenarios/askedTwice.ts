@@ -1,8 +1,8 @@
 // Lesson: an order commits, but the reply is lost and the client retries.
 
-import { isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { requestSentBy, onMessage, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 /** Whether the reply was dropped after the decision, and the coordinator then received c1's retry. */
@@ -22,7 +22,7 @@ export const askedTwice: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(shop(5), 1),
-  settings: { ...STEADY, clientTimeoutUs: 300 * MS },
+  settings: { ...STEADY_LATENCY, clientTimeoutUs: 300 * MS },
   rules: [],
   interventions: [order('order', 50, 'c1'), onMessage('lost', 107, 'drop', 'k1', 'c1')],
   durationUs: 800 * MS,
@@ -30,7 +30,7 @@ export const askedTwice: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} sends an order with the idempotency key {request}.',
     },
     {
@@ -77,7 +77,7 @@ export const askedTwice: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     paidOnce,
     { text: 'c1 is told', holds: (story) => isOk(story, 'c1', 0) && story.count('orderAgain') === 1 },
   ],

@@ -1,9 +1,9 @@
 // Lesson: a client retries while its first request is still in progress. Storing the idempotency key before the work
 // stops the duplicate; checking first and storing the key last does not.
 
-import { breaks, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { breaks, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
-import { asked, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { requestSentBy, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 export const askedWhileUnderWay: Scenario = {
@@ -18,7 +18,7 @@ export const askedWhileUnderWay: Scenario = {
   after: 'transactions/asked-twice',
   seed: '1',
   topology: topology(shop(5), 1),
-  settings: { ...STEADY, clientTimeoutUs: 30 * MS },
+  settings: { ...STEADY_LATENCY, clientTimeoutUs: 30 * MS },
   rules: [],
   interventions: [order('order', 50, 'c1')],
   durationUs: 800 * MS,
@@ -26,7 +26,7 @@ export const askedWhileUnderWay: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} sends an order with the idempotency key {request}.',
     },
     {
@@ -71,7 +71,7 @@ export const askedWhileUnderWay: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     paidOnce,
     {
       text: 'c1 asked more than once, and is told that it is done',

@@ -1,8 +1,8 @@
 // Lesson: an audit sums all accounts while a transfer between two of them is half done.
 
-import { crash, MS, operation, promisesHold, restart, tell } from '../../../src/kit/index.ts'
+import { crash, MS, operation, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, asked, PATIENT, tookUs, valueIn } from './cluster.ts'
+import { accountsTopology, requestSentBy, LONG_TIMEOUTS, tookUs, valueIn } from './cluster.ts'
 import { inconsistentReads, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const BACK_MS = 900
@@ -29,7 +29,7 @@ export const bankTotal: Scenario = {
   after: 'transactions/orchestrator-dies',
   seed: '1',
   topology: accountsTopology('Bank', 2, 2),
-  settings: { ...PATIENT, protocol: 'orchestrated' },
+  settings: { ...LONG_TIMEOUTS, protocol: 'orchestrated' },
   rules: [],
   interventions: [
     tell('transfer', 50, 'c1', { name: 'transfer', from: 'a1', to: 'a2', amount: 10 }),
@@ -43,7 +43,7 @@ export const bankTotal: Scenario = {
   press: { label: 'Move the money', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'transfer'),
+      at: (story) => requestSentBy(story, 'transfer'),
       say: '{node} transfers $10 from Alice to Bob. The two accounts are in different databases.',
     },
     {
@@ -76,7 +76,7 @@ export const bankTotal: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (isHalfDone(story) ? asked(story, 'audit') : null),
+    at: (story) => (isHalfDone(story) ? requestSentBy(story, 'audit') : null),
     question: 'The $10 has left Alice but not reached Bob. What total does c2’s audit see?',
     options: [
       { text: '300', feedback: 'That would require isolation, which sagas do not provide.' },
@@ -99,7 +99,7 @@ export const bankTotal: Scenario = {
         text: 'The coordinator crashed while both accounts were locked, so the audit has to wait',
         holds: (story) => story.count('waitsForLock') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Both audits see the correct total of 300',
         holds: (story) => [0, 1].every((nth) => operation(story, 'c2', nth)?.result === 300),
@@ -117,7 +117,7 @@ export const bankTotal: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'The first audit says 290, at once',
       holds: (story) =>

@@ -9,7 +9,7 @@ import {
   type Operation,
   type Row as RunRow,
   type ScenarioNode,
-  STEADY,
+  STEADY_LATENCY,
   tell,
 } from '../../../src/kit/index.ts'
 import { type Disk, isSite, type Row } from '../protocol/state.ts'
@@ -84,8 +84,8 @@ export function onMessage(
 }
 
 /** Timeouts long enough to outlast a crash and restart. */
-export const PATIENT = {
-  ...STEADY,
+export const LONG_TIMEOUTS = {
+  ...STEADY_LATENCY,
   lockTimeoutUs: 2_000 * MS,
   voteTimeoutUs: 2_500 * MS,
   clientTimeoutUs: 1_500 * MS,
@@ -98,7 +98,7 @@ export function valueAt(story: Story, id: string, key: string): number | null {
 }
 
 /** The request that a client sends in the same event as the given intervention, or null. */
-export function asked(story: Story, intervention: string): StoryNote<'asks'> | null {
+export function requestSentBy(story: Story, intervention: string): StoryNote<'asks'> | null {
   const row = story.intervention(intervention)
   return row === null ? null : story.first('asks', (note) => note.row === row)
 }
@@ -121,7 +121,7 @@ export function lastOf(
 }
 
 /** Restricts lesson steps to runs that satisfy the predicate. */
-export function tellIf(isSo: (story: Story) => boolean, beats: readonly Beat[]): Beat[] {
+export function beatsOnlyIf(isSo: (story: Story) => boolean, beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({ ...beat, at: (story) => (isSo(story) ? beat.at(story) : null) }))
 }
 

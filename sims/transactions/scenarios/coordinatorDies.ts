@@ -1,16 +1,16 @@
 // Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and neither
 // waiting nor asking each other resolves the transaction. A second client is blocked by the locked stock.
 
-import { by, crash, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
+import { by, crash, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestSentBy,
   firstAfter,
   isOf,
   isQuiet,
   lastOf,
   order,
-  PATIENT,
+  LONG_TIMEOUTS,
   SHOP,
   shop,
   tookUs,
@@ -38,7 +38,7 @@ function isBlocked(story: Story): boolean {
   )
 }
 
-const doubts = (story: Story) => story.count('votesYes', isOf('c1.1'))
+const countYesVotes = (story: Story) => story.count('votesYes', isOf('c1.1'))
 
 export const coordinatorDies: Scenario = {
   id: 'transactions/coordinator-dies',
@@ -51,7 +51,7 @@ export const coordinatorDies: Scenario = {
   minutes: 5,
   seed: '3',
   topology: topology(shop(5), 2, 2),
-  settings: PATIENT,
+  settings: LONG_TIMEOUTS,
   rules: [],
   interventions: [
     order('order', ORDER_MS, 'c1'),
@@ -64,7 +64,7 @@ export const coordinatorDies: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order that must update three databases atomically: stock, card and courier.',
     },
     {
@@ -80,7 +80,7 @@ export const coordinatorDies: Scenario = {
       say: 'The coordinator k1 crashes before it gets the votes.',
     },
     {
-      at: (story) => (isBlocked(story) ? asked(story, 'other') : null),
+      at: (story) => (isBlocked(story) ? requestSentBy(story, 'other') : null),
       say: '{node} orders through k2 and needs the same locked rows. k2 cannot free them, because only k1 knows the decision.',
     },
     {
@@ -147,8 +147,8 @@ export const coordinatorDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'All three had voted yes', holds: (story) => doubts(story) === 3 },
+    guaranteesHold,
+    { text: 'All three had voted yes', holds: (story) => countYesVotes(story) === 3 },
     {
       text: 'None of them releases its locks before the coordinator is back',
       holds: (story) =>

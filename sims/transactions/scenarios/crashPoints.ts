@@ -1,18 +1,18 @@
 // One short lesson for each crash point of two-phase commit, generated from the table of crash points.
 
-import { crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
-import { CALM, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
+import { crash, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { CRASH_POINT_SETTINGS, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
 import type { Beat, Scenario, Story, StoryNote } from '../system.ts'
-import { asked, firstAfter, isOf, isQuiet, order, SHOP, shop, topology } from './cluster.ts'
+import { requestSentBy, firstAfter, isOf, isQuiet, order, SHOP, shop, topology } from './cluster.ts'
 
 const ORDER_MS = 100
-const AWAY_MS = 900
+const DOWNTIME_MS = 900
 const TX = 'c1.1'
 
 /**
  * The texts of one lesson. `meanwhile` is shown while the node is down, and `back` once it has recovered from its log.
  */
-interface Telling {
+interface LessonTexts {
   readonly title: string
   readonly blurb: string
   readonly question: string
@@ -23,7 +23,7 @@ interface Telling {
   readonly learnt: string
 }
 
-const TELLINGS: Readonly<Record<string, Telling>> = {
+const LESSON_TEXTS: Readonly<Record<string, LessonTexts>> = {
   'before-vote': {
     title: 'If a participant crashes before it votes, who has to wait?',
     blurb: 'Two-phase commit: a participant crashes while writing its vote to disk.',
@@ -103,16 +103,16 @@ function endedUs(story: Story, site: string): number {
 }
 
 function isHeldUp(story: Story, site: string): boolean {
-  return endedUs(story, site) > (ORDER_MS + AWAY_MS) * MS
+  return endedUs(story, site) > (ORDER_MS + DOWNTIME_MS) * MS
 }
 
 function scenarioAt(point: CrashPoint): Scenario {
-  const { title, blurb, question, died, meanwhile, back, end, learnt } = TELLINGS[point.id]!
+  const { title, blurb, question, died, meanwhile, back, end, learnt } = LESSON_TEXTS[point.id]!
   const victim = victimOf(point)
-  const heldUp = SHOP.filter((site) => isExpected(point, site))
+  const heldUp = SHOP.filter((site) => isExpectedToBlock(point, site))
   const beats: Beat[] = [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order: reserve an item, charge the card, and book a courier.',
     },
     {
@@ -131,26 +131,26 @@ function scenarioAt(point: CrashPoint): Scenario {
     learnt,
     after: 'transactions/coordinator-dies',
     topology: topology(shop(5), 1),
-    settings: { ...CALM, idleUs: 500 * MS, clientRetries: 2 },
+    settings: { ...CRASH_POINT_SETTINGS, idleUs: 500 * MS, clientRetries: 2 },
     rules: [],
     interventions: [
       order('order', ORDER_MS, 'c1'),
       crash('crash', ORDER_MS + point.afterUs / MS, victim),
-      restart('back', ORDER_MS + AWAY_MS + point.afterUs / MS, victim),
+      restart('back', ORDER_MS + DOWNTIME_MS + point.afterUs / MS, victim),
     ],
     durationUs: 1_700 * MS,
     opensAt: (story) => story.intervention('order'),
     press: { label: 'Place the order', does: 'next' },
     beats,
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: `It is a ${point.outcome}`,
         holds: (story) => story.count(point.outcome === 'commit' ? 'commits' : 'aborts', isOf(TX)) >= 2,
       },
       {
         text: `Held up until ${victim} was back: ${heldUp.length === 0 ? 'nobody' : heldUp.join(', ')}`,
-        holds: (story) => SHOP.every((site) => isHeldUp(story, site) === isExpected(point, site)),
+        holds: (story) => SHOP.every((site) => isHeldUp(story, site) === isExpectedToBlock(point, site)),
       },
       {
         text: 'In the end everyone is free',
@@ -161,7 +161,7 @@ function scenarioAt(point: CrashPoint): Scenario {
 }
 
 /** Whether the site is expected to stay in doubt until the crashed node restarts. */
-function isExpected({ inDoubt }: CrashPoint, site: string): boolean {
+function isExpectedToBlock({ inDoubt }: CrashPoint, site: string): boolean {
   if (inDoubt === 'all') return true
   if (inDoubt === 'others') return site !== SHOP[0]
   return inDoubt === 'itself' && site === SHOP[1]
@@ -185,7 +185,7 @@ function isAtPoint(story: Story, point: CrashPoint): boolean {
     story.follows('letsGoAtVote') &&
     story.count(point.outcome === 'commit' ? 'aborts' : 'commits', isOf(TX)) === 0 &&
     hasEnded &&
-    SHOP.every((site) => isHeldUp(story, site) === isExpected(point, site))
+    SHOP.every((site) => isHeldUp(story, site) === isExpectedToBlock(point, site))
   )
 }
 

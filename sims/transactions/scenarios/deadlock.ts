@@ -1,9 +1,9 @@
 // Lesson: two transfers deadlock, each holding the lock that the other needs next, until a lock timeout aborts one.
 
-import { isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
+import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { accountsTopology, asked, isQuiet } from './cluster.ts'
-import { longestLockWait, succeeded } from './tradeoffs.ts'
+import { accountsTopology, requestSentBy, isQuiet } from './cluster.ts'
+import { longestLockWait, confirmedRequests } from './tradeoffs.ts'
 
 const outcomes = (story: Story) => ['c1', 'c2'].map((client) => operation(story, client, 0)?.outcome)
 
@@ -11,7 +11,7 @@ const outcomes = (story: Story) => ['c1', 'c2'].map((client) => operation(story,
  * The note in which the second transaction blocks, completing the deadlock. null if the two never wait at the same
  * time.
  */
-function isCircle(story: Story): StoryNote<'waitsForLock'> | null {
+function deadlockNote(story: Story): StoryNote<'waitsForLock'> | null {
   const last = story.last('waitsForLock')
   const ended = story.first('lockTimeout')?.row ?? Number.POSITIVE_INFINITY
   return last !== null &&
@@ -26,9 +26,9 @@ function isCircle(story: Story): StoryNote<'waitsForLock'> | null {
 /**
  * Delays each coordinator's link to a different site, so that the two transactions take their locks in opposite order.
  */
-export const crosswise = [far('far-card', 'k1', 'card'), far('far-stock', 'k2', 'stock')]
+export const crossedLinkDelays = [delayLink('far-card', 'k1', 'card'), delayLink('far-stock', 'k2', 'stock')]
 
-function far(id: string, from: string, to: string) {
+function delayLink(id: string, from: string, to: string) {
   return {
     id,
     atUs: 40 * MS,
@@ -48,19 +48,19 @@ export const deadlock: Scenario = {
   after: 'transactions/coordinator-dies',
   seed: '1',
   topology: accountsTopology('Bank', 2, 2),
-  settings: { ...STEADY, lockTimeoutUs: 200 * MS, clientRetries: 2 },
+  settings: { ...STEADY_LATENCY, lockTimeoutUs: 200 * MS, clientRetries: 2 },
   rules: [],
   interventions: [
     tell('one', 50, 'c1', { name: 'transfer', from: 'a1', to: 'a2', amount: 10 }),
     tell('other', 50, 'c2', { name: 'transfer', from: 'a2', to: 'a1', amount: 5 }),
-    ...crosswise,
+    ...crossedLinkDelays,
   ],
   durationUs: 900 * MS,
   opensAt: (story) => story.intervention('one'),
   press: { label: 'Move the money', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'one'),
+      at: (story) => requestSentBy(story, 'one'),
       say: '{node} transfers $10 from Alice to Bob. At the same moment c2 transfers $5 from Bob to Alice.',
     },
     {
@@ -68,23 +68,23 @@ export const deadlock: Scenario = {
       say: 'At {node}, transaction {tx} blocks on a lock that the other transfer holds.',
     },
     {
-      at: isCircle,
+      at: deadlockNote,
       say: 'At {node}, {tx} blocks too. Each transaction is waiting for the other: a deadlock.',
     },
     {
-      at: (story) => (isCircle(story) === null ? null : story.first('lockTimeout')),
+      at: (story) => (deadlockNote(story) === null ? null : story.first('lockTimeout')),
       say: 'The lock timeout expires, and {node} aborts {tx}.',
     },
     {
       at: (story) =>
-        isCircle(story) !== null && outcomes(story).every((one) => one === 'fail')
+        deadlockNote(story) !== null && outcomes(story).every((one) => one === 'fail')
           ? story.last('cancelled')
           : null,
       say: '{node} releases the locks of {tx} too. A timeout ends the deadlock, but here both transactions were aborted.',
     },
   ],
   predict: {
-    at: isCircle,
+    at: deadlockNote,
     question: 'Nobody has crashed, and no message is in flight. How long does this last?',
     options: [
       {
@@ -102,7 +102,7 @@ export const deadlock: Scenario = {
     say: 'Now every transaction locks Alice’s account before Bob’s',
     change: { settings: { workOrder: 'inOrder' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Both transfers commit, one after the other',
         holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0),
@@ -121,11 +121,11 @@ export const deadlock: Scenario = {
           chooseWhen: 'You know the rows in advance. The extra round trip per database is not measured here.',
         },
       ],
-      rows: [succeeded, longestLockWait],
+      rows: [confirmedRequests, longestLockWait],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Each waits for a lock held by the other', holds: (story) => story.count('waitsForLock') === 2 },
     {
       text: 'A timeout ends it, and not both are done',

@@ -1,10 +1,10 @@
 // Lesson: the same two deadlocked transfers as in the lock timeout lesson, this time detected by probes.
 
-import { isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
+import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, asked, isQuiet } from './cluster.ts'
-import { crosswise } from './deadlock.ts'
-import { longestLockWait, occurrences, succeeded } from './tradeoffs.ts'
+import { accountsTopology, requestSentBy, isQuiet } from './cluster.ts'
+import { crossedLinkDelays } from './deadlock.ts'
+import { longestLockWait, occurrences, confirmedRequests } from './tradeoffs.ts'
 
 const LOCK_TIMEOUT_US = 200 * MS
 
@@ -14,7 +14,7 @@ function waitedUs(story: Story): number | null {
   return waits === null || givesWay === null ? null : givesWay.atUs - waits.atUs
 }
 
-const answered = (story: Story) => operation(story, 'c2', 0)?.result
+const secondTransferResult = (story: Story) => operation(story, 'c2', 0)?.result
 
 export const deadlockFound: Scenario = {
   id: 'transactions/deadlock-found',
@@ -28,19 +28,19 @@ export const deadlockFound: Scenario = {
   after: 'transactions/deadlock',
   seed: '1',
   topology: accountsTopology('Bank', 2, 2),
-  settings: { ...STEADY, lockTimeoutUs: LOCK_TIMEOUT_US, deadlocks: 'detected', clientRetries: 2 },
+  settings: { ...STEADY_LATENCY, lockTimeoutUs: LOCK_TIMEOUT_US, deadlocks: 'detected', clientRetries: 2 },
   rules: [],
   interventions: [
     tell('one', 50, 'c1', { name: 'transfer', from: 'a1', to: 'a2', amount: 10 }),
     tell('other', 54, 'c2', { name: 'transfer', from: 'a2', to: 'a1', amount: 5 }),
-    ...crosswise,
+    ...crossedLinkDelays,
   ],
   durationUs: 900 * MS,
   opensAt: (story) => story.intervention('one'),
   press: { label: 'Move the money', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'one'),
+      at: (story) => requestSentBy(story, 'one'),
       say: '{node} transfers $10 from Alice to Bob. A moment later c2 transfers $5 from Bob to Alice.',
     },
     {
@@ -92,7 +92,7 @@ export const deadlockFound: Scenario = {
     say: 'Now deadlock detection is off',
     change: { settings: { deadlocks: 'timeout' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Each transfer now waits for the other. Without probes, neither bank can see the cycle',
         holds: (story) => story.count('probes') === 0 && story.count('waitsForLock') === 2,
@@ -111,15 +111,15 @@ export const deadlockFound: Scenario = {
         },
         { name: 'Lock timeout', chooseWhen: 'Deadlocks are rare, and you want the simplest mechanism.' },
       ],
-      rows: [succeeded, longestLockWait, occurrences('Probes started', 'probes')],
+      rows: [confirmedRequests, longestLockWait, occurrences('Probes started', 'probes')],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Each waits for a lock held by the other', holds: (story) => story.count('waitsForLock') === 2 },
     {
       text: 'c2.1 is aborted, because it began to wait last',
-      holds: (story) => story.count('endsCircle') === 1 && answered(story) === 'deadlock',
+      holds: (story) => story.count('endsCircle') === 1 && secondTransferResult(story) === 'deadlock',
     },
     { text: 'c1.1 is done', holds: (story) => isOk(story, 'c1', 0) },
     { text: 'No lock times out', holds: (story) => story.count('lockTimeout') === 0 },

@@ -1,9 +1,9 @@
 // Lesson: two clients book the last seat. The first cannot pay, but its saga's compensation comes too late for the
 // second.
 
-import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isOf, order, tookUs, topology, valueAt, valueIn } from './cluster.ts'
+import { requestSentBy, isOf, order, tookUs, topology, valueAt, valueIn } from './cluster.ts'
 import { finalValue, latencyOf, longestLockWait, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 /** Whether neither client gets the seat and it ends up unsold. */
@@ -36,7 +36,7 @@ export const lastSeat: Scenario = {
     2,
     2,
   ),
-  settings: { ...STEADY, protocol: 'orchestrated', lockTimeoutUs: 1_000 * MS, voteTimeoutUs: 1_500 * MS },
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', lockTimeoutUs: 1_000 * MS, voteTimeoutUs: 1_500 * MS },
   rules: [],
   interventions: [order('first', 50, 'c1'), order('second', 70, 'c2')],
   durationUs: 600 * MS,
@@ -44,7 +44,7 @@ export const lastSeat: Scenario = {
   press: { label: 'Book the seat', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'first'),
+      at: (story) => requestSentBy(story, 'first'),
       say: '{node} books the last seat. It has 10 on its card, and the seat costs 40.',
     },
     {
@@ -97,7 +97,7 @@ export const lastSeat: Scenario = {
     say: 'Now the same two bookings with two-phase commit',
     change: { settings: { protocol: 'twoPhase' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'c2 waited for the lock instead of being turned away, and gets the seat',
         holds: (story) => isOk(story, 'c2', 0) && valueAt(story, 'stock', 'item') === 0,
@@ -118,7 +118,7 @@ export const lastSeat: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'Both are rejected, and the seat stays empty',
       holds: (story) =>

@@ -1,10 +1,10 @@
 // Lesson: optimistic versus pessimistic concurrency control. Four transfers contend for the same two accounts. The
 // later ones either fail validation or, in the variant, wait for locks.
 
-import { by, duration, isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
+import { by, duration, isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { accountsTopology, asked, isQuiet, order, tookUs, valueAt } from './cluster.ts'
-import { longestLockWait, succeeded } from './tradeoffs.ts'
+import { accountsTopology, requestSentBy, isQuiet, order, tookUs, valueAt } from './cluster.ts'
+import { longestLockWait, confirmedRequests } from './tradeoffs.ts'
 
 const TRANSFER = { name: 'transfer', from: 'a1', to: 'a2', amount: 10 } as const
 const CLIENTS = ['c1', 'c2', 'c3', 'c4'] as const
@@ -20,7 +20,7 @@ function firstVote(story: Story): StoryNote | null {
   if (worked === null || validates === null || validates.row < worked.row) return null
   return story.count('workedFreely', isEarly) === 4 ? validates : null
 }
-const howMany = (story: Story, outcome: string) =>
+const countOutcomes = (story: Story, outcome: string) =>
   CLIENTS.filter((client) => operation(story, client, 0)?.outcome === outcome).length
 /** The highest latency of the four first transfers. NaN if any has not completed. */
 const slowestUs = (story: Story) =>
@@ -39,7 +39,7 @@ export const lookAgain: Scenario = {
   seed: '1',
   topology: accountsTopology('DB', 4, 1),
   settings: {
-    ...STEADY,
+    ...STEADY_LATENCY,
     concurrency: 'validation',
     workOrder: 'inOrder',
     lockTimeoutUs: 1_000 * MS,
@@ -57,7 +57,7 @@ export const lookAgain: Scenario = {
   press: { label: 'Start four transfers', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'move-c1'),
+      at: (story) => requestSentBy(story, 'move-c1'),
       say: 'Four clients transfer $10 from Alice to Bob, a few milliseconds apart. {node} is the first.',
     },
     {
@@ -78,7 +78,7 @@ export const lookAgain: Scenario = {
       say: '{node} is told that {request} was aborted. It never waited for a lock, but its work is wasted.',
     },
     {
-      at: (story) => (isOk(story, 'c2', 0) ? null : asked(story, 'again')),
+      at: (story) => (isOk(story, 'c2', 0) ? null : requestSentBy(story, 'again')),
       say: '{node} tries again, and at the same moment c3 places an order: same databases, different rows.',
     },
     {
@@ -100,7 +100,7 @@ export const lookAgain: Scenario = {
         feedback: 'What they read has changed, or is about to. Their clients have to try again.',
       },
     ],
-    answer: (story) => (howMany(story, 'fail') === 3 ? 1 : null),
+    answer: (story) => (countOutcomes(story, 'fail') === 3 ? 1 : null),
   },
   contrast: {
     say: 'Now the same four transfers with pessimistic locking',
@@ -110,10 +110,10 @@ export const lookAgain: Scenario = {
         text: 'The first transfer has locked Alice’s account, so the next one queues behind it',
         holds: (story) => story.count('waitsForLock') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'All four transfers commit, one after the other',
-        holds: (story) => howMany(story, 'ok') === 4 && story.count('waitsForLock') >= 3,
+        holds: (story) => countOutcomes(story, 'ok') === 4 && story.count('waitsForLock') >= 3,
       },
       {
         text: 'The last one spent most of its time waiting for locks',
@@ -131,17 +131,17 @@ export const lookAgain: Scenario = {
         { name: 'Pessimistic', chooseWhen: 'Many transactions update the same rows.' },
       ],
       rows: [
-        succeeded,
+        confirmedRequests,
         longestLockWait,
         { measure: (story) => duration('Slowest transfer', slowestUs(story) || null), better: 'neither' },
       ],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'One is done, and three are aborted',
-      holds: (story) => howMany(story, 'ok') === 1 && howMany(story, 'fail') === 3 && conflicts(story) >= 3,
+      holds: (story) => countOutcomes(story, 'ok') === 1 && countOutcomes(story, 'fail') === 3 && conflicts(story) >= 3,
     },
     {
       text: 'Nobody waits for a lock, and all four are answered within 150 ms',

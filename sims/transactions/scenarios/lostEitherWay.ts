@@ -1,11 +1,11 @@
 // Lesson: a lost request and a lost reply look the same to the sender, although only one of them leaves the card
 // charged. Exactly-once delivery is impossible, so the sender retries and the receiver deduplicates.
 
-import { count, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { count, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, tellIf } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, paid, paidTopology, REQUEST_MS } from './paid.ts'
-import { charged, occurrences } from './tradeoffs.ts'
+import { requestSentBy, onMessage, order, beatsOnlyIf } from './cluster.ts'
+import { ANSWER_MS, PROVIDER, amountCharged, providerTopology, REQUEST_MS } from './paid.ts'
+import { chargedToClient, occurrences } from './tradeoffs.ts'
 
 /** The card service's notes up to its timeout, which are the same in both variants. */
 const SEEN = 'logs charging, charges c1.1/2, outcomeUnknown c1.1/2'
@@ -32,14 +32,14 @@ const looksTheSame = {
 }
 const endsTheSame = {
   text: 'The retry uses the same key, so c1 pays once and gets its order',
-  holds: (story: Story) => paid(story, 'c1') === 40 && isOk(story, 'c1', 0),
+  holds: (story: Story) => amountCharged(story, 'c1') === 40 && isOk(story, 'c1', 0),
 }
 
 const goesAsScripted = (story: Story) =>
   story.follows('newKeyEachTry') &&
   story.count('outcomeUnknown') > 0 &&
   story.count('keyKnown') === 0 &&
-  paid(story, 'c1') === 40 &&
+  amountCharged(story, 'c1') === 40 &&
   isOk(story, 'c1', 0)
 
 export const lostEitherWay: Scenario = {
@@ -53,8 +53,8 @@ export const lostEitherWay: Scenario = {
   minutes: 3,
   after: 'transactions/unknown-payment',
   seed: '1',
-  topology: paidTopology(1),
-  settings: { ...STEADY, protocol: 'orchestrated', clientTimeoutUs: 2_000 * MS },
+  topology: providerTopology(1),
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [order('order', 50, 'c1'), onMessage('lost', REQUEST_MS, 'drop', 'card', PROVIDER)],
   durationUs: 600 * MS,
@@ -62,10 +62,10 @@ export const lostEitherWay: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order, to be charged through the payment provider (psp).',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('charges'),
         say: '{node} asks psp to charge 40, and waits for a response.',
@@ -115,7 +115,7 @@ export const lostEitherWay: Scenario = {
       looksTheSame,
       { text: 'But this time c1 has already been charged', holds: (story) => chargesSoFar(story) === 1 },
       endsTheSame,
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'The sender cannot tell the two apart. An idempotent retry handles both.',
@@ -123,7 +123,7 @@ export const lostEitherWay: Scenario = {
       rows: [
         { measure: (story) => count('Charges before the timeout', chargesSoFar(story)), better: 'neither' },
         occurrences('Timeouts seen by the shop', 'outcomeUnknown'),
-        charged,
+        chargedToClient,
       ],
       pictureAt: (story) => story.first('outcomeUnknown')?.row ?? null,
     },
@@ -132,6 +132,6 @@ export const lostEitherWay: Scenario = {
     looksTheSame,
     { text: 'c1 has paid nothing by then', holds: (story) => chargesSoFar(story) === 0 },
     endsTheSame,
-    promisesHold,
+    guaranteesHold,
   ],
 }

@@ -1,21 +1,21 @@
 // Lesson: the reply is lost, and a unique constraint deduplicates the retry. Nothing runs twice, but the retry gets an
 // error, so the client does not learn the result of its first request.
 
-import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestSentBy,
   firstAfter,
   onMessage,
   order,
   paidOnce,
   shop,
-  tellIf,
+  beatsOnlyIf,
   topology,
   valueAt,
   valueIn,
 } from './cluster.ts'
-import { itemsLeft, succeeded } from './tradeoffs.ts'
+import { itemsLeft, confirmedRequests } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   firstAfter(story, 'lost', 'isDuplicate') !== null &&
@@ -37,15 +37,15 @@ export const nameTaken: Scenario = {
   after: 'transactions/asked-while-under-way',
   seed: '1',
   topology: topology(shop(5), 1),
-  settings: { ...STEADY, clientTimeoutUs: 300 * MS, recognises: 'unique' },
+  settings: { ...STEADY_LATENCY, clientTimeoutUs: 300 * MS, recognises: 'unique' },
   rules: [],
   interventions: [order('order', 50, 'c1'), onMessage('lost', 107, 'drop', 'k1', 'c1')],
   durationUs: 800 * MS,
   opensAt: (story) => story.intervention('order'),
   press: { label: 'Place the order', does: 'next' },
   beats: [
-    { at: (story) => asked(story, 'order'), say: '{node} places an order with the ID {request}.' },
-    ...tellIf(goesAsScripted, [
+    { at: (story) => requestSentBy(story, 'order'), say: '{node} places an order with the ID {request}.' },
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('decides'),
         say: 'All databases have voted yes. {node} decides to commit {tx}.',
@@ -85,11 +85,11 @@ export const nameTaken: Scenario = {
             'A retry must return the original response. The cost of storing responses is not measured here.',
         },
       ],
-      rows: [succeeded, itemsLeft],
+      rows: [confirmedRequests, itemsLeft],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     paidOnce,
     {
       text: 'c1 does not know whether its order was placed',

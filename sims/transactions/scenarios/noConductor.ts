@@ -1,9 +1,9 @@
 // Lesson: a choreographed saga, in which each site triggers the next. A site crashes after committing its step but
 // before its event is delivered, and the outbox recovers the event.
 
-import { by, crash, isOk, MS, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
+import { by, crash, isOk, MS, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isQuiet, onMessage, order, shop, tellIf, topology, valueAt } from './cluster.ts'
+import { requestSentBy, isQuiet, onMessage, order, shop, beatsOnlyIf, topology, valueAt } from './cluster.ts'
 import { itemsLeft, occurrences, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
@@ -27,7 +27,7 @@ export const noConductor: Scenario = {
   after: 'transactions/orchestrator-dies',
   seed: '1',
   topology: topology(shop(5), 1),
-  settings: { ...STEADY, protocol: 'choreographed', clientTimeoutUs: 2_000 * MS },
+  settings: { ...STEADY_LATENCY, protocol: 'choreographed', clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [
     order('order', 50, 'c1'),
@@ -40,10 +40,10 @@ export const noConductor: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'choreographed' ? asked(story, 'order') : null),
+      at: (story) => (story.settings.protocol === 'choreographed' ? requestSentBy(story, 'order') : null),
       say: '{node} sends its order to the stock database. There is no orchestrator: each service triggers the next.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('does'),
         say: 'Step 1: {node} takes an item. It writes the change and the event for the next step in one log record.',
@@ -88,7 +88,7 @@ export const noConductor: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'The order is whole in the end',
       holds: (story) =>

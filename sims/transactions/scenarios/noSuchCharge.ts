@@ -1,15 +1,15 @@
 // Lesson: a provider's "charge not found" is not final, because the charge request may still be in flight.
 
-import { breaks, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { breaks, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, tellIf } from './cluster.ts'
-import { PROVIDER, paid, paidTopology, REQUEST_MS } from './paid.ts'
-import { charged, revenue, succeeded } from './tradeoffs.ts'
+import { requestSentBy, onMessage, order, beatsOnlyIf } from './cluster.ts'
+import { PROVIDER, amountCharged, providerTopology, REQUEST_MS } from './paid.ts'
+import { chargedToClient, revenue, confirmedRequests } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   story.count('keyKnown') > 0 &&
   story.count('looksUp', ({ fields }) => fields.status === 'none') > 0 &&
-  paid(story, 'c1') === 40 &&
+  amountCharged(story, 'c1') === 40 &&
   isOk(story, 'c1', 0)
 
 export const noSuchCharge: Scenario = {
@@ -23,8 +23,8 @@ export const noSuchCharge: Scenario = {
   minutes: 3,
   after: 'transactions/taken-for-failed',
   seed: '1',
-  topology: paidTopology(1),
-  settings: { ...STEADY, protocol: 'orchestrated', unknownBy: 'lookup', clientTimeoutUs: 2_000 * MS },
+  topology: providerTopology(1),
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', unknownBy: 'lookup', clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [
     order('order', 50, 'c1'),
@@ -36,10 +36,10 @@ export const noSuchCharge: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order, to be charged through the payment provider (psp).',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       { at: (story) => story.intervention('late'), say: 'The charge request is delayed on the network.' },
       {
         at: (story) => story.first('asksProvider'),
@@ -75,19 +75,19 @@ export const noSuchCharge: Scenario = {
       },
       {
         text: 'The delayed request arrives, and c1 is charged anyway',
-        holds: (story) => paid(story, 'c1') === 40,
+        holds: (story) => amountCharged(story, 'c1') === 40,
       },
       breaks('chargesMatch', 'the shop has no record of this charge'),
     ],
     tradeoff: {
       title: '“Not found” is not final: the request may still arrive.',
       sides: [{ name: 'Retry with the same key' }, { name: 'Treat as failed' }],
-      rows: [succeeded, charged, revenue],
+      rows: [confirmedRequests, chargedToClient, revenue],
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 pays once', holds: (story) => paid(story, 'c1') === 40 },
+    guaranteesHold,
+    { text: 'c1 pays once', holds: (story) => amountCharged(story, 'c1') === 40 },
     {
       text: 'psp knew of no charge when it was asked',
       holds: (story) => story.count('looksUp', ({ fields }) => fields.status === 'none') === 1,

@@ -1,16 +1,16 @@
 // Lesson: two-phase commit without failures. One order gets all yes votes, and another gets one no. In the variant, a
 // vote is lost.
 
-import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestSentBy,
   isOf,
   isQuiet,
   onMessage,
   order,
   shop,
-  tellIf,
+  beatsOnlyIf,
   tookUs,
   topology,
   valueAt,
@@ -48,7 +48,7 @@ export const oneSaysNo: Scenario = {
   minutes: 3,
   seed: '1',
   topology: topology(shop(1), 2),
-  settings: { ...STEADY, voteTimeoutUs: VOTE_TIMEOUT_MS * MS },
+  settings: { ...STEADY_LATENCY, voteTimeoutUs: VOTE_TIMEOUT_MS * MS },
   rules: [],
   interventions: [order('first', ORDER_MS, 'c1'), order('second', SECOND_MS, 'c2')],
   durationUs: 1_200 * MS,
@@ -56,10 +56,10 @@ export const oneSaysNo: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'first'),
+      at: (story) => requestSentBy(story, 'first'),
       say: '{node} places an order that must update three databases atomically: stock, card and courier.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.last('worked', first),
         say: 'All three databases lock their rows and stage their changes. Nothing is visible yet.',
@@ -81,7 +81,7 @@ export const oneSaysNo: Scenario = {
         at: (story) => story.last('commits', first),
         say: 'Phase 2: all three participants have been told to commit. The changes are visible, and the locks are released.',
       },
-      { at: (story) => asked(story, 'second'), say: '{node} places an order too. The item is sold out.' },
+      { at: (story) => requestSentBy(story, 'second'), say: '{node} places an order too. The item is sold out.' },
       { at: (story) => story.last('votesNo', second), say: '{node} votes no on {tx}: it is sold out.' },
       {
         at: (story) => story.last('decides', second),
@@ -117,7 +117,7 @@ export const oneSaysNo: Scenario = {
     say: 'Now the stock database’s yes vote on c1’s order is lost',
     change: { add: [onMessage('lost', VOTE_MS, 'drop', 'stock', 'k1', VOTE)] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'A missing vote counts as a no, so the order aborts although all three voted yes',
         holds: (story) =>
@@ -136,7 +136,7 @@ export const oneSaysNo: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'c1 has its order', holds: (story) => isOk(story, 'c1', 0) },
     {
       text: 'c2 is rejected, and has paid nothing',

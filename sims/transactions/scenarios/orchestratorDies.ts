@@ -1,9 +1,9 @@
 // Lesson: the orchestrator of a saga crashes mid-order. Unlike in two-phase commit, no other order is blocked, but the
 // half-finished order is visible for a while.
 
-import { by, crash, isOk, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
+import { by, crash, isOk, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isQuiet, order, PATIENT, shop, tellIf, tookUs, topology, valueAt } from './cluster.ts'
+import { requestSentBy, isQuiet, order, LONG_TIMEOUTS, shop, beatsOnlyIf, tookUs, topology, valueAt } from './cluster.ts'
 import { halfFinished, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
@@ -15,13 +15,13 @@ const CRASH_MS = 100
 const OTHER_MS = 300
 const BACK_MS = 1_200
 
-const halfDone = (story: Story) =>
+const stepsBeforeCrash = (story: Story) =>
   story.count('does', ({ fields, atUs }) => isFirst(fields.name) && atUs < CRASH_MS * MS)
 const isFirst = (name: unknown) => String(name).startsWith('c1.1/')
 
 const goesAsScripted = (story: Story) =>
   story.settings.protocol === 'orchestrated' &&
-  halfDone(story) === 2 &&
+  stepsBeforeCrash(story) === 2 &&
   valueAt(story, 'courier', 'slot') === 48 &&
   isOk(story, 'c2', 0) &&
   story.first('isDone', by('c2'))!.atUs < BACK_MS * MS &&
@@ -41,7 +41,7 @@ export const orchestratorDies: Scenario = {
   after: 'transactions/coordinator-dies',
   seed: '3',
   topology: topology(shop(5), 2, 2),
-  settings: { ...PATIENT, protocol: 'orchestrated' },
+  settings: { ...LONG_TIMEOUTS, protocol: 'orchestrated' },
   rules: [],
   interventions: [
     order('order', ORDER_MS, 'c1'),
@@ -54,10 +54,10 @@ export const orchestratorDies: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'orchestrated' ? asked(story, 'order') : null),
+      at: (story) => (story.settings.protocol === 'orchestrated' ? requestSentBy(story, 'order') : null),
       say: '{node} places an order. A saga runs it in three steps: reserve an item, charge the card, book a courier.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('does'),
         say: 'Step 1: {node} reserves an item and commits immediately, so the change is visible.',
@@ -111,7 +111,7 @@ export const orchestratorDies: Scenario = {
         text: 'The coordinator crashed after all three voted yes, so c2’s order blocks on their locks',
         holds: (story) => story.count('waitsForLock') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'c2’s order completes only after the coordinator restarts',
         holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? 0) > 900 * MS,
@@ -126,8 +126,8 @@ export const orchestratorDies: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'Stock and card had done their steps when it died', holds: (story) => halfDone(story) === 2 },
+    guaranteesHold,
+    { text: 'Stock and card had done their steps when it died', holds: (story) => stepsBeforeCrash(story) === 2 },
     {
       text: 'c2 is served within 200 ms',
       holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? BACK_MS * MS) < 200 * MS,

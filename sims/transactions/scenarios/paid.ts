@@ -10,7 +10,7 @@ import { shop, topology } from './cluster.ts'
 export const PROVIDER = 'psp'
 
 /** Coordinators, the shop's databases, a payment provider, and clients. */
-export function paidTopology(clients: number, coordinators = 1, rows = shop(5)): readonly ScenarioNode[] {
+export function providerTopology(clients: number, coordinators = 1, rows = shop(5)): readonly ScenarioNode[] {
   const nodes = topology(rows, clients, coordinators)
   const isClient = ({ process }: ScenarioNode) => process === 'client'
   const psp = { id: PROVIDER, process: 'provider' }
@@ -18,7 +18,7 @@ export function paidTopology(clients: number, coordinators = 1, rows = shop(5)):
 }
 
 /** The net amount that the provider has charged to a card, or null while the provider is down. */
-export function paid(story: Story, card: string): number | null {
+export function amountCharged(story: Story, card: string): number | null {
   const { memory } = nodeNamed(story, PROVIDER, 'provider')
   return memory === null ? null : takenFrom(memory, card)
 }

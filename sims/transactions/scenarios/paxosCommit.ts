@@ -1,17 +1,17 @@
 // Lesson: a coordinator crash under Paxos Commit. The three coordinators act as acceptors and store the votes, so
 // another one finishes the transaction.
 
-import { by, count, crash, isOk, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, isOk, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  asked,
+  requestSentBy,
   firstAfter,
   isOf,
   isQuiet,
   order,
-  PATIENT,
+  LONG_TIMEOUTS,
   shop,
-  tellIf,
+  beatsOnlyIf,
   tookUs,
   topology,
 } from './cluster.ts'
@@ -24,16 +24,16 @@ const OTHER_MS = 300
 const BACK_MS = 1_200
 const TX = 'c1.1'
 
-const isIt = isOf(TX)
-const lastEndUs = (story: Story, code: 'commits' | 'aborts') => story.last(code, isIt)?.atUs ?? BACK_MS * MS
+const isFirstOrder = isOf(TX)
+const lastEndUs = (story: Story, code: 'commits' | 'aborts') => story.last(code, isFirstOrder)?.atUs ?? BACK_MS * MS
 
 const goesAsScripted = (story: Story) =>
   story.settings.protocol === 'paxosCommit' &&
-  story.count('takesOver', isIt) > 0 &&
+  story.count('takesOver', isFirstOrder) > 0 &&
   story.count('waitsForLock', isOf('c2.1')) > 0 &&
-  story.count('commits', isIt) === 3 &&
+  story.count('commits', isFirstOrder) === 3 &&
   lastEndUs(story, 'commits') < BACK_MS * MS &&
-  story.count('proposesYes', isIt) > 0 &&
+  story.count('proposesYes', isFirstOrder) > 0 &&
   isOk(story, 'c2', 0)
 
 export const paxosCommit: Scenario = {
@@ -48,7 +48,7 @@ export const paxosCommit: Scenario = {
   after: 'transactions/replicated',
   seed: '3',
   topology: topology(shop(5), 2, 3),
-  settings: { ...PATIENT, protocol: 'paxosCommit', inquireUs: 200 * MS },
+  settings: { ...LONG_TIMEOUTS, protocol: 'paxosCommit', inquireUs: 200 * MS },
   rules: [],
   interventions: [
     order('order', ORDER_MS, 'c1'),
@@ -61,12 +61,12 @@ export const paxosCommit: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'paxosCommit' ? asked(story, 'order') : null),
+      at: (story) => (story.settings.protocol === 'paxosCommit' ? requestSentBy(story, 'order') : null),
       say: '{node} places an order. The coordinator k1 leads it, and all three coordinators can store votes: they are the acceptors.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
-        at: (story) => story.last('votesYes', isIt),
+        at: (story) => story.last('votesYes', isFirstOrder),
         say: 'All three databases have voted yes. They send their votes to two of the three acceptors: a majority.',
       },
       {
@@ -79,23 +79,23 @@ export const paxosCommit: Scenario = {
         say: '{node} has all three votes, and writes them to disk.',
       },
       {
-        at: (story) => firstAfter(story, 'crash', 'inquires', isIt),
+        at: (story) => firstAfter(story, 'crash', 'inquires', isFirstOrder),
         say: '{node} asks for the outcome of {tx}. k1 does not answer.',
       },
       {
-        at: (story) => story.first('takesOver', isIt),
+        at: (story) => story.first('takesOver', isFirstOrder),
         say: '{node} takes over {tx} from k1. It asks the acceptors for the votes that they have stored.',
       },
       {
-        at: (story) => story.first('proposesYes', isIt),
+        at: (story) => story.first('proposesYes', isFirstOrder),
         say: 'A majority of acceptors respond, and every database has a stored yes vote, so {node} must propose commit.',
       },
       {
-        at: (story) => story.first('isChosen', isIt),
+        at: (story) => story.first('isChosen', isFirstOrder),
         say: 'A majority accepts the proposal. {tx} is committed, without k1.',
       },
       {
-        at: (story) => story.last('commits', isIt),
+        at: (story) => story.last('commits', isFirstOrder),
         say: 'All three databases have committed and released their locks. k1 is still down.',
       },
       {
@@ -109,7 +109,7 @@ export const paxosCommit: Scenario = {
     ]),
   ],
   predict: {
-    at: (story) => (goesAsScripted(story) ? firstAfter(story, 'crash', 'inquires', isIt) : null),
+    at: (story) => (goesAsScripted(story) ? firstAfter(story, 'crash', 'inquires', isFirstOrder) : null),
     question: 'The coordinator k1 is down, and never announced a decision. What happens to the order?',
     options: [
       {
@@ -139,11 +139,11 @@ export const paxosCommit: Scenario = {
         text: 'k1 has crashed, and no other coordinator can take over. c2’s order blocks on the locks',
         holds: (story) => story.count('waitsForLock') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'All three databases stay blocked until k1 restarts, and then abort',
         holds: (story) =>
-          story.count('commits', isIt) === 0 && (story.first('aborts', isIt)?.atUs ?? 0) > BACK_MS * MS,
+          story.count('commits', isFirstOrder) === 0 && (story.first('aborts', isFirstOrder)?.atUs ?? 0) > BACK_MS * MS,
       },
     ],
     tradeoff: {
@@ -167,11 +167,11 @@ export const paxosCommit: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isIt) === 3 },
+    guaranteesHold,
+    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isFirstOrder) === 3 },
     {
       text: 'All three committed while k1 was down',
-      holds: (story) => story.count('commits', isIt) === 3 && lastEndUs(story, 'commits') < BACK_MS * MS,
+      holds: (story) => story.count('commits', isFirstOrder) === 3 && lastEndUs(story, 'commits') < BACK_MS * MS,
     },
     {
       text: 'c2 was served while k1 was down',

@@ -1,10 +1,10 @@
 // Lesson: two-phase commit with an external provider that cannot vote. The payment is authorized before the vote, and
 // captured or voided after the decision.
 
-import { by, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { by, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, order, shop, tellIf, valueAt } from './cluster.ts'
-import { paid, paidTopology } from './paid.ts'
+import { requestSentBy, order, shop, beatsOnlyIf, valueAt } from './cluster.ts'
+import { amountCharged, providerTopology } from './paid.ts'
 import { longestLock, occurrences } from './tradeoffs.ts'
 
 const SOLD_OUT = { ...shop(5), courier: { slot: 0, a3: 100 } }
@@ -29,8 +29,8 @@ export const providerCannotVote: Scenario = {
   minutes: 3,
   after: 'transactions/writes-first',
   seed: '1',
-  topology: paidTopology(1, 1, SOLD_OUT),
-  settings: { ...STEADY, clientTimeoutUs: 2_000 * MS },
+  topology: providerTopology(1, 1, SOLD_OUT),
+  settings: { ...STEADY_LATENCY, clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [
     { id: 'late', atUs: 0, do: { kind: 'latency', links: [['k1', 'courier']], latency: LATE } },
@@ -41,10 +41,10 @@ export const providerCannotVote: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.count('votesYes') > 0 ? asked(story, 'order') : null),
+      at: (story) => (story.count('votesYes') > 0 ? requestSentBy(story, 'order') : null),
       say: '{node} places an order. The three databases will vote, but the payment provider (psp) cannot.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('holds'),
         say: 'Before voting, {node} asks psp to authorize {amount} on {card}’s card.',
@@ -69,14 +69,14 @@ export const providerCannotVote: Scenario = {
     say: 'Now the same order as a saga, which charges the card immediately',
     change: { settings: { protocol: 'orchestrated' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'c1 is charged before anyone has checked for a courier',
         holds: (story) => story.count('takes') === 1,
       },
       {
         text: 'No courier is available, so the saga refunds the charge',
-        holds: (story) => story.count('givesBack') === 1 && paid(story, 'c1') === 0,
+        holds: (story) => story.count('givesBack') === 1 && amountCharged(story, 'c1') === 0,
       },
     ],
     tradeoff: {
@@ -95,7 +95,7 @@ export const providerCannotVote: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'The money is reserved', holds: (story) => story.count('keepsReady') === 1 },
     { text: 'It is never charged', holds: (story) => story.count('takes') === 0 },
     { text: 'It is released', holds: (story) => story.count('letsGo') === 1 },

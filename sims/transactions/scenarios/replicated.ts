@@ -1,9 +1,9 @@
 // Lesson: a coordinator crash with decisions stored in a Raft cluster. Another coordinator finishes the transaction
 // without manual intervention.
 
-import { by, count, crash, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isOf, isQuiet, order, PATIENT, shop, tellIf, tookUs, topology } from './cluster.ts'
+import { requestSentBy, isOf, isQuiet, order, LONG_TIMEOUTS, shop, beatsOnlyIf, tookUs, topology } from './cluster.ts'
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 
 /** Late enough that a Raft leader has been elected with any seed. */
@@ -36,7 +36,7 @@ export const replicated: Scenario = {
   seed: '3',
   topology: [...topology(shop(5), 2, 2), ...['r1', 'r2', 'r3'].map((id) => ({ id, process: 'server' }))],
   settings: {
-    ...PATIENT,
+    ...LONG_TIMEOUTS,
     place: 'replicated',
     clientTimeoutUs: 1_000 * MS,
   },
@@ -52,10 +52,10 @@ export const replicated: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.place === 'replicated' ? asked(story, 'order') : null),
+      at: (story) => (story.settings.place === 'replicated' ? requestSentBy(story, 'order') : null),
       say: '{node} places an order. There are two coordinators, and the decision is stored on three Raft servers.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.last('votesYes', isOf('c1.1')),
         say: 'All three databases have voted yes. Now they are in doubt.',
@@ -112,7 +112,7 @@ export const replicated: Scenario = {
         text: 'k1 has crashed, and k2 cannot read its log. c2’s order blocks on the locks',
         holds: (story) => story.count('waitsForLock') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'All three databases stay blocked until k1 restarts',
         holds: (story) => (lastEnded(story)?.atUs ?? 0) > BACK_MS * MS,
@@ -139,7 +139,7 @@ export const replicated: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'All had voted yes',
       holds: (story) => story.count('votesYes', isOf('c1.1')) === 3,

@@ -1,8 +1,8 @@
 // Lesson: two sagas check that the last seat is free and take it later. Without a semantic lock, it is sold twice.
 
-import { breaks, by, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { breaks, by, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, order, tellIf, topology, valueAt } from './cluster.ts'
+import { requestSentBy, order, beatsOnlyIf, topology, valueAt } from './cluster.ts'
 import { occurrences, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
@@ -34,7 +34,7 @@ export const seatReserved: Scenario = {
     2,
     2,
   ),
-  settings: { ...STEADY, protocol: 'orchestrated', seat: 'reserved', clientTimeoutUs: 3_000 * MS },
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', seat: 'reserved', clientTimeoutUs: 3_000 * MS },
   rules: [],
   interventions: [order('first', 50, 'c1'), order('second', 70, 'c2')],
   durationUs: 1_200 * MS,
@@ -42,10 +42,10 @@ export const seatReserved: Scenario = {
   press: { label: 'Book the seat', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'first'),
+      at: (story) => requestSentBy(story, 'first'),
       say: '{node} books the last seat. The saga checks that one is left, charges the card, and takes the seat at the end.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('does'),
         say: 'Step 1: {node} has one seat left. It marks it as reserved: a semantic lock.',
@@ -102,7 +102,7 @@ export const seatReserved: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'c1 has the seat, and none is left',
       holds: (story) => isOk(story, 'c1', 0) && valueAt(story, 'stock', 'item') === 0,

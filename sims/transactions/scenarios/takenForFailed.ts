@@ -1,16 +1,16 @@
 // Lesson: a timeout is not a failure. In the variant, the shop treats it as one and aborts the saga without refunding a
 // charge that succeeded.
 
-import { breaks, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { breaks, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, tellIf, valueAt } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, paid, paidTopology } from './paid.ts'
-import { charged, revenue } from './tradeoffs.ts'
+import { requestSentBy, onMessage, order, beatsOnlyIf, valueAt } from './cluster.ts'
+import { ANSWER_MS, PROVIDER, amountCharged, providerTopology } from './paid.ts'
+import { chargedToClient, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   story.settings.unknownBy === 'lookup' &&
   story.count('looksUp', ({ fields }) => fields.status === 'captured') > 0 &&
-  paid(story, 'c1') === 40 &&
+  amountCharged(story, 'c1') === 40 &&
   story.first('takes')!.row < story.first('asksProvider')!.row &&
   isOk(story, 'c1', 0)
 
@@ -25,8 +25,8 @@ export const takenForFailed: Scenario = {
   minutes: 3,
   after: 'transactions/lost-either-way',
   seed: '1',
-  topology: paidTopology(1),
-  settings: { ...STEADY, protocol: 'orchestrated', unknownBy: 'lookup', clientTimeoutUs: 2_000 * MS },
+  topology: providerTopology(1),
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', unknownBy: 'lookup', clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [order('order', 50, 'c1'), onMessage('lost', ANSWER_MS, 'drop', PROVIDER, 'card')],
   durationUs: 900 * MS,
@@ -34,10 +34,10 @@ export const takenForFailed: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order, to be charged through the payment provider (psp).',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       { at: (story) => story.first('takes'), say: '{node} charges {amount} to {card}’s card.' },
       { at: (story) => story.intervention('lost'), say: 'The response is lost on the network.' },
       {
@@ -70,7 +70,7 @@ export const takenForFailed: Scenario = {
         feedback: 'An order whose payment has failed is undone, step by step.',
       },
     ],
-    answer: (story) => (paid(story, 'c1') === 40 ? 1 : 0),
+    answer: (story) => (amountCharged(story, 'c1') === 40 ? 1 : 0),
   },
   contrast: {
     say: 'Now the shop treats a timeout as a failed payment',
@@ -82,7 +82,7 @@ export const takenForFailed: Scenario = {
       },
       {
         text: 'c1 orders again, and has now paid twice for one item',
-        holds: (story) => paid(story, 'c1') === 80 && valueAt(story, 'stock', 'item') === 4,
+        holds: (story) => amountCharged(story, 'c1') === 80 && valueAt(story, 'stock', 'item') === 4,
       },
       {
         text: 'The shop records only the second charge',
@@ -93,12 +93,12 @@ export const takenForFailed: Scenario = {
     tradeoff: {
       title: 'Treating a timeout as a failure charges the customer twice.',
       sides: [{ name: 'Look up the status' }, { name: 'Treat as failed' }],
-      rows: [charged, revenue],
+      rows: [chargedToClient, revenue],
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 pays once', holds: (story) => paid(story, 'c1') === 40 },
+    guaranteesHold,
+    { text: 'c1 pays once', holds: (story) => amountCharged(story, 'c1') === 40 },
     { text: 'The books say so too', holds: (story) => valueAt(story, 'card', 'c1') === 960 },
     {
       text: 'The shop asked once for the money, and once what happened to it',

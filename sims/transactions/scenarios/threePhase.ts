@@ -1,17 +1,17 @@
 // Lesson: three-phase commit does not block when the coordinator crashes, but in a partition one side commits and the
 // other aborts.
 
-import { between, MS, promisesHold } from '../../../src/kit/index.ts'
+import { between, MS, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isQuiet, order, shop, tellIf, topology } from './cluster.ts'
+import { requestSentBy, isQuiet, order, shop, beatsOnlyIf, topology } from './cluster.ts'
 import { longestInDoubt, splitDecisions, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
 /** At this time all participants have voted, and the pre-commit is less than halfway to card and courier. */
 const CUT_MS = ORDER_MS + 55
 const HEAL_MS = 1_500
-const HERE = ['k1', 'stock', 'c1']
-const THERE = ['card', 'courier']
+const COORDINATOR_SIDE = ['k1', 'stock', 'c1']
+const ISOLATED_SIDE = ['card', 'courier']
 
 const at = (story: Story, code: 'preCommits' | 'commits' | 'aborts', node: string) =>
   story.first(code, (note) => note.node === node && note.fields.tx === 'c1.1')
@@ -55,7 +55,7 @@ export const threePhase: Scenario = {
     {
       id: 'cut',
       atUs: CUT_MS * MS,
-      do: { kind: 'cut', name: 'card and courier cut off', links: between(HERE, THERE) },
+      do: { kind: 'cut', name: 'card and courier cut off', links: between(COORDINATOR_SIDE, ISOLATED_SIDE) },
     },
     { id: 'heal', atUs: HEAL_MS * MS, do: { kind: 'heal' } },
   ],
@@ -64,10 +64,10 @@ export const threePhase: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order. All three databases are asked to vote.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('tellsItWillCommit'),
         say: 'All vote yes. Before committing, {node} sends everyone a pre-commit message, which is the extra phase.',
@@ -127,7 +127,7 @@ export const threePhase: Scenario = {
         text: 'The card and courier databases cannot reach the coordinator, so they keep their locks',
         holds: (story) => story.count('inquires') > 0,
       },
-      promisesHold,
+      guaranteesHold,
       {
         text: 'The isolated databases waited for the partition to heal instead of deciding alone',
         holds: (story) => story.count('finishesAlone') === 0,

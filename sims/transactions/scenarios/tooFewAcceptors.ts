@@ -1,8 +1,8 @@
 // Lesson: Paxos Commit without a majority of acceptors. The leader must wait, even though it has every vote.
 
-import { by, crash, isOk, MS, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
+import { by, crash, isOk, MS, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isOf, isQuiet, order, paidOnce, shop, tellIf, topology } from './cluster.ts'
+import { requestSentBy, isOf, isQuiet, order, paidOnce, shop, beatsOnlyIf, topology } from './cluster.ts'
 import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50
@@ -11,11 +11,11 @@ const BACK_MS = 1_200
 const DIES_MS = 133
 const TX = 'c1.1'
 
-const isIt = isOf(TX)
+const isFirstOrder = isOf(TX)
 
 function endedUs(story: Story): readonly number[] {
   return (['commits', 'aborts'] as const).flatMap((code) => {
-    const first = story.first(code, isIt)
+    const first = story.first(code, isFirstOrder)
     return first === null ? [] : [first.atUs]
   })
 }
@@ -26,8 +26,8 @@ const isBroken = (story: Story, promise: string) =>
 const goesAsScripted = (story: Story) =>
   story.settings.protocol === 'paxosCommit' &&
   story.follows('countsMinority') &&
-  story.count('votesYes', isIt) === 3 &&
-  story.count('commits', isIt) === 3 &&
+  story.count('votesYes', isFirstOrder) === 3 &&
+  story.count('commits', isFirstOrder) === 3 &&
   Math.min(...endedUs(story)) > BACK_MS * MS
 
 export const tooFewAcceptors: Scenario = {
@@ -42,7 +42,7 @@ export const tooFewAcceptors: Scenario = {
   after: 'transactions/paxos-commit',
   seed: '1',
   topology: topology(shop(5), 1, 3),
-  settings: { ...STEADY, protocol: 'paxosCommit', clientTimeoutUs: 1_500 * MS },
+  settings: { ...STEADY_LATENCY, protocol: 'paxosCommit', clientTimeoutUs: 1_500 * MS },
   rules: [],
   interventions: [
     crash('crash-k2', 30, 'k2'),
@@ -56,10 +56,10 @@ export const tooFewAcceptors: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'paxosCommit' ? asked(story, 'order') : null),
+      at: (story) => (story.settings.protocol === 'paxosCommit' ? requestSentBy(story, 'order') : null),
       say: '{node} places an order. The coordinators are also the acceptors. Two of the three, k2 and k3, are down.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('acceptsAll', by('k1')),
         say: '{node} has three yes votes, and writes them to disk.',
@@ -83,7 +83,7 @@ export const tooFewAcceptors: Scenario = {
       },
       { at: (story) => story.first('isChosen'), say: 'A majority has stored the votes. {tx} is committed.' },
       {
-        at: (story) => story.last('commits', isIt),
+        at: (story) => story.last('commits', isFirstOrder),
         say: 'All three databases have committed. With five acceptors, two could be down and nobody would have to wait.',
       },
     ]),
@@ -112,7 +112,7 @@ export const tooFewAcceptors: Scenario = {
     answer: (story) => {
       const firstUs = Math.min(...endedUs(story))
       if (firstUs > BACK_MS * MS) return 2
-      return story.count('commits', isIt) > 0 ? 0 : 1
+      return story.count('commits', isFirstOrder) > 0 ? 0 : 1
     },
   },
   contrast: {
@@ -131,8 +131,8 @@ export const tooFewAcceptors: Scenario = {
         text: 'k2 and k3 restart, find no votes, and abort an order that the stock database has committed',
         holds: (story) =>
           isBroken(story, 'ac1') &&
-          story.count('commits', (note) => isIt(note) && note.node === 'stock') === 1 &&
-          story.count('aborts', isIt) === 2,
+          story.count('commits', (note) => isFirstOrder(note) && note.node === 'stock') === 1 &&
+          story.count('aborts', isFirstOrder) === 2,
       },
     ],
     tradeoff: {
@@ -142,15 +142,15 @@ export const tooFewAcceptors: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isIt) === 3 },
+    guaranteesHold,
+    { text: 'All had voted yes', holds: (story) => story.count('votesYes', isFirstOrder) === 3 },
     {
       text: 'Nobody ended it before a second acceptor was there',
       holds: (story) => Math.min(...endedUs(story)) > BACK_MS * MS,
     },
     {
       text: 'Then it is a commit everywhere',
-      holds: (story) => story.count('commits', isIt) === 3 && isOk(story, 'c1', 0),
+      holds: (story) => story.count('commits', isFirstOrder) === 3 && isOk(story, 'c1', 0),
     },
     paidOnce,
     { text: 'In the end everything is free', holds: isQuiet },

@@ -1,12 +1,12 @@
 // The columns and rows that several trade-off tables share.
 
 import { count, duration, operation, type TradeoffRow, type TradeoffSide } from '../../../src/kit/index.ts'
-import { longestHalf } from '../observer/sagas.ts'
+import { longestPartialTime } from '../observer/sagas.ts'
 import { longestOf } from '../observer/spans.ts'
 import type { SpanKind } from '../observer/truth.ts'
 import type { NoteCode, Story } from '../system.ts'
 import { tookUs, valueAt } from './cluster.ts'
-import { paid } from './paid.ts'
+import { amountCharged } from './paid.ts'
 
 type Row = TradeoffRow<Story>
 
@@ -35,7 +35,7 @@ export const longestInDoubt = longest('Longest time in doubt', 'doubts')
  */
 export const halfFinished: Row = {
   measure: ({ truth, endUs }) =>
-    duration('Partial result visible', truth.sagaNames.length === 0 ? 0 : longestHalf(truth, endUs).us),
+    duration('Partial result visible', truth.sagaNames.length === 0 ? 0 : longestPartialTime(truth, endUs).us),
 }
 
 export const inconsistentReads: Row = {
@@ -43,14 +43,14 @@ export const inconsistentReads: Row = {
     count('Inconsistent reads', truth.wrong.length, history.filter(({ f }) => f === 'audit').length),
 }
 
-export const succeeded: Row = {
+export const confirmedRequests: Row = {
   measure: (_, outcome) => count('Requests confirmed', outcome.succeeded, outcome.requests),
   better: 'higher',
 }
 export const splitDecisions: Row = {
   measure: ({ truth }) => count('Transactions both committed and aborted', truth.parted),
 }
-export const charged: Row = { measure: (story) => count('Charged to c1 ($)', paid(story, 'c1')) }
+export const chargedToClient: Row = { measure: (story) => count('Charged to c1 ($)', amountCharged(story, 'c1')) }
 
 export function latencyOf(client: string): Row {
   return { measure: (story) => duration(`Latency for ${client}`, tookUs(operation(story, client))) }

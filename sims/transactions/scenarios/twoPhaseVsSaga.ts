@@ -1,8 +1,8 @@
 // The first lesson: one transfer that succeeds and one whose coordinator crashes, with 2PC and then as a saga.
 
-import { by, count, crash, isOk, MS, promisesHold, restart, tell } from '../../../src/kit/index.ts'
+import { by, count, crash, isOk, MS, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isOf, lastOf, tellIf, topology, valueAt, withLabels } from './cluster.ts'
+import { requestSentBy, isOf, lastOf, beatsOnlyIf, topology, valueAt, withLabels } from './cluster.ts'
 import { halfFinished, inconsistentReads, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const LABELS: Readonly<Record<string, string>> = {
@@ -72,10 +72,10 @@ export const twoPhaseVsSaga: Scenario = {
   press: { label: 'Transfer $10', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'first'),
+      at: (story) => requestSentBy(story, 'first'),
       say: 'Alice transfers $10 from Bank A to Bank B. Both balances must change, or neither.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('asksToPrepare', isOf(FIRST)),
         say: 'Two-phase commit (2PC), phase 1: a coordinator locks both accounts and asks the banks to prepare.',
@@ -130,7 +130,7 @@ export const twoPhaseVsSaga: Scenario = {
     say: 'Now the same transfer as a saga: an orchestrator runs one local transaction at a time',
     change: { settings: { protocol: 'orchestrated' } },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'Step 1: Bank A commits the debit immediately, without waiting for Bank B',
         holds: (story) => story.count('does', by('p1')) > 0,
@@ -170,7 +170,7 @@ export const twoPhaseVsSaga: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'All four reads during the outage fail',
       holds: (story) => story.count('isRefused', by('c2')) === 4,

@@ -1,8 +1,8 @@
 // Lesson: two sagas read the same account before either writes it. Without a semantic lock, one update is lost.
 
-import { isOk, MS, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
+import { isOk, MS, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, asked, isOf, isQuiet, tellIf, valueAt } from './cluster.ts'
+import { accountsTopology, requestSentBy, isOf, isQuiet, beatsOnlyIf, valueAt } from './cluster.ts'
 import { finalValue, latencyOf } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
@@ -25,7 +25,7 @@ export const twoSagas: Scenario = {
   after: 'transactions/orchestrator-dies',
   seed: '1',
   topology: accountsTopology('Bank', 2, 2),
-  settings: { ...STEADY, protocol: 'orchestrated' },
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated' },
   rules: [],
   interventions: [
     tell('ten', 50, 'c1', { name: 'deposit', from: 'a2', to: 'a1', amount: 10 }),
@@ -37,10 +37,10 @@ export const twoSagas: Scenario = {
   press: { label: 'Start both', does: 'next' },
   beats: [
     {
-      at: (story) => (story.settings.protocol === 'orchestrated' ? asked(story, 'ten') : null),
+      at: (story) => (story.settings.protocol === 'orchestrated' ? requestSentBy(story, 'ten') : null),
       say: '{node} moves $10 to Alice. The saga reads her balance, takes $10 from another account, and writes the new balance.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('does'),
         say: 'Step 1: {node} reads Alice’s $100 and flags the row as pending. That flag is a semantic lock.',
@@ -96,7 +96,7 @@ export const twoSagas: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Alice has $115', holds: (story) => valueAt(story, 'stock', 'a1') === 115 },
     {
       text: 'Both are told that all is done',

@@ -1,8 +1,8 @@
 // Lesson: a compensation overtakes its step. It must leave a tombstone, although there is nothing to undo yet.
 
-import { MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, shop, tellIf, topology, valueAt } from './cluster.ts'
+import { requestSentBy, onMessage, order, shop, beatsOnlyIf, topology, valueAt } from './cluster.ts'
 import { cardBalance, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
@@ -27,7 +27,7 @@ export const undoFirst: Scenario = {
   after: 'transactions/unknown-payment',
   seed: '1',
   topology: topology(shop(5), 1),
-  settings: { ...STEADY, protocol: 'orchestrated', stepRetries: 0, clientTimeoutUs: 3_000 * MS },
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', stepRetries: 0, clientTimeoutUs: 3_000 * MS },
   rules: [],
   interventions: [
     order('order', 50, 'c1'),
@@ -39,10 +39,10 @@ export const undoFirst: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order: reserve an item, charge the card, and book a courier.',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.intervention('late'),
         say: 'The request to charge the card is delayed on the network.',
@@ -105,7 +105,7 @@ export const undoFirst: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'c1 is told that it was undone',
       holds: (story) => operation(story, 'c1', 0)?.outcome === 'fail',

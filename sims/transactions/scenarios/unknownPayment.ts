@@ -1,17 +1,17 @@
 // Lesson: the card is charged, but the provider's reply is lost. The outcome is unknown rather than failed, and a retry
 // is safe only with the same idempotency key.
 
-import { breaks, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
+import { breaks, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, onMessage, order, tellIf, valueAt } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, paid, paidTopology } from './paid.ts'
-import { charged, revenue } from './tradeoffs.ts'
+import { requestSentBy, onMessage, order, beatsOnlyIf, valueAt } from './cluster.ts'
+import { ANSWER_MS, PROVIDER, amountCharged, providerTopology } from './paid.ts'
+import { chargedToClient, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   story.follows('chargesBeforeForce') &&
   story.count('outcomeUnknown') > 0 &&
   story.count('keyKnown') > 0 &&
-  paid(story, 'c1') === 40 &&
+  amountCharged(story, 'c1') === 40 &&
   isOk(story, 'c1', 0) &&
   story.first('takes')!.row < story.first('outcomeUnknown')!.row
 
@@ -25,8 +25,8 @@ export const unknownPayment: Scenario = {
   minutes: 4,
   after: 'transactions/orchestrator-dies',
   seed: '1',
-  topology: paidTopology(1),
-  settings: { ...STEADY, protocol: 'orchestrated', clientTimeoutUs: 2_000 * MS },
+  topology: providerTopology(1),
+  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', clientTimeoutUs: 2_000 * MS },
   rules: [],
   interventions: [order('order', 50, 'c1'), onMessage('lost', ANSWER_MS, 'drop', PROVIDER, 'card')],
   durationUs: 600 * MS,
@@ -34,10 +34,10 @@ export const unknownPayment: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order, to be charged through the payment provider (psp).',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('charges'),
         say: '{node} logs its intent to charge, then calls psp with the idempotency key {key}.',
@@ -88,7 +88,7 @@ export const unknownPayment: Scenario = {
     claims: [
       {
         text: 'The provider sees a new key, and charges c1 again',
-        holds: (story) => paid(story, 'c1') === 80,
+        holds: (story) => amountCharged(story, 'c1') === 80,
       },
       {
         text: 'The shop records only one of the two charges',
@@ -99,12 +99,12 @@ export const unknownPayment: Scenario = {
     tradeoff: {
       title: 'A retry is safe only if it reuses the idempotency key.',
       sides: [{ name: 'Same key' }, { name: 'New key per retry' }],
-      rows: [charged, revenue],
+      rows: [chargedToClient, revenue],
     },
   },
   claims: [
-    promisesHold,
-    { text: 'c1 pays once', holds: (story) => paid(story, 'c1') === 40 },
+    guaranteesHold,
+    { text: 'c1 pays once', holds: (story) => amountCharged(story, 'c1') === 40 },
     { text: 'The books say so too', holds: (story) => valueAt(story, 'card', 'c1') === 960 },
     { text: 'The provider was asked twice', holds: (story) => story.count('keyKnown') === 1 },
     { text: 'c1 is told that all is done', holds: (story) => isOk(story, 'c1', 0) },

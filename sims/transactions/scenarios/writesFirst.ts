@@ -1,11 +1,11 @@
 // Lesson: a site crashes just before charging a card. It logs its intent before calling the provider, because after a
 // crash the log is its only record of the charge.
 
-import { breaks, crash, MS, operation, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
+import { breaks, crash, MS, operation, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, order, tellIf, valueAt } from './cluster.ts'
-import { paid, paidTopology } from './paid.ts'
-import { charged, revenue } from './tradeoffs.ts'
+import { requestSentBy, order, beatsOnlyIf, valueAt } from './cluster.ts'
+import { amountCharged, providerTopology } from './paid.ts'
+import { chargedToClient, revenue } from './tradeoffs.ts'
 
 const DISK_MS = 30
 /** At this time the card site has appended its intent record, and the disk sync has not finished. */
@@ -30,9 +30,9 @@ export const writesFirst: Scenario = {
   minutes: 3,
   after: 'transactions/no-such-charge',
   seed: '1',
-  topology: paidTopology(1),
+  topology: providerTopology(1),
   settings: {
-    ...STEADY,
+    ...STEADY_LATENCY,
     protocol: 'orchestrated',
     diskSyncUs: DISK_MS * MS,
     stepRetries: 0,
@@ -45,10 +45,10 @@ export const writesFirst: Scenario = {
   press: { label: 'Place the order', does: 'next' },
   beats: [
     {
-      at: (story) => asked(story, 'order'),
+      at: (story) => requestSentBy(story, 'order'),
       say: '{node} places an order, to be charged through the payment provider (psp).',
     },
-    ...tellIf(goesAsScripted, [
+    ...beatsOnlyIf(goesAsScripted, [
       {
         at: (story) => story.first('charges'),
         show: 'log',
@@ -87,7 +87,7 @@ export const writesFirst: Scenario = {
         feedback: 'Every charge that might have happened is in the log, so recovery can look it up.',
       },
     ],
-    answer: (story) => (paid(story, 'c1') === 0 ? 1 : 0),
+    answer: (story) => (amountCharged(story, 'c1') === 0 ? 1 : 0),
   },
   contrast: {
     say: 'Now the card service calls the provider before its log is on disk',
@@ -97,17 +97,17 @@ export const writesFirst: Scenario = {
         text: 'The crash erased the record of the charge, so the order is canceled without a refund',
         holds: (story) => operation(story, 'c1', 0)?.outcome === 'fail',
       },
-      { text: 'The provider charges c1', holds: (story) => paid(story, 'c1') === 40 },
+      { text: 'The provider charges c1', holds: (story) => amountCharged(story, 'c1') === 40 },
       breaks('chargesMatch', 'the shop has no record of the charge'),
     ],
     tradeoff: {
       title: 'Log the intent first, or a crash loses track of the charge.',
       sides: [{ name: 'Log, then charge' }, { name: 'Charge, then log' }],
-      rows: [charged, revenue],
+      rows: [chargedToClient, revenue],
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'psp was never asked for money', holds: (story) => story.count('takes') === 0 },
     {
       text: 'c1 is told that it was undone',

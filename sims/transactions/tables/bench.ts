@@ -12,13 +12,13 @@ import {
 } from '../../../src/kit/index.ts'
 import { observer } from '../observer/observer.ts'
 import { client } from '../protocol/client.ts'
-import { siteNamed } from '../protocol/site.ts'
+import { createSiteProcess } from '../protocol/site.ts'
 import { diskWith } from '../scenarios/cluster.ts'
 import { settings as specs } from '../settings.ts'
 
 export const LATENCY_US = 10_000
 export const SYNC_US = 1_000
-export const ASKED_US = 100_000
+export const ORDER_SENT_US = 100_000
 
 export interface Bench {
   readonly sites: number
@@ -34,8 +34,8 @@ export interface Bench {
   readonly interventions?: readonly Intervention[]
 }
 
-const participant = siteNamed('participant')
-const coordinator = siteNamed('coordinator')
+const participant = createSiteProcess('participant')
+const coordinator = createSiteProcess('coordinator')
 
 export function benchWorld(
   bench: Bench,
@@ -56,7 +56,7 @@ export function benchWorld(
   const trace = new Trace(nodes.map(({ id }) => id))
   const asked: Intervention = {
     id: 'order',
-    atUs: ASKED_US,
+    atUs: ORDER_SENT_US,
     do: { kind: 'tell', node: 'c1', order: { name: wish } },
   }
   const world = createWorld(

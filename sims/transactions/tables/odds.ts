@@ -3,20 +3,20 @@
 
 import { createStreams, exp, ln, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
-import { ASKED_US, benchWorld, LATENCY_US, SYNC_US } from './bench.ts'
+import { ORDER_SENT_US, benchWorld, LATENCY_US, SYNC_US } from './bench.ts'
 
 const SITES = 4
 const END_US = 1_500_000
 /** The time at which the participants prepare: after the client's disk sync and four message delays. */
-const PROMISED_US = ASKED_US + SYNC_US + 4 * LATENCY_US
+const PREPARED_US = ORDER_SENT_US + SYNC_US + 4 * LATENCY_US
 /**
  * The window in which a crash blocks, until the decision is sent: a forced prepare record, a vote in flight, and a
  * forced decision.
  */
 const WINDOW_US = SYNC_US + LATENCY_US + SYNC_US
 /** A participant that is in doubt for longer than this counts as blocked. */
-const LONG_US = 300_000
-const AWAY_US = 600_000
+const BLOCKED_AFTER_US = 300_000
+const DOWNTIME_US = 600_000
 
 export const odds: Table = {
   id: 'transaction-odds',
@@ -40,7 +40,7 @@ function blockedRow(perSecond: number, runs: number): TableRow {
   for (let run = 0; run < runs; run++) {
     const afterUs = Math.floor((-ln(1 - draw()) / perSecond) * 1_000_000)
     // Skip the simulation for crashes long after the transaction has finished.
-    if (afterUs < 10 * WINDOW_US && isBlocked(PROMISED_US + afterUs)) blocked++
+    if (afterUs < 10 * WINDOW_US && isBlocked(PREPARED_US + afterUs)) blocked++
   }
   const published = 1 - exp((-perSecond * WINDOW_US) / 1_000_000)
   return {
@@ -59,12 +59,12 @@ function isBlocked(atUs: number): boolean {
     settings: { clientRetries: 0 },
     interventions: [
       { id: 'crash', atUs, do: { kind: 'crash', node: 'k1' } },
-      { id: 'back', atUs: atUs + AWAY_US, do: { kind: 'restart', node: 'k1' } },
+      { id: 'back', atUs: atUs + DOWNTIME_US, do: { kind: 'restart', node: 'k1' } },
     ],
   })
   world.advanceTo(END_US)
   const { past } = world.truth as Truth
-  return past.some(({ kind, fromUs, untilUs }) => kind === 'doubts' && untilUs - fromUs > LONG_US)
+  return past.some(({ kind, fromUs, untilUs }) => kind === 'doubts' && untilUs - fromUs > BLOCKED_AFTER_US)
 }
 
 // Compensations in a saga.

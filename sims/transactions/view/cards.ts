@@ -4,7 +4,7 @@ import {
   counterPart,
   type DrawnNode,
   hueOf,
-  PLAIN,
+  PLAIN_NODE,
   type RowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
@@ -36,7 +36,7 @@ function coordinatorCard(site: Site): DrawnNode {
   const card = (role: string): DrawnNode => {
     const open = Object.keys(site.state.deals).length + Object.keys(site.state.sagas).length
     const value = open === 0 ? 'idle' : `${open} open`
-    return { ...PLAIN, glyph: 'coordinator', letter: 'K', role, caption: site.isUp ? role : 'crashed', value }
+    return { ...PLAIN_NODE, glyph: 'coordinator', letter: 'K', role, caption: site.isUp ? role : 'crashed', value }
   }
   if (protocol === 'choreographed' || place === 'beside') {
     const detail =
@@ -58,7 +58,7 @@ function raftCard(node: RaftNode): DrawnNode {
   const rows = [...new Set(proposed.reverse())].slice(0, DECISION_LINES).map((key) => drawDecision(node, key))
   const role = memory?.role === 'preCandidate' ? 'candidate' : (memory?.role ?? 'follower')
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: role,
     letter: role[0]!.toUpperCase(),
     hue: hueOf(disk.currentTerm),

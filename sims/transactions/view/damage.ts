@@ -2,7 +2,7 @@
 
 import { listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
-import { type Fate, isParted, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
+import { type Fate, hasSplitOutcome, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import type { PictureView } from '../system.ts'
 import { failureText, opText } from './names.ts'
@@ -26,7 +26,7 @@ export function explainDamage(view: PictureView, sites: readonly Site[]): Map<No
   const orphans = listOrphans(sites, truth)
   const reasons = new Map<NodeId, string>()
   const participants = sites.filter(({ node }) => node.process === 'participant')
-  const split = truth.parted > 0 ? truth.names.map((tx) => truth.fates[tx]!).findLast(isParted) : undefined
+  const split = truth.parted > 0 ? truth.names.map((tx) => truth.fates[tx]!).findLast(hasSplitOutcome) : undefined
   for (const site of sites) {
     const reason =
       site.node.process === 'participant'

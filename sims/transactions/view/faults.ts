@@ -1,6 +1,6 @@
 // Explains how a crash, pause or partition affects new transactions, and what it does not affect.
 
-import { canTalk, haltOf, isCut, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, haltText, isCut, type NodeId } from '../../../src/kit/index.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
@@ -34,7 +34,7 @@ function explainCoordinator(
   const { node, settings } = site
   const self = nodeName(site, node.id)
   const isSaga = isSagaIn(settings)
-  if (haltOf(view, node.id) !== null)
+  if (haltText(view, node.id) !== null)
     return isSaga || participants.some(isInDoubt)
       ? undefined
       : `No participant has an undecided yes vote, so none is blocked. New transactions cannot start without ${self}`
@@ -61,7 +61,7 @@ function explainParticipant(
   participants: readonly Site[],
 ): string | undefined {
   const [id, coordinatorId] = [site.node.id, coordinator.node.id]
-  if (haltOf(view, id) !== null) return undefined
+  if (haltText(view, id) !== null) return undefined
   if (canTalk(view, id, coordinatorId))
     return (
       explainSlowDisk(view, site, isSagaIn(site.settings) ? 'confirms a step' : 'votes yes') ??
@@ -85,7 +85,7 @@ function explainParticipant(
 
 /** Whether messages from `other` reach `id`, but not the other way round. */
 export function isOnlyReceiving(view: PictureView, id: NodeId, other: NodeId): boolean {
-  return isCut(view, id, other) && !isCut(view, other, id) && haltOf(view, other) === null
+  return isCut(view, id, other) && !isCut(view, other, id) && haltText(view, other) === null
 }
 
 /**

@@ -1,19 +1,19 @@
 // The "See as one node" view: a server's own card, from its state and the messages that it has received.
 
-import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
+import { CLIENT, type LocalViewRenderer, type KnownNode, type LocalHistory } from '../../../src/kit/index.ts'
 import type { TransactionMessage } from '../protocol/messages.ts'
 import { isAccount } from '../protocol/requests.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { serverCard } from './cards.ts'
-import { answer, label, MAX_RECENT_REQUESTS } from './picture.ts'
+import { resultText, label, MAX_RECENT_REQUESTS } from './picture.ts'
 
-export const knowing: Knowing = { self }
+export const knowing: LocalViewRenderer = { self }
 
-function self(past: OwnPast<TransactionsSystem>): KnownNode {
+function self(past: LocalHistory<TransactionsSystem>): KnownNode {
   const { broken, nodes, operations } = past
   if (past.self.process === 'client') {
     const last = operations.at(-1)
-    return { ...CLIENT, caption: last === undefined ? 'client' : `${label(last)}: ${answer(last)}` }
+    return { ...CLIENT, caption: last === undefined ? 'client' : `${label(last)}: ${resultText(last)}` }
   }
   const settings = past.settings
   const heard = past.heard.map(({ message }) => message as TransactionMessage).reverse()
@@ -31,7 +31,7 @@ function self(past: OwnPast<TransactionsSystem>): KnownNode {
 }
 
 /** The key of the row written by the latest log record that has writes. */
-function lastKey({ self: node }: OwnPast<TransactionsSystem>): string | undefined {
+function lastKey({ self: node }: LocalHistory<TransactionsSystem>): string | undefined {
   if (node.process !== 'participant') return undefined
   const record = node.disk.log.findLast((each) => 'effects' in each && each.effects.length > 0)
   return record !== undefined && 'effects' in record ? record.effects[0]!.key : undefined

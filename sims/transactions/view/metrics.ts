@@ -1,10 +1,10 @@
 // Transaction metrics: commits and aborts, time spent in doubt and waiting for locks, client latency, and forced writes
 // per transaction.
 
-import { answersTo, count, duration, harm, type Metric, rowTime, within } from '../../../src/kit/index.ts'
+import { responseTimesOf, count, duration, harm, type Metric, rowTime, latencyPercentile } from '../../../src/kit/index.ts'
 import { auditRequests } from '../observer/effects.ts'
-import { cardsOf, isAdrift } from '../observer/payments.ts'
-import { longestHalf } from '../observer/sagas.ts'
+import { cardsOf, hasUnreconciledCharge } from '../observer/payments.ts'
+import { longestPartialTime } from '../observer/sagas.ts'
 import { longestOf, spentUs } from '../observer/spans.ts'
 import { openSpans, oversold } from '../observer/truth.ts'
 import { isAnswered } from '../protocol/requests.ts'
@@ -16,7 +16,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   const { committed, aborted, begun, parted, conflicts, forced } = truth
   const isSaga = isSagaIn(settings)
   const audits = history.filter(({ f, outcome }) => f === 'audit' && outcome === 'ok')
-  const orders = answersTo(
+  const orders = responseTimesOf(
     history.filter(({ f }) => f !== 'audit'),
     nowUs,
     isAnswered,
@@ -37,11 +37,11 @@ export function metrics(view: PictureView): readonly Metric[] {
     ...(view.nodes.some(isProvider) ? chargeMetrics(view) : []),
     longest('longest in doubt', longestOf(truth, 'doubts', nowUs)),
     rowTime('rows × time in doubt', spentUs(truth, 'doubts', nowUs)),
-    longest('longest partly committed', longestHalf(truth, nowUs)),
+    longest('longest partly committed', longestPartialTime(truth, nowUs)),
     longest('longest wait for a lock', longestOf(truth, 'waits', nowUs)),
     rowTime('rows × time locked', spentUs(truth, 'locks', nowUs)),
-    { ...within('latency p99', 0.99, orders), insteadOf: 'slowest write' },
-    within('latency p50', 0.5, orders),
+    { ...latencyPercentile('latency p99', 0.99, orders), insteadOf: 'slowest write' },
+    latencyPercentile('latency p50', 0.5, orders),
     ...(isSaga ? [] : [count('aborted in conflict', conflicts)]),
     count('forced writes per transaction', begun === 0 ? null : forced / begun),
   ]
@@ -59,7 +59,7 @@ function chargeMetrics({ truth, nowUs, nodes }: PictureView): readonly Metric[] 
   return [
     count('charges unresolved', openSpans(truth).filter(({ kind }) => kind === 'unknown').length),
     harm('double charges', doubleCharges),
-    { ...count('charged amount recorded', sum('booked'), sum('paid')), isBroken: isAdrift(truth, nodes) },
+    { ...count('charged amount recorded', sum('booked'), sum('paid')), isBroken: hasUnreconciledCharge(truth, nodes) },
     longest('longest unresolved charge', longestOf(truth, 'unknown', nowUs)),
   ]
 }

@@ -3,7 +3,7 @@
 import { type NodeId, type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import { listSilent } from '../observer/setbacks.ts'
 import { requestOf } from '../observer/truth.ts'
-import { isSagaIn, type Known, type Saga, type Transaction } from '../protocol/state.ts'
+import { isSagaIn, type RequestRecord, type Saga, type Transaction } from '../protocol/state.ts'
 import { failureText } from './names.ts'
 import { takeWithPinned } from './pinned.ts'
 import { hueAt, nodeName, type Site } from './siteState.ts'
@@ -99,7 +99,7 @@ function listFinished(site: Site): RowPicture[] {
 }
 
 /** After a timeout, it names the participant that the coordinator was waiting for. */
-export function abortCause(site: Site, { tx, why }: Pick<Known, 'tx' | 'why'>): string {
+export function abortCause(site: Site, { tx, why }: Pick<RequestRecord, 'tx' | 'why'>): string {
   const silent = why === 'noStep' ? listSilentService(site, tx) : findSetback(site, tx)?.silent
   if (!silent?.length || !['tooSlow', 'noVote', 'noStep'].includes(why)) return failureText(why)
   const noun = why === 'noVote' ? 'vote' : 'reply'

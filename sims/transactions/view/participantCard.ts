@@ -1,6 +1,6 @@
 // A participant's card under a commit protocol: its rows, who holds or waits for their locks, and recent outcomes.
 
-import { type DrawnNode, type NodePart, PLAIN, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import { type DrawnNode, type NodePart, PLAIN_NODE, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
 import { blockersOf } from '../protocol/site/locks.ts'
 import { keysOf } from '../protocol/site/rows.ts'
@@ -33,7 +33,7 @@ export function participantCard(site: Site): DrawnNode {
   const duplicate = findDuplicate(site)
   const waiting = tasks[0] ? describeTask(site, tasks[0]) : describeOtherWork(site)
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'participant',
     letter: 'P',
     role,

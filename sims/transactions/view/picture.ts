@@ -6,9 +6,9 @@ import {
   type DrawnNode,
   type TablePicture,
   type TableRowPicture,
-  waiting,
+  waitingCaption,
 } from '../../../src/kit/index.ts'
-import { isParted } from '../observer/truth.ts'
+import { hasSplitOutcome } from '../observer/truth.ts'
 import { isProvider, isSagaIn, isSite, type LogRecord, type Memory } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { explainAbort } from './aborts.ts'
@@ -107,7 +107,7 @@ function splitVerdict({ id }: Node, { truth, nowUs }: PictureView): Partial<Draw
     .map((tx) => truth.fates[tx]!)
     .findLast(
       (each) =>
-        isParted(each) && (isRecent(each.movedUs, nowUs) || truth.begun - each.nth <= LATEST_VERDICTS),
+        hasSplitOutcome(each) && (isRecent(each.movedUs, nowUs) || truth.begun - each.nth <= LATEST_VERDICTS),
     )
   const outcome = fate?.writers.includes(id) ? fate.ended[id] : undefined
   if (outcome === undefined) return {}
@@ -128,18 +128,18 @@ function clientPicture({ memory }: Node<'client'>, view: PictureView): DrawnNode
   if (shown === undefined) return { ...CLIENT, caption: 'client' }
   const isBroken = view.truth.wrong.some((wrong) => wrong.operation === shown.id)
   if (wish !== null)
-    return { ...CLIENT, hue: hueOfName(request), caption: waiting(label(shown), operation, 0, view) }
-  return { ...CLIENT, caption: `${label(shown)}: ${answer(shown)}`, role: answer(shown), isBroken }
+    return { ...CLIENT, hue: hueOfName(request), caption: waitingCaption(label(shown), operation, 0, view) }
+  return { ...CLIENT, caption: `${label(shown)}: ${resultText(shown)}`, role: resultText(shown), isBroken }
 }
 
-interface Asked {
+interface RequestFields {
   readonly f: string
   readonly key: string
   readonly value: unknown
 }
 
 /** "order", "$20 Alice to Bob", "audit" */
-export function label({ f, key, value }: Asked): string {
+export function label({ f, key, value }: RequestFields): string {
   return value === null ? f : `$${String(value)} ${key.split(' ').map(rowName).join(' ')}`
 }
 
@@ -154,7 +154,7 @@ const ABORTED: Readonly<Record<string, string>> = {
   unheard: 'undone, charge unknown',
 }
 
-export function answer({ outcome, result }: { readonly outcome: string; readonly result: unknown }): string {
+export function resultText({ outcome, result }: { readonly outcome: string; readonly result: unknown }): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'

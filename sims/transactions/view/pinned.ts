@@ -1,7 +1,7 @@
 // Keeps a stuck, blocked, split, aborted or compensated transaction on the cards while newer ones arrive.
 
 import { isHalfDone } from '../observer/sagas.ts'
-import { isParted } from '../observer/truth.ts'
+import { hasSplitOutcome } from '../observer/truth.ts'
 import type { PictureView } from '../system.ts'
 import { isRecent } from './damage.ts'
 import type { Site } from './siteState.ts'
@@ -18,7 +18,7 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
   const fates = truth.names.slice(-MAX_SEARCHED).map((tx) => truth.fates[tx]!)
   const sagas = truth.sagaNames.slice(-MAX_SEARCHED).map((tx) => truth.sagas[tx]!)
   return [
-    ...fates.filter((fate) => isParted(fate) && isRecent(fate.movedUs, nowUs)),
+    ...fates.filter((fate) => hasSplitOutcome(fate) && isRecent(fate.movedUs, nowUs)),
     ...sagas.filter((saga) => isHalfDone(saga) && nowUs - saga.sinceUs > STUCK_US),
     ...Object.values(truth.ledger.takeovers).filter(({ atUs }) => isRecent(atUs, nowUs)),
     ...truth.ledger.setbacks.latest.filter(({ atUs }) => nowUs - atUs <= ABORT_SHOWN_US).reverse(),

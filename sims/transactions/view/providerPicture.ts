@@ -4,13 +4,13 @@ import {
   type CellPicture,
   type DrawnNode,
   type LedgerPicture,
-  PLAIN,
+  PLAIN_NODE,
   type RowPicture,
   type TableRowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
 import { heldOn, type ProviderMemory, type ProviderRecord, takenFrom } from '../protocol/payment/provider.ts'
-import type { Standing } from '../protocol/payment/providerMessages.ts'
+import type { ChargeStatus } from '../protocol/payment/providerMessages.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 
@@ -19,7 +19,7 @@ type Node = PictureView['nodes'][number] & { readonly process: 'provider' }
 const CHARGE_LINES = 2
 const RECENT_RECORDS = 20
 
-const STANDINGS: Readonly<Record<Standing, Pick<RowPicture, 'text' | 'state'>>> = {
+const STANDINGS: Readonly<Record<ChargeStatus, Pick<RowPicture, 'text' | 'state'>>> = {
   onHold: { text: 'authorized', state: 'pending' },
   captured: { text: 'charged', state: 'committed' },
   refunded: { text: 'refunded', state: 'stale' },
@@ -51,7 +51,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
   const card = log.slice(-RECENT_RECORDS).findLast((record) => record.card !== '')?.card
   const paid = memory === null || card === undefined ? null : takenFrom(memory, card)
   return {
-    ...PLAIN,
+    ...PLAIN_NODE,
     glyph: 'provider',
     letter: 'B',
     role: 'payment provider',
@@ -63,7 +63,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
 }
 
 /** The totals of all cards, such as "c1 paid 40, reserved on c2: 40". */
-function takenText(memory: ProviderMemory): string {
+function cardTotalsText(memory: ProviderMemory): string {
   const cards = Object.keys(memory.cards)
   const texts = cards.flatMap((card) => [
     ...amountText(takenFrom(memory, card), `${card} paid`),
@@ -101,6 +101,6 @@ function cellOf({ key, standing }: ProviderRecord, isOnDisk: boolean): CellPictu
 }
 
 /** The provider's row in the ledger picture. */
-export function providerBook({ id, memory }: Node): LedgerPicture['rows'][number] {
-  return { node: id, cells: [memory === null ? 'down' : takenText(memory), 'nobody'], isHalf: false }
+export function providerLedgerRow({ id, memory }: Node): LedgerPicture['rows'][number] {
+  return { node: id, cells: [memory === null ? 'down' : cardTotalsText(memory), 'nobody'], isHalf: false }
 }

@@ -1,6 +1,6 @@
 // Explains why a node has been waiting for longer than it would in a healthy run.
 
-import { canTalk, haltOf } from '../../../src/kit/index.ts'
+import { canTalk, haltText } from '../../../src/kit/index.ts'
 import { openSpans } from '../observer/truth.ts'
 import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
 import type { Saga, Task, Transaction } from '../protocol/state.ts'
@@ -134,7 +134,7 @@ export function explainClientWait(
   const site = sites.find(({ node }) => node.id === coordinator)!
   const name = nodeName(site, coordinator)
   if (!site.isUp) return `Only ${name} answers this client, so it learns no outcome while ${name} is down`
-  if (haltOf(view, id) !== null || haltOf(view, coordinator) !== null) return undefined
+  if (haltText(view, id) !== null || haltText(view, coordinator) !== null) return undefined
   if (isOnlyReceiving(view, coordinator, id))
     return `${name} gets ${id}’s requests and runs them, but its replies are lost, so ${id} learns no outcome`
   if (!canTalk(view, id, coordinator))

@@ -125,7 +125,7 @@ function stepRole({ errands, steps }: Memory, name: string): string {
 }
 
 /** States that are drawn only while a node is in them or when the run's configuration uses them. */
-export const RARE: readonly string[] = [
+export const OPTIONAL_STATES: readonly string[] = [
   'down',
   'asks',
   'precommits',

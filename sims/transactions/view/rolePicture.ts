@@ -5,12 +5,12 @@ import type { ChartPicture } from '../../../src/kit/index.ts'
 import { stepName } from '../protocol/site/step.ts'
 import { isProvider, isSite, type Memory } from '../protocol/state.ts'
 import type { PictureView, SiteView } from '../system.ts'
-import { CHARTS, CHARTS_OF, type ChartName, RARE, roleOf } from './roleChart.ts'
+import { CHARTS, CHARTS_OF, type ChartName, OPTIONAL_STATES, roleOf } from './roleChart.ts'
 
 /** States that exist only in three-phase commit. */
-const WITH_THIRD = ['precommits', 'warned']
+const THREE_PHASE_STATES = ['precommits', 'warned']
 /** States that exist only with a payment provider. */
-const WITH_PROVIDER = ['pays', 'unknown']
+const PROVIDER_STATES = ['pays', 'unknown']
 
 /** A node that takes part in a transaction, with the transaction id or step name under which it does. */
 interface Party {
@@ -35,10 +35,10 @@ function chartOf(view: PictureView, chart: ChartName, tx: string): ChartPicture 
   const parties = chart === 'step' ? stepsOf(view, tx) : sitesOf(view, chart, tx)
   const at = parties.map(({ node, name }) => ({ id: node.id, role: roleOf(chart, node, name) }))
   const isKnown = (id: string) =>
-    (WITH_THIRD.includes(id) && view.settings.protocol === 'threePhase') ||
-    (WITH_PROVIDER.includes(id) && view.nodes.some(isProvider))
+    (THREE_PHASE_STATES.includes(id) && view.settings.protocol === 'threePhase') ||
+    (PROVIDER_STATES.includes(id) && view.nodes.some(isProvider))
   const isLit = (id: string) => at.some(({ role }) => role === id)
-  const shown = Object.keys(roles).filter((id) => !RARE.includes(id) || isKnown(id) || isLit(id))
+  const shown = Object.keys(roles).filter((id) => !OPTIONAL_STATES.includes(id) || isKnown(id) || isLit(id))
   const isMade = moveMade(view, chart, parties)
   return {
     title: `${tx} at ${title}`,

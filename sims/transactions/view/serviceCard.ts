@@ -2,7 +2,7 @@
 
 import { type NodePart, queuePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import type { Event } from '../protocol/messages.ts'
-import { outName } from '../protocol/saga/outbox.ts'
+import { outboxKey } from '../protocol/saga/outbox.ts'
 import { blockersOf } from '../protocol/site/locks.ts'
 import { keysOf } from '../protocol/site/rows.ts'
 import { isUndo, opsOf } from '../protocol/site/step.ts'
@@ -118,9 +118,9 @@ function listEvents(site: Site, lines: number): RowPicture[] {
 
 /** The disk records only the acknowledgement, so after a crash every other event counts as unsent. */
 function drawOutgoing({ isUp, recent, broken }: Site, { event, dueUs }: Outgoing): RowPicture {
-  const name = outName(event)
+  const name = outboxKey(event)
   const stored = recent.find(
-    ({ record }) => record.role === 'step' && record.emits !== null && outName(record.emits) === name,
+    ({ record }) => record.role === 'step' && record.emits !== null && outboxKey(record.emits) === name,
   )
   return {
     key: eventText(event),

@@ -10,18 +10,18 @@ import { hueOfName } from './hue.ts'
 import { opText } from './names.ts'
 
 /** Sagas in progress take priority over finished ones. */
-const MAX = 3
+const MAX_SAGAS_SHOWN = 3
 
 export function stepsOf(view: PictureView): readonly StepsPicture[] {
   const { truth } = view
-  const known = truth.sagaNames.map((tx) => truth.sagas[tx]!).filter(isTold)
+  const known = truth.sagaNames.map((tx) => truth.sagas[tx]!).filter(hasWrites)
   const open = known.filter(({ ended }) => ended === null)
   const over = known.filter(({ ended }) => ended !== null)
-  return [...over.slice(-MAX), ...open].slice(-MAX).map((saga) => pictureOf(saga, view))
+  return [...over.slice(-MAX_SAGAS_SHOWN), ...open].slice(-MAX_SAGAS_SHOWN).map((saga) => pictureOf(saga, view))
 }
 
 /** Whether the saga writes anything. Read-only sagas have nothing to compensate and are not shown. */
-function isTold({ parts }: SagaFate): boolean {
+function hasWrites({ parts }: SagaFate): boolean {
   return parts.some(({ ops }) => ops.some(({ kind }) => kind === 'add'))
 }
 
@@ -29,7 +29,7 @@ function pictureOf(saga: SagaFate, view: PictureView): StepsPicture {
   const current = currentStep(saga, view)
   const hasPivot = view.settings.pivot === 'card' && saga.parts.length > 2
   return {
-    ...{ of: saga.tx, hue: hueOfName(saga.tx), says: saysOf(saga) },
+    ...{ of: saga.tx, hue: hueOfName(saga.tx), says: sagaStatusText(saga) },
     steps: saga.parts.map((part, i) => ({
       title: opsText(part, 1),
       node: part.site,
@@ -40,7 +40,7 @@ function pictureOf(saga: SagaFate, view: PictureView): StepsPicture {
   }
 }
 
-function saysOf({ ended, isGoingBack }: SagaFate): string {
+function sagaStatusText({ ended, isGoingBack }: SagaFate): string {
   if (ended === 'commit') return 'done'
   if (ended === 'abort') return 'undone'
   return isGoingBack ? 'compensating' : 'running'

@@ -2,15 +2,15 @@
 // current rows.
 
 import type { HoldPicture, LedgerPicture, TransactionsPicture, WaitPicture } from '../../../src/kit/index.ts'
-import { isEnding } from '../observer/sagas.ts'
-import { isParted, openSpans, type Span, type Truth } from '../observer/truth.ts'
+import { isPartlyCommitted } from '../observer/sagas.ts'
+import { hasSplitOutcome, openSpans, type Span, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
 import { isProvider, isSite, type Memory, type Outcome } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
-import { providerBook } from './providerPicture.ts'
+import { providerLedgerRow } from './providerPicture.ts'
 import { stepsOf } from './stepsPicture.ts'
 
 type Node<P = 'participant' | 'coordinator'> = PictureView['nodes'][number] & { readonly process: P }
@@ -29,7 +29,7 @@ export function transactionsOf(view: PictureView): TransactionsPicture {
   }
 }
 
-const SAID: Readonly<Record<Span['kind'], string>> = {
+const SPAN_TEXTS: Readonly<Record<Span['kind'], string>> = {
   waits: 'waits for a lock',
   locks: 'has its locks',
   doubts: 'in doubt: keeps its locks',
@@ -39,7 +39,7 @@ const SAID: Readonly<Record<Span['kind'], string>> = {
 function hold({ node, tx, kind, fromUs, untilUs }: Span): HoldPicture {
   return {
     ...{ node, of: tx, fromUs, untilUs: untilUs < 0 ? null : untilUs },
-    ...{ style: kind === 'unknown' ? 'doubts' : kind, hue: hueOfName(tx), text: SAID[kind] },
+    ...{ style: kind === 'unknown' ? 'doubts' : kind, hue: hueOfName(tx), text: SPAN_TEXTS[kind] },
   }
 }
 
@@ -88,22 +88,22 @@ function ledgerOf(
   }
   return {
     columns: ['rows', 'locked by'],
-    rows: [...keepers.map(bookOf), ...providers.map(providerBook)],
-    halves: halvesOf(truth),
+    rows: [...keepers.map(bookOf), ...providers.map(providerLedgerRow)],
+    halves: partialCommitsOf(truth),
     total: totalOf(keepers, truth),
   }
 }
 
 /** The transactions committed at only some sites. If another site has aborted, the inconsistency is permanent. */
-function halvesOf({ fates }: Truth): LedgerPicture['halves'] {
+function partialCommitsOf({ fates }: Truth): LedgerPicture['halves'] {
   return Object.values(fates)
-    .filter(isEnding)
+    .filter(isPartlyCommitted)
     .map((fate) => {
       const { tx, writers, ended } = fate
       const namesOf = (outcome?: Outcome) =>
         writers.filter((site) => ended[site] === outcome).join(', ') || 'nobody'
       const done = `${tx} is done at ${namesOf('commit')}`
-      if (isParted(fate)) return { text: `${done}, and aborted at ${namesOf('abort')}`, isWrong: true }
+      if (hasSplitOutcome(fate)) return { text: `${done}, and aborted at ${namesOf('abort')}`, isWrong: true }
       return { text: `${done}, and not yet at ${namesOf()}`, isWrong: false }
     })
 }

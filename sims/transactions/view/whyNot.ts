@@ -2,14 +2,14 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
+  haltText,
+  isDisconnected,
   type NodeId,
   noAnswerQuestions,
   nodeNamed,
   nodesRunning,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
@@ -24,12 +24,12 @@ type Answer = WhyNotQuestion['answer']
 
 /** The questions in order of importance: participants in doubt, then waiting clients. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
-  return [...doubts(view), ...answers(view)]
+  return [...inDoubtQuestions(view), ...missingReplyQuestions(view)]
 }
 
 // Participants in doubt.
 
-function doubts(view: PictureView): readonly WhyNotQuestion[] {
+function inDoubtQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return nodesRunning(view.nodes, 'participant').flatMap(({ id, memory }) =>
     Object.values(memory?.tasks ?? {})
       .filter(({ phase }) => phase === 'prepared')
@@ -45,14 +45,14 @@ function doubts(view: PictureView): readonly WhyNotQuestion[] {
 function doubtOf(view: PictureView, id: NodeId, task: Task): Answer {
   const { tx, coordinator, council } = task
   if (council !== undefined) return doubtUnderPaxos(view, id, task, council)
-  const halt = coordinator === id ? null : haltOf(view, coordinator)
+  const halt = coordinator === id ? null : haltText(view, coordinator)
   const transaction = memoryOf(view, coordinator)?.deals[tx]
   const facts: Fact[] = [{ holds: false, text: `${id} has voted yes, so it may not decide on its own` }]
   if (halt !== null) facts.push({ holds: false, text: `${coordinator} ${halt}` })
-  else if (isApart(view, id, coordinator))
+  else if (isDisconnected(view, id, coordinator))
     facts.push({ holds: false, text: `${id} is cut off from ${coordinator}` })
   else facts.push(coordinatorFact(coordinator, tx, transaction))
-  const again = timerIn(view, id, 'tick')
+  const again = timeUntilTimerText(view, id, 'tick')
   if (again !== null) facts.push({ holds: true, text: `${id} asks again ${again}` })
   if (view.settings.place === 'replicated')
     return {
@@ -60,7 +60,7 @@ function doubtOf(view: PictureView, id: NodeId, task: Task): Answer {
       facts,
       rule: 'Gray and Lamport 2006',
     }
-  const isReachable = halt === null && !isApart(view, id, coordinator)
+  const isReachable = halt === null && !isDisconnected(view, id, coordinator)
   const say = isReachable
     ? `${id} has voted yes, and does not have the outcome from ${coordinator} yet`
     : `${id} has voted yes, and only ${coordinator} may know the outcome: ${facts[1]!.text}`
@@ -77,27 +77,27 @@ function coordinatorFact(coordinator: NodeId, tx: string, transaction: Transacti
 
 // Clients waiting for a reply.
 
-function answers(view: PictureView): readonly WhyNotQuestion[] {
+function missingReplyQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return noAnswerQuestions(view.history, (operation) => noAnswer(view, operation))
 }
 
 function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   const { memory } = nodeNamed(view, client, 'client')
   if (memory === null || memory.operation !== id || memory.wish === null)
-    return one(
-      `${client} ${memory === null ? (haltOf(view, client) ?? 'is down') : 'has restarted'} and is no longer waiting`,
+    return singleFactAnswer(
+      `${client} ${memory === null ? (haltText(view, client) ?? 'is down') : 'has restarted'} and is no longer waiting`,
     )
   const { request, coordinator } = memory
-  const halt = haltOf(view, coordinator)
-  if (halt !== null) return one(`${coordinator}, which it asked, ${halt}`)
-  if (isApart(view, client, coordinator)) return one(`${client} is cut off from ${coordinator}`)
+  const halt = haltText(view, coordinator)
+  if (halt !== null) return singleFactAnswer(`${coordinator}, which it asked, ${halt}`)
+  if (isDisconnected(view, client, coordinator)) return singleFactAnswer(`${client} is cut off from ${coordinator}`)
   const transaction = Object.values(memoryOf(view, coordinator)?.deals ?? {}).find(
     ({ tx }) => requestOf(tx) === request,
   )
   if (transaction === undefined)
     return (
       sagaAnswer(view, coordinator, request) ??
-      one(
+      singleFactAnswer(
         `${coordinator} is not working on ${request}: the request or the response is in flight, or was lost`,
       )
     )
@@ -106,14 +106,14 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
 
 function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: Transaction): Answer {
   if (transaction.phase === 'decides' && view.settings.place === 'replicated')
-    return one(`${coordinator} waits until the Raft cluster has decided`, true)
+    return singleFactAnswer(`${coordinator} waits until the Raft cluster has decided`, true)
   if (transaction.phase === 'decides')
-    return one(`${coordinator} has decided, and answers when its disk has it`, true)
-  if (transaction.phase === 'tells') return one(`${coordinator}’s response is in flight, or was lost`, true)
+    return singleFactAnswer(`${coordinator} has decided, and answers when its disk has it`, true)
+  if (transaction.phase === 'tells') return singleFactAnswer(`${coordinator}’s response is in flight, or was lost`, true)
   if (transaction.phase === 'precommits')
-    return one(`${coordinator} waits until all have the pre-commit`, true)
+    return singleFactAnswer(`${coordinator} waits until all have the pre-commit`, true)
   if (transaction.phase === 'asks')
-    return one(`${coordinator} was down, and asks the participants for the outcome`, true)
+    return singleFactAnswer(`${coordinator} was down, and asks the participants for the outcome`, true)
   const { council } = transaction
   if (council !== undefined && transaction.phase !== 'works' && isVoted(transaction, council))
     return openAtLeader(view, coordinator, transaction, council)
@@ -131,13 +131,13 @@ function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boo
 }
 
 function silentFact(view: PictureView, site: NodeId, tx: string): Fact {
-  const halt = haltOf(view, site)
+  const halt = haltText(view, site)
   if (halt !== null) return { holds: false, text: `${site} ${halt}` }
   const wait = waitsIn(memoryOf(view, site)?.locks ?? {}).find((each) => each.tx === tx)
   if (wait !== undefined) return { holds: false, text: `${site} waits: ${wait.on} has locked ${wait.key}` }
   return { holds: true, text: `${site} has been asked` }
 }
 
-function one(say: string, holds = false): Answer {
+function singleFactAnswer(say: string, holds = false): Answer {
   return { say, facts: [{ holds, text: say }], rule: null }
 }

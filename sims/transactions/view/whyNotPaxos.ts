@@ -2,13 +2,13 @@
 // determine the outcome.
 
 import {
-  counted,
+  pluralize,
   type Fact,
-  haltOf,
-  isApart,
-  listed,
+  haltText,
+  isDisconnected,
+  joinWithAnd,
   type NodeId,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { AcceptorGroup } from '../protocol/messages.ts'
@@ -23,8 +23,8 @@ const RULE = 'Gray and Lamport 2006'
 
 /** Explains why a participant that voted yes is still in doubt. */
 export function doubtUnderPaxos(view: PictureView, id: NodeId, { tx }: Task, council: AcceptorGroup): Answer {
-  const away = awayFrom(view, id, council)
-  const again = timerIn(view, id, 'tick')
+  const away = unreachableAcceptors(view, id, council)
+  const again = timeUntilTimerText(view, id, 'tick')
   const facts: Fact[] = [
     { holds: false, text: `${id} has voted yes, so it may not decide on its own` },
     ...council.acceptors.map((acceptor) => acceptorFact(view, id, acceptor, tx, council)),
@@ -37,7 +37,7 @@ function doubtText(council: AcceptorGroup, away: readonly NodeId[]): string {
   const { acceptors } = council
   const missing = majorityOf(council) - (acceptors.length - away.length)
   if (missing > 0)
-    return `the outcome cannot be found: ${listed(away)} cannot be reached, and a majority needs ${counted(missing, 'acceptor')} more`
+    return `the outcome cannot be found: ${joinWithAnd(away)} cannot be reached, and a majority needs ${pluralize(missing, 'acceptor')} more`
   if (away.includes(acceptors[0]!))
     return `its leader ${acceptors[0]} cannot be reached: the next coordinator that it asks will take over`
   return `it does not have the outcome from its leader ${acceptors[0]} yet`
@@ -50,13 +50,13 @@ export function openAtLeader(
   { tx, phase }: Transaction,
   council: AcceptorGroup,
 ): Answer {
-  const away = awayFrom(view, leader, council)
+  const away = unreachableAcceptors(view, leader, council)
   const facts = council.acceptors.map((acceptor) => acceptorFact(view, leader, acceptor, tx, council))
   const left = council.acceptors.length - away.length
   const waits = WAITS[phase] ?? 'waits until a majority of acceptors has all votes'
   const say =
     left < majorityOf(council)
-      ? `${leader} waits for a majority of acceptors, and ${listed(away)} cannot be reached`
+      ? `${leader} waits for a majority of acceptors, and ${joinWithAnd(away)} cannot be reached`
       : `${leader} ${waits}`
   return { say, facts, rule: RULE }
 }
@@ -66,8 +66,8 @@ const WAITS: Partial<Record<Transaction['phase'], string>> = {
   proposes: 'leads a ballot, and waits until a majority of acceptors has accepted its proposal',
 }
 
-function awayFrom(view: PictureView, id: NodeId, { acceptors }: AcceptorGroup): readonly NodeId[] {
-  return acceptors.filter((one) => one !== id && (haltOf(view, one) !== null || isApart(view, id, one)))
+function unreachableAcceptors(view: PictureView, id: NodeId, { acceptors }: AcceptorGroup): readonly NodeId[] {
+  return acceptors.filter((one) => one !== id && (haltText(view, one) !== null || isDisconnected(view, id, one)))
 }
 
 function acceptorFact(
@@ -77,13 +77,13 @@ function acceptorFact(
   tx: string,
   { members }: AcceptorGroup,
 ): Fact {
-  const halt = haltOf(view, acceptor)
+  const halt = haltText(view, acceptor)
   if (halt !== null) return { holds: false, text: `${acceptor}, an acceptor, ${halt}` }
-  if (isApart(view, id, acceptor))
+  if (isDisconnected(view, id, acceptor))
     return { holds: false, text: `${id} is cut off from ${acceptor}, an acceptor` }
   const acceptance = memoryOf(view, acceptor)?.acceptances[tx]
   const votes = Object.keys(acceptance?.kept ?? {}).length
   if (acceptance?.whole !== undefined && acceptance.whole >= 0)
     return { holds: true, text: `${acceptor} has accepted all votes` }
-  return { holds: false, text: `${acceptor} has ${votes} of ${counted(members.length, 'vote')}` }
+  return { holds: false, text: `${acceptor} has ${votes} of ${pluralize(members.length, 'vote')}` }
 }

@@ -2,10 +2,10 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
+  haltText,
+  isDisconnected,
   type NodeId,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
@@ -22,19 +22,19 @@ export function sagaAnswer(view: PictureView, coordinator: NodeId, request: stri
   const saga = Object.values(memoryOf(view, coordinator)?.sagas ?? {}).find(
     ({ tx }) => requestOf(tx) === request,
   )
-  if (saga !== undefined) return conducted(view, coordinator, saga)
+  if (saga !== undefined) return explainOrchestratedSaga(view, coordinator, saga)
   for (const { id, memory } of view.nodes.filter(isSite)) {
     if (memory === null) continue
     const { outbox, errands } = memory
     const pendingStep = Object.values(errands).find(({ message }) => requestOf(message.tx) === request)
     if (pendingStep !== undefined) return { ...atSite(view, id, pendingStep.id, pendingStep.id), rule: null }
     const waiting = Object.values(outbox).find(({ event }) => requestOf(event.tx) === request)
-    if (waiting !== undefined) return untaken(view, id, waiting)
+    if (waiting !== undefined) return explainUnackedEvent(view, id, waiting)
   }
   return null
 }
 
-function conducted(
+function explainOrchestratedSaga(
   view: PictureView,
   coordinator: NodeId,
   { tx, step, direction, parts, attempts }: Saga,
@@ -44,7 +44,7 @@ function conducted(
   const what = direction === 'forward' ? `step ${step + 1}` : `the compensation of step ${step + 1}`
   const pendingStep = direction === 'forward' ? name : `${name} undo`
   const { say, facts } = atSite(view, site, pendingStep, `${what} at ${site}`)
-  const again = timerIn(view, coordinator, 'tick')
+  const again = timeUntilTimerText(view, coordinator, 'tick')
   const retry: Fact[] = again === null ? [] : [{ holds: true, text: `${coordinator} retries ${again}` }]
   const tries: Fact = {
     holds: true,
@@ -54,7 +54,7 @@ function conducted(
 }
 
 function atSite(view: PictureView, site: NodeId, pendingStep: string, what: string): Omit<Answer, 'rule'> {
-  const halt = haltOf(view, site)
+  const halt = haltText(view, site)
   const payment = memoryOf(view, site)?.errands[pendingStep]?.payment
   if (halt === null && payment !== undefined && !payment.isSettled) return atProvider(view, site, payment)
   const wait = waitsIn(memoryOf(view, site)?.locks ?? {}).find(({ tx }) => tx === pendingStep)
@@ -74,8 +74,8 @@ function atProvider(
   { card, wants, isUnknown }: Payment,
 ): Omit<Answer, 'rule'> {
   const { id } = view.nodes.find(isProvider)!
-  const halt = haltOf(view, id)
-  const isOut = halt !== null || isApart(view, site, id)
+  const halt = haltText(view, id)
+  const isOut = halt !== null || isDisconnected(view, site, id)
   const asked = wants === 'charge' ? `to charge ${card}` : `to refund ${card}`
   const why = halt !== null ? `, which ${halt}` : isOut ? ', and is cut off from it' : ''
   const say =
@@ -86,15 +86,15 @@ function atProvider(
 }
 
 /** Explains an outbox event that the next site has not acknowledged. */
-function untaken(view: PictureView, id: NodeId, { to }: Outgoing): Answer {
-  const halt = haltOf(view, to)
+function explainUnackedEvent(view: PictureView, id: NodeId, { to }: Outgoing): Answer {
+  const halt = haltText(view, to)
   const text =
     halt !== null
       ? `${id} has finished its step, and the next participant ${to} ${halt}`
-      : isApart(view, id, to)
+      : isDisconnected(view, id, to)
         ? `${id} has finished its step, and is cut off from the next participant ${to}`
         : `${id} has finished its step, and the event for ${to} is in flight`
-  return { say: text, facts: [{ holds: halt === null && !isApart(view, id, to), text }], rule: 'outbox' }
+  return { say: text, facts: [{ holds: halt === null && !isDisconnected(view, id, to), text }], rule: 'outbox' }
 }
 
 function ordinal(n: number): string {

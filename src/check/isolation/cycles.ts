@@ -4,7 +4,7 @@ import { cyclicEdges } from '../components.ts'
 import { pathBetween, shortestCycle } from '../cycle.ts'
 import { type History, precedes } from '../history.ts'
 import type { Anomaly } from '../verdict.ts'
-import { said } from '../words.ts'
+import { checkMessage } from '../words.ts'
 import { type Dependency, dependenciesOf, Events } from './graph.ts'
 import { ANOMALY_NAMES, anomalyNamed, type Violation } from './levels.ts'
 
@@ -64,7 +64,7 @@ export function explainCycle(found: Cycle, history: History): Violation {
   const cycle = found.some(({ kind }) => kind === 'realtime') ? shortenByRealTime(found, history) : found
   const operations = cycle.map(({ kind, key, from, to }) => ({
     id: history[from]!.id,
-    reason: said(REASONS[kind], history[to]!.id, key),
+    reason: checkMessage(REASONS[kind], history[to]!.id, key),
   }))
   return { anomaly: classify(cycle), operations }
 }
@@ -80,7 +80,7 @@ export function explainAlternatives(cycles: readonly Cycle[], history: History):
   const { anomaly, operations } = alternatives.reduce((a, b) => (rank(b) > rank(a) ? b : a))
   const others = new Set(alternatives.flatMap((each) => each.operations.map(({ id }) => id)))
   for (const { id } of operations) others.delete(id)
-  const supporting = [...others].map((id) => ({ id, reason: said('inOtherCycle') }))
+  const supporting = [...others].map((id) => ({ id, reason: checkMessage('inOtherCycle') }))
   return { anomaly, operations: [...operations, ...supporting], isFromSearch: true }
 }
 

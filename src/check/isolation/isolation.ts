@@ -3,8 +3,8 @@
 import { cyclicEdges } from '../components.ts'
 import type { History } from '../history.ts'
 import { Budget, type Checker } from '../setting.ts'
-import type { Evidence, Judged } from '../verdict.ts'
-import { said } from '../words.ts'
+import type { Evidence, VerdictBase } from '../verdict.ts'
+import { checkMessage } from '../words.ts'
 import { explainAlternatives, explainCycle, findCycle, findCycleOf } from './cycles.ts'
 import { buildGraph, type Dependency, Events, type Graph, realTimeEdges } from './graph.ts'
 import { describeAnomaly, type IsolationLevel, type Violation } from './levels.ts'
@@ -36,7 +36,7 @@ export function isolation(level: IsolationLevel): Checker {
     const transactions = { history, keys, isCommitted: inferCommitted(history, keys, level) }
     const budget = new Budget(steps)
     const finding = observations.problem ?? new LevelCheck(transactions, level, budget, onStep).run()
-    const common: Judged = {
+    const common: VerdictBase = {
       consistency,
       model: 'store of transactions',
       operations: history.filter(({ outcome }) => outcome !== 'fail').length,
@@ -71,7 +71,7 @@ function evidenceOf(
 ): Evidence {
   const code = isFromSearch ? 'noVersionOrder' : level === 'serializable' ? 'notSerializable' : 'notIsolated'
   return {
-    claim: claim ?? said(code, describeAnomaly(anomaly), level),
+    claim: claim ?? checkMessage(code, describeAnomaly(anomaly), level),
     operations,
     context: [],
     isTight: !isFromSearch,
@@ -163,7 +163,7 @@ class LevelCheck {
     const search = new VersionOrderSearch(history, { edges, unordered }, this.events, share)
     const result = search.run(() => this.onStep(this.budget.used + share.used))
     this.budget.used += share.used
-    if (result === 'out-of-steps') return { key: null, why: said('orderOfWrites') }
+    if (result === 'out-of-steps') return { key: null, why: checkMessage('orderOfWrites') }
     return result === 'found' ? null : explainAlternatives(result, history)
   }
 }

@@ -1,7 +1,7 @@
 // Isolation levels and the anomalies that define them. Names follow Adya (1999) and Elle.
 
-import type { Anomaly, Reasoned } from '../verdict.ts'
-import type { Said } from '../words.ts'
+import type { Anomaly, CitedOperation } from '../verdict.ts'
+import type { CheckMessage } from '../words.ts'
 
 /** Weakest first. Each level forbids everything that the previous one forbids. */
 export const ISOLATION_LEVELS = [
@@ -55,9 +55,9 @@ export function describeAnomaly({ name, commonName }: Anomaly): string {
 
 export interface Violation {
   readonly anomaly: Anomaly
-  readonly operations: readonly Reasoned[]
+  readonly operations: readonly CitedOperation[]
   /** Replaces the level's general claim. */
-  readonly claim?: Said
+  readonly claim?: CheckMessage
   /** The evidence comes from a search, and may include more transactions than necessary. */
   readonly isFromSearch?: boolean
 }

@@ -2,7 +2,7 @@
 
 import type { History } from '../history.ts'
 import { isEmpty, isList, textOf, type Value } from '../values.ts'
-import { type Said, said } from '../words.ts'
+import { type CheckMessage, checkMessage } from '../words.ts'
 import { type AnomalyName, anomalyNamed, type Violation } from './levels.ts'
 import { type Step, stepsOf } from './steps.ts'
 
@@ -38,7 +38,7 @@ export interface KeyHistory {
 
 export interface Ambiguity {
   readonly key: string | null
-  readonly why: Said
+  readonly why: CheckMessage
 }
 
 export class Observations {
@@ -65,10 +65,10 @@ export class Observations {
       const target = this.keys.get(key)!
       const text = textOf(value)
       target.writeKind ??= f
-      if (target.writeKind !== f) return { key, why: said('appendedAndWritten', key) }
-      if (target.writes.has(text)) return { key, why: said('writtenTwice', text, key) }
+      if (target.writeKind !== f) return { key, why: checkMessage('appendedAndWritten', key) }
+      if (target.writes.has(text)) return { key, why: checkMessage('writtenTwice', text, key) }
       if (f === 'write' && text === textOf(target.initial))
-        return { key, why: said('writtenAgain', text, key) }
+        return { key, why: checkMessage('writtenAgain', text, key) }
       const write: Write = { writer, text, previous: latest.get(key) ?? null, isFinal: true }
       if (write.previous !== null) write.previous.isFinal = false
       latest.set(key, write)
@@ -91,7 +91,7 @@ export class Observations {
       const addRead = target.writeKind === 'append' ? addListRead : addRegisterRead
       const invalid = addRead(target, { reader, id, value, own })
       if (invalid === null) continue
-      const operations = [{ id, reason: said('readValue', textOf(value), key) }]
+      const operations = [{ id, reason: checkMessage('readValue', textOf(value), key) }]
       return { anomaly: anomalyNamed(invalid[0]), claim: invalid[1], operations }
     }
     return null
@@ -106,36 +106,36 @@ interface ReadStep {
   readonly own: readonly Write[]
 }
 
-type InvalidRead = readonly [name: AnomalyName, claim: Said]
+type InvalidRead = readonly [name: AnomalyName, claim: CheckMessage]
 
 function addRegisterRead(target: KeyHistory, { reader, id, value, own }: ReadStep): InvalidRead | null {
   const text = textOf(value)
-  if (own.length > 0) return text === own.at(-1)!.text ? null : ['internal', said('missesOwnWrite')]
+  if (own.length > 0) return text === own.at(-1)!.text ? null : ['internal', checkMessage('missesOwnWrite')]
   const version = target.writes.get(text) ?? null
   const isInitial = text === textOf(target.initial) || (isEmpty(value) && isEmpty(target.initial))
-  if (version === null && !isInitial) return ['garbage-read', said('wasInvented', id, text)]
-  if (version?.writer === reader) return ['future-read', said('readOwnFuture')]
+  if (version === null && !isInitial) return ['garbage-read', checkMessage('wasInvented', id, text)]
+  if (version?.writer === reader) return ['future-read', checkMessage('readOwnFuture')]
   target.reads.push({ reader, value, writes: version === null ? [] : [version], version })
   return null
 }
 
 function addListRead(target: KeyHistory, { reader, id, value, own }: ReadStep): InvalidRead | null {
   if (!isList(value) && value !== null && textOf(value) !== textOf(target.initial))
-    return ['garbage-read', said('notAList', target.key)]
+    return ['garbage-read', checkMessage('notAList', target.key)]
   const [initial, items] = [itemsOf(target.initial), itemsOf(value)]
   if (initial.some((item, i) => item !== items[i]))
-    return ['incompatible-order', said('lacksInitial', target.key)]
+    return ['incompatible-order', checkMessage('lacksInitial', target.key)]
   const writes: Write[] = []
   for (const item of items.slice(initial.length)) {
     const write = target.writes.get(item)
-    if (write === undefined) return ['garbage-read', said('wasInvented', id, item)]
+    if (write === undefined) return ['garbage-read', checkMessage('wasInvented', id, item)]
     writes.push(write)
   }
-  if (new Set(writes).size < writes.length) return ['duplicate-elements', said('listRepeats', target.key)]
+  if (new Set(writes).size < writes.length) return ['duplicate-elements', checkMessage('listRepeats', target.key)]
   const ownFrom = writes.length - own.length
   if (writes.filter(({ writer }) => writer === reader).length > own.length)
-    return ['future-read', said('readOwnFuture')]
-  if (own.some((write, i) => writes[ownFrom + i] !== write)) return ['internal', said('missesOwnWrite')]
+    return ['future-read', checkMessage('readOwnFuture')]
+  if (own.some((write, i) => writes[ownFrom + i] !== write)) return ['internal', checkMessage('missesOwnWrite')]
   target.reads.push({ reader, value, writes, version: writes[ownFrom - 1] ?? null })
   return null
 }

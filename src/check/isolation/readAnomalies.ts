@@ -2,8 +2,8 @@
 
 import type { History } from '../history.ts'
 import { textOf } from '../values.ts'
-import type { Reasoned } from '../verdict.ts'
-import { said } from '../words.ts'
+import type { CitedOperation } from '../verdict.ts'
+import { checkMessage } from '../words.ts'
 import { anomalyNamed, type Violation } from './levels.ts'
 import type { KeyHistory, Read, Write } from './observations.ts'
 
@@ -32,7 +32,7 @@ export const incompatibleOrder: KeyCheck = ({ key, writeKind, reads }, { history
     const writes = read.writes.filter(({ writer }) => isCommitted[writer])
     if (writes.some((write, i) => write !== (longest.writes[i] ?? write))) {
       const operations = [longest.read, read].map((each) => citeRead(each, key, history))
-      return { anomaly, claim: said('listsDisagree', key), operations }
+      return { anomaly, claim: checkMessage('listsDisagree', key), operations }
     }
     if (writes.length > longest.writes.length) longest = { read, writes }
   }
@@ -41,7 +41,7 @@ export const incompatibleOrder: KeyCheck = ({ key, writeKind, reads }, { history
     ({ previous }, i) => previous !== null && (positions.get(previous) ?? i) >= i,
   )
   if (early === undefined) return null
-  const reason = said('appendedInOrder', early.previous!.text, early.text, key)
+  const reason = checkMessage('appendedInOrder', early.previous!.text, early.text, key)
   return {
     anomaly,
     operations: [{ id: history[early.writer]!.id, reason }, citeRead(longest.read, key, history)],
@@ -52,7 +52,7 @@ export const abortedRead: KeyCheck = ({ key, reads }, { history }) => {
   for (const read of reads) {
     const write = read.writes.find(({ writer }) => history[writer]!.outcome === 'fail')
     if (write === undefined) continue
-    const writer = { id: history[write.writer]!.id, reason: said('wroteAndAborted', write.text, key) }
+    const writer = { id: history[write.writer]!.id, reason: checkMessage('wroteAndAborted', write.text, key) }
     return { anomaly: anomalyNamed('G1a'), operations: [writer, citeRead(read, key, history)] }
   }
   return null
@@ -63,7 +63,7 @@ export const intermediateRead: KeyCheck = ({ key, reads }, { history }) => {
   if (!read?.version) return null
   const writer = {
     id: history[read.version.writer]!.id,
-    reason: said('wroteIntermediate', read.version.text, key),
+    reason: checkMessage('wroteIntermediate', read.version.text, key),
   }
   return { anomaly: anomalyNamed('G1b'), operations: [writer, citeRead(read, key, history)] }
 }
@@ -72,7 +72,7 @@ export const nonRepeatableRead: KeyCheck = ({ key, reads }, { history }) => {
   for (const [i, { reader, version, value }] of reads.entries()) {
     const previous = reads[i - 1]
     if (previous?.reader !== reader || previous.version === version) continue
-    const reason = said('readTwoValues', textOf(previous.value), textOf(value), key)
+    const reason = checkMessage('readTwoValues', textOf(previous.value), textOf(value), key)
     return {
       anomaly: anomalyNamed('internal', 'non-repeatable read'),
       operations: [{ id: history[reader]!.id, reason }],
@@ -91,13 +91,13 @@ export const lostUpdate: KeyCheck = ({ key, reads, writes }, { history }) => {
     if (first.reader === read.reader) continue
     const operations = [first, read].map(({ reader, value }) => ({
       id: history[reader]!.id,
-      reason: said('readAndUpdated', textOf(value), key),
+      reason: checkMessage('readAndUpdated', textOf(value), key),
     }))
     return { anomaly: anomalyNamed('lost-update'), operations }
   }
   return null
 }
 
-function citeRead({ reader, value }: Read, key: string, history: History): Reasoned {
-  return { id: history[reader]!.id, reason: said('readValue', textOf(value), key) }
+function citeRead({ reader, value }: Read, key: string, history: History): CitedOperation {
+  return { id: history[reader]!.id, reason: checkMessage('readValue', textOf(value), key) }
 }

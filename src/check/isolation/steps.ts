@@ -26,7 +26,7 @@ export function stepsOf(operation: HistoryOperation): readonly Step[] {
     f === 'txn' ? listOf(outcome === 'ok' ? output : input) : [[f, key, f === 'read' ? output : input]]
   return asked.map((step) => {
     const [name = null, on = null, value = null] = listOf(step)
-    return { f: NAMES.get(plain(name)) ?? 'read', key: typeof on === 'string' ? on : textOf(on), value }
+    return { f: NAMES.get(normalizeStepName(name)) ?? 'read', key: typeof on === 'string' ? on : textOf(on), value }
   })
 }
 
@@ -36,7 +36,7 @@ export function problemWithSteps({ f, input, output, outcome }: HistoryOperation
   if (outcome === 'ok' && listOf(output).length !== listOf(input).length)
     return 'the invocation and the completion of this transaction have different numbers of steps'
   for (const step of [...listOf(input), ...listOf(output)]) {
-    const name = plain(listOf(step)[0] ?? null)
+    const name = normalizeStepName(listOf(step)[0] ?? null)
     if (!NAMES.has(name)) return `${KNOWN}, not ${name}`
     const { length } = listOf(step)
     if (length !== 3 && !(length === 2 && NAMES.get(name) === 'read'))
@@ -49,6 +49,6 @@ function listOf(value: Value): readonly Value[] {
   return isList(value) ? value : []
 }
 
-function plain(name: Value): string {
+function normalizeStepName(name: Value): string {
   return String(name).replace(/^:/, '').toLowerCase()
 }

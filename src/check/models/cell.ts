@@ -57,6 +57,6 @@ export function cellText(cell: Cell): string {
 }
 
 /** Formats a value for display. */
-export function shownValue(value: Value): string {
+export function displayValue(value: Value): string {
   return cellText(cellOf(value, new List()))
 }

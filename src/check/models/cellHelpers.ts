@@ -7,22 +7,22 @@ import { type Cell, type Item, itemOf } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
 
 /** The open operations of one key, indexed by the value that they write or the item that they append. */
-interface Shelf {
+interface OpenOperationIndex {
   readonly givers: Map<Cell, HistoryOperation[]>
   readonly appenders: Map<Item, HistoryOperation[]>
 }
 
 /** The operations found so far, and the list items already looked up. */
-interface Found {
+interface HelperSet {
   readonly operations: Set<HistoryOperation>
   readonly items: Set<Item>
 }
 
-export function helpersAmong(
+export function createHelperLookup(
   open: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
 ): (closed: readonly HistoryOperation[]) => readonly HistoryOperation[] | null {
-  const shelves = new Map<string, Shelf>()
+  const shelves = new Map<string, OpenOperationIndex>()
   for (const operation of open) {
     const shelf = shelves.get(operation.key) ?? { givers: new Map(), appenders: new Map() }
     shelves.set(operation.key, shelf)
@@ -31,10 +31,10 @@ export function helpersAmong(
     if (operation.f === 'append') add(shelf.appenders, itemOf(operation.input), operation)
   }
   return (closed) => {
-    const found: Found = { operations: new Set(), items: new Set() }
+    const found: HelperSet = { operations: new Set(), items: new Set() }
     for (const operation of closed) {
       const shelf = shelves.get(operation.key)
-      if (shelf !== undefined && !help(operation, shelf, stepOf, found)) return null
+      if (shelf !== undefined && !collectHelpers(operation, shelf, stepOf, found)) return null
     }
     return [...found.operations]
   }
@@ -44,11 +44,11 @@ export function helpersAmong(
  * Adds the open operations that could explain `operation`. Returns false if the index cannot determine them: when a
  * list is also overwritten, or for a cas that returned false.
  */
-function help(
+function collectHelpers(
   operation: HistoryOperation,
-  { givers, appenders }: Shelf,
+  { givers, appenders }: OpenOperationIndex,
   stepOf: (operation: HistoryOperation) => CellStep,
-  { operations, items }: Found,
+  { operations, items }: HelperSet,
 ): boolean {
   if (appenders.size > 0) {
     if (givers.size > 0) return false

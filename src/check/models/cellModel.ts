@@ -3,14 +3,14 @@
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
 import { type Cell, cellOf, cellText, List } from './cell.ts'
-import { helpersAmong } from './cellHelpers.ts'
+import { createHelperLookup } from './cellHelpers.ts'
 import { type CellOperationName, type CellStep, cellOperation } from './cellOperations.ts'
-import { serving } from './cellServing.ts'
-import { seenAtOnce } from './cellSight.ts'
-import { CellWatch } from './cellWatch.ts'
+import { relevantOperations } from './cellServing.ts'
+import { findCellConflict } from './cellSight.ts'
+import { CellPruner } from './cellWatch.ts'
 import { forcedOrder } from './forcedOrder.ts'
-import { seenInLists } from './listSight.ts'
-import { ListWatch } from './listWatch.ts'
+import { findListConflict } from './listSight.ts'
+import { ListPruner } from './listWatch.ts'
 import type { Machine, Model } from './model.ts'
 
 export function cellModel(name: string, operations: readonly CellOperationName[], initial: Value): Model {
@@ -42,15 +42,15 @@ function start(hasOnlyLists: boolean): Machine<Cell> {
   return {
     holding: (value) => cellOf(value, empty),
     stepOf,
-    serving: (operations) => serving(operations, stepOf),
+    serving: (operations) => relevantOperations(operations, stepOf),
     seenAtOnce: (operations, initial) =>
-      (isGrowing(operations) && seenInLists(operations, stepOf)) || seenAtOnce(operations, initial, stepOf),
-    helpers: (open) => helpersAmong(open, stepOf),
+      (isAppendOnly(operations) && findListConflict(operations, stepOf)) || findCellConflict(operations, initial, stepOf),
+    helpers: (open) => createHelperLookup(open, stepOf),
     watch(operations, isInTime) {
       const made = operations.map(stepOf)
-      return isGrowing(operations)
-        ? new ListWatch(operations, made, empty)
-        : new CellWatch(operations, made, isInTime)
+      return isAppendOnly(operations)
+        ? new ListPruner(operations, made, empty)
+        : new CellPruner(operations, made, isInTime)
     },
     refusal: (operation, cell) => cellOperation(operation.f).refusal(operation, cellText(cell)),
     show: cellText,
@@ -58,7 +58,7 @@ function start(hasOnlyLists: boolean): Machine<Cell> {
 }
 
 /** True if there is at least one append, and all other operations are appends or reads. */
-function isGrowing(operations: readonly HistoryOperation[]): boolean {
+function isAppendOnly(operations: readonly HistoryOperation[]): boolean {
   return (
     operations.some(({ f }) => f === 'append') && operations.every(({ f }) => f === 'append' || f === 'read')
   )

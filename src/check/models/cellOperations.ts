@@ -2,8 +2,8 @@
 
 import type { HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
-import { type Said, said } from '../words.ts'
-import { type Cell, cellOf, type Item, itemOf, List, shownValue } from './cell.ts'
+import { type CheckMessage, checkMessage } from '../words.ts'
+import { type Cell, cellOf, type Item, itemOf, List, displayValue } from './cell.ts'
 import type { Step } from './model.ts'
 
 /** A compiled operation, with the facts about it that do not depend on the current state. */
@@ -22,7 +22,7 @@ export interface CellOperation {
   /** Compiles the operation. `empty` is the root of the trie in which lists are interned. */
   stepOf(operation: HistoryOperation, empty: List): CellStep
   /** Explains why the operation is illegal when the key's value is `held`. */
-  refusal(operation: HistoryOperation, held: string): Said
+  refusal(operation: HistoryOperation, held: string): CheckMessage
 }
 
 const read: CellOperation = {
@@ -32,13 +32,13 @@ const read: CellOperation = {
     const apply = (cell: Cell) => (cell === seen ? cell : undefined)
     return { isPure: true, isBlind: false, needs: seen, gives: null, item: null, apply }
   },
-  refusal: ({ output }, held) => said('readsOther', shownValue(output), held),
+  refusal: ({ output }, held) => checkMessage('readsOther', displayValue(output), held),
 }
 
 const write: CellOperation = {
   problem: () => null,
   stepOf: ({ input }, empty) => overwriting(cellOf(input, empty)),
-  refusal: () => said('neverRefused'),
+  refusal: () => checkMessage('neverRefused'),
 }
 
 const remove: CellOperation = { ...write, stepOf: () => overwriting('null') }
@@ -50,9 +50,9 @@ function overwriting(gives: Cell): CellStep {
 /** A cas without a result is treated as successful, so it is legal only if the expected value matches. */
 const cas: CellOperation = {
   problem({ input, output }) {
-    if (!isPair(input)) return `a cas needs [expected, new], not ${shownValue(input)}`
+    if (!isPair(input)) return `a cas needs [expected, new], not ${displayValue(input)}`
     const isAnswer = output === null || typeof output === 'boolean'
-    return isAnswer ? null : `a cas must return true or false, not ${shownValue(output)}`
+    return isAnswer ? null : `a cas must return true or false, not ${displayValue(output)}`
   },
   stepOf({ input, output }, empty) {
     const [needs, gives] = pairOf(input).map((value) => cellOf(value, empty)) as [Cell, Cell]
@@ -64,8 +64,8 @@ const cas: CellOperation = {
     return { isPure: true, isBlind: false, needs: null, gives: null, item: null, apply }
   },
   refusal({ input, output }, held) {
-    const expected = shownValue(pairOf(input)[0])
-    return output === false ? said('casMatches', expected) : said('casDiffers', expected, held)
+    const expected = displayValue(pairOf(input)[0])
+    return output === false ? checkMessage('casMatches', expected) : checkMessage('casDiffers', expected, held)
   },
 }
 
@@ -83,24 +83,24 @@ const append: CellOperation = {
     }
     return { isPure: false, isBlind: false, needs: null, gives: null, item: itemOf(input), apply }
   },
-  refusal: ({ output }, held) => said('appendsOther', shownValue(output), held),
+  refusal: ({ output }, held) => checkMessage('appendsOther', displayValue(output), held),
 }
 
 /** A mutex operation: legal only in state `needs`, which it changes to `gives`. */
-function turning(needs: Cell, gives: Cell): CellOperation {
+function mutexTransition(needs: Cell, gives: Cell): CellOperation {
   return {
     problem: () => null,
     stepOf() {
       const apply = (cell: Cell) => (cell === needs ? gives : undefined)
       return { isPure: false, isBlind: false, needs, gives, item: null, apply }
     },
-    refusal: (_, held) => said('casDiffers', needs as string, held),
+    refusal: (_, held) => checkMessage('casDiffers', needs as string, held),
   }
 }
 
 const [FREE, HELD] = ['"free"', '"held"']
-const acquire = turning(FREE, HELD)
-const release = turning(HELD, FREE)
+const acquire = mutexTransition(FREE, HELD)
+const release = mutexTransition(HELD, FREE)
 
 const CELL_OPERATIONS = { read, write, cas, append, delete: remove, acquire, release }
 export type CellOperationName = keyof typeof CELL_OPERATIONS

@@ -6,35 +6,35 @@ import { type HistoryOperation, isOpen } from '../history.ts'
 import { textOf } from '../values.ts'
 import type { Cell } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
-import { longestTold } from './listWatch.ts'
+import { longestReturnedList } from './listWatch.ts'
 
-export function serving(
+export function relevantOperations(
   operations: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
 ): readonly HistoryOperation[] {
   const open = operations.filter(isOpen)
   if (open.length === 0) return operations
   const closed = operations.filter((operation) => !isOpen(operation))
-  return [...closed, ...chosen(open, closed, stepOf)]
+  return [...closed, ...relevantOpenOperations(open, closed, stepOf)]
 }
 
-function chosen(
+function relevantOpenOperations(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
 ): readonly HistoryOperation[] {
   const changing = open.filter((operation) => !stepOf(operation).isPure)
   const names = new Set([...changing, ...closed].map(({ f }) => f))
-  if (!names.has('append')) return thoseNeeded(changing, closed, stepOf)
+  if (!names.has('append')) return neededWrites(changing, closed, stepOf)
   const hasOnlyLists = [...names].every((name) => name === 'append' || name === 'read')
-  return hasOnlyLists ? thoseSeen(changing, closed) : changing
+  return hasOnlyLists ? observedAppends(changing, closed) : changing
 }
 
 /**
  * The open operations that write a value which some operation needs. The expected value of a retained cas is needed in
  * turn.
  */
-function thoseNeeded(
+function neededWrites(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
@@ -56,10 +56,10 @@ function thoseNeeded(
 }
 
 /** The open appends whose item is in the longest list returned. Any other append happened after all reads, or never. */
-function thoseSeen(
+function observedAppends(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],
 ): readonly HistoryOperation[] {
-  const seen = new Set(longestTold(closed).map(textOf))
+  const seen = new Set(longestReturnedList(closed).map(textOf))
   return open.filter(({ input }) => seen.has(textOf(input)))
 }

@@ -8,35 +8,35 @@ import type { CellStep } from './cellOperations.ts'
 type StepOf = (operation: HistoryOperation) => CellStep
 
 /** The part of a cell that a single operation determines: the value, or only the last item of a list. */
-type Sign = string
+type CellTag = string
 
 /** Returns completed operations that contradict each other, or null if these quick checks find none. */
-export function seenAtOnce(
+export function findCellConflict(
   operations: readonly HistoryOperation[],
   initial: Cell,
   stepOf: StepOf,
 ): readonly HistoryOperation[] | null {
-  const givers = new Map<Sign, HistoryOperation[]>()
-  const takers = new Map<Sign, HistoryOperation[]>()
+  const givers = new Map<CellTag, HistoryOperation[]>()
+  const takers = new Map<CellTag, HistoryOperation[]>()
   for (const operation of operations) {
     const { needs, gives } = stepOf(operation)
-    const sign = signLeft(stepOf(operation))
+    const sign = writtenTagOf(stepOf(operation))
     if (sign !== null) add(givers, sign, operation)
     if (gives !== null && needs !== null && needs !== gives && !isOpen(operation))
-      add(takers, signOf(needs), operation)
+      add(takers, cellTagOf(needs), operation)
   }
   for (const [sign, some] of takers) {
-    const found = takenTooOften(some, givers.get(sign) ?? [], Number(sign === signOf(initial)))
+    const found = findExcessReplacements(some, givers.get(sign) ?? [], Number(sign === cellTagOf(initial)))
     if (found !== null) return found
   }
-  return foundTooLate(operations, initial, givers, stepOf)
+  return findStaleObservation(operations, initial, givers, stepOf)
 }
 
 /**
  * Returns the operations that replaced a value more often than it had been written, or null. `given` is 1 for the
  * initial value and 0 otherwise.
  */
-function takenTooOften(
+function findExcessReplacements(
   takers: readonly HistoryOperation[],
   givers: readonly HistoryOperation[],
   given: number,
@@ -52,28 +52,28 @@ function takenTooOften(
 }
 
 /** The value that a completed operation read or wrote. */
-interface Sight {
-  readonly sign: Sign
+interface ValueObservation {
+  readonly sign: CellTag
   readonly operation: HistoryOperation
 }
 
-function foundTooLate(
+function findStaleObservation(
   operations: readonly HistoryOperation[],
   initial: Cell,
-  givers: ReadonlyMap<Sign, readonly HistoryOperation[]>,
+  givers: ReadonlyMap<CellTag, readonly HistoryOperation[]>,
   stepOf: StepOf,
 ): readonly HistoryOperation[] | null {
   const byEnd = inOrderOfEnd(operations)
   let ended = 0
-  let latest: readonly Sight[] = []
+  let latest: readonly ValueObservation[] = []
   for (const operation of [...byEnd].sort((a, b) => a.calledAt - b.calledAt)) {
     for (; endOf(byEnd[ended]!) < operation.calledAt; ended++)
-      latest = withSight(latest, byEnd[ended]!, stepOf)
+      latest = addObservation(latest, byEnd[ended]!, stepOf)
     const { needs } = stepOf(operation)
     if (needs === null) continue
-    const sign = signOf(needs)
+    const sign = cellTagOf(needs)
     const able = (givers.get(sign) ?? []).filter(({ calledAt }) => calledAt < endOf(operation))
-    if (able.length === 0 && sign !== signOf(initial)) return [operation]
+    if (able.length === 0 && sign !== cellTagOf(initial)) return [operation]
     const other = latest.find((sight) => sight.sign !== sign)?.operation
     if (other !== undefined && able.every((giver) => endOf(giver) < other.calledAt))
       return [...able, other, operation]
@@ -85,26 +85,26 @@ function foundTooLate(
  * Adds an operation and keeps at most two observations: the latest invoked, and the latest invoked with a different
  * value.
  */
-function withSight(latest: readonly Sight[], operation: HistoryOperation, stepOf: StepOf): readonly Sight[] {
+function addObservation(latest: readonly ValueObservation[], operation: HistoryOperation, stepOf: StepOf): readonly ValueObservation[] {
   const step = stepOf(operation)
-  const sign = signLeft(step) ?? (step.needs === null ? null : signOf(step.needs))
+  const sign = writtenTagOf(step) ?? (step.needs === null ? null : cellTagOf(step.needs))
   if (sign === null) return latest
   const byCall = [...latest, { sign, operation }].sort((a, b) => b.operation.calledAt - a.operation.calledAt)
   const other = byCall.find((sight) => sight.sign !== byCall[0]!.sign)
   return other === undefined ? byCall.slice(0, 1) : [byCall[0]!, other]
 }
 
-function signLeft({ gives, item }: CellStep): Sign | null {
-  if (item !== null) return signOfList(item)
-  return gives === null ? null : signOf(gives)
+function writtenTagOf({ gives, item }: CellStep): CellTag | null {
+  if (item !== null) return listTagOf(item)
+  return gives === null ? null : cellTagOf(gives)
 }
 
-function signOf(cell: Cell): Sign {
-  return cell instanceof List ? signOfList(cell.item) : cell
+function cellTagOf(cell: Cell): CellTag {
+  return cell instanceof List ? listTagOf(cell.item) : cell
 }
 
 /** The prefix ensures that this cannot collide with a serialized value. */
-function signOfList(item: Item): Sign {
+function listTagOf(item: Item): CellTag {
   return `…${item}`
 }
 
@@ -112,7 +112,7 @@ function inOrderOfEnd(operations: readonly HistoryOperation[]): readonly History
   return operations.filter((operation) => !isOpen(operation)).sort((a, b) => endOf(a) - endOf(b))
 }
 
-function add(map: Map<Sign, HistoryOperation[]>, sign: Sign, operation: HistoryOperation): void {
+function add(map: Map<CellTag, HistoryOperation[]>, sign: CellTag, operation: HistoryOperation): void {
   const group = map.get(sign)
   if (group === undefined) map.set(sign, [operation])
   else group.push(operation)

@@ -5,10 +5,10 @@
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
-import type { Watch } from './model.ts'
+import type { Pruner } from './model.ts'
 import { Queues } from './queues.ts'
 
-export class CellWatch implements Watch<Cell> {
+export class CellPruner implements Pruner<Cell> {
   private readonly operations: readonly HistoryOperation[]
   private readonly steps: readonly CellStep[]
   private readonly isInTime: boolean

@@ -3,7 +3,7 @@
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
-import { longestTold } from './listWatch.ts'
+import { longestReturnedList } from './listWatch.ts'
 
 /** The only order of updates that can be legal, or null if there may be more than one. */
 export function forcedOrder(
@@ -47,14 +47,14 @@ function orderOfWrites(
     zone.from = Math.min(zone.from, endOf(operation))
     zone.to = Math.max(zone.to, operation.calledAt)
   }
-  return inOrder([...zones.values()])
+  return writesByZone([...zones.values()])
 }
 
 /**
  * Sorts writes by the lower bound of their zones. A write that has a choice can take effect at that bound, or just
  * after the zone that it would otherwise split.
  */
-function inOrder(zones: readonly Zone[]): readonly HistoryOperation[] {
+function writesByZone(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)
   return [...zones].sort((a, b) => begins(a) - begins(b)).flatMap(({ write }) => write ?? [])
 }
@@ -72,6 +72,6 @@ function orderOfAppends(
     byItem.set(item, operation)
   }
   if (!isList(initial) || initial.length > 0) return null
-  const seen = new Set(longestTold(operations).flatMap((item) => byItem.get(textOf(item)) ?? []))
+  const seen = new Set(longestReturnedList(operations).flatMap((item) => byItem.get(textOf(item)) ?? []))
   return [...seen, ...operations.filter((each) => each.f === 'append' && !seen.has(each) && !isOpen(each))]
 }

@@ -6,7 +6,7 @@ import { type Item, itemOf, List } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
 
 /** Returns a few operations that contradict each other, or null if these quick checks find none. */
-export function seenInLists(
+export function findListConflict(
   operations: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
 ): readonly HistoryOperation[] | null {
@@ -30,7 +30,7 @@ export function seenInLists(
     operation.f === 'append'
       ? (lengthWith.get(itemOf(operation.input)) ?? Number.POSITIVE_INFINITY)
       : listOf(operation).length
-  const pair = shrunk(closed, lengthSeen)
+  const pair = findShrunkenList(closed, lengthSeen)
   return pair === null ? null : [...new Set([longest, ...pair])]
 }
 
@@ -38,7 +38,7 @@ export function seenInLists(
  * Finds a read that returned a shorter list than an earlier completed operation implies. Returns both operations, or
  * null.
  */
-function shrunk(
+function findShrunkenList(
   closed: readonly HistoryOperation[],
   lengthSeen: (operation: HistoryOperation) => number,
 ): readonly HistoryOperation[] | null {

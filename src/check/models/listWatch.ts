@@ -5,9 +5,9 @@ import { type HistoryOperation, isOpen } from '../history.ts'
 import { isList, type Value } from '../values.ts'
 import { type Cell, List } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
-import type { Watch } from './model.ts'
+import type { Pruner } from './model.ts'
 
-export class ListWatch implements Watch<Cell> {
+export class ListPruner implements Pruner<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isOpen: readonly boolean[]
   /** Every prefix of the longest list returned, indexed by length. */
@@ -19,7 +19,7 @@ export class ListWatch implements Watch<Cell> {
     this.steps = steps
     this.isOpen = operations.map(isOpen)
     const stages = [empty]
-    for (const item of longestTold(operations)) stages.push(stages.at(-1)!.with(item))
+    for (const item of longestReturnedList(operations)) stages.push(stages.at(-1)!.with(item))
     this.stages = stages
     this.reads = new Int32Array(this.stages.length)
     for (let index = 0; index < steps.length; index++) this.takenBack(index)
@@ -53,7 +53,7 @@ export class ListWatch implements Watch<Cell> {
   }
 }
 
-export function longestTold(operations: readonly HistoryOperation[]): readonly Value[] {
+export function longestReturnedList(operations: readonly HistoryOperation[]): readonly Value[] {
   return operations.reduce<readonly Value[]>(
     (best, { output }) => (isList(output) && output.length > best.length ? output : best),
     [],

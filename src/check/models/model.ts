@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
-import type { Said } from '../words.ts'
+import type { CheckMessage } from '../words.ts'
 
 export interface Model {
   readonly name: string
@@ -49,9 +49,9 @@ export interface Machine<S = unknown> {
    * Creates a pruner for one part's operations, or returns null if the model has none. `isInTime` is true if the order
    * must respect real time.
    */
-  watch(operations: readonly HistoryOperation[], isInTime: boolean): Watch<S> | null
+  watch(operations: readonly HistoryOperation[], isInTime: boolean): Pruner<S> | null
   /** Explains why the operation is illegal in this state. */
-  refusal(operation: HistoryOperation, state: S): Said
+  refusal(operation: HistoryOperation, state: S): CheckMessage
   show(state: S): string
 }
 
@@ -69,7 +69,7 @@ export interface Step<S = unknown> {
  * Tracks the unplaced operations so that the search can prune dead ends. Operations are identified by their index in
  * the list passed to `Machine.watch`.
  */
-export interface Watch<S = unknown> {
+export interface Pruner<S = unknown> {
   placed(index: number): void
   takenBack(index: number): void
   /** True if, starting from this initial state, some operation can never be placed. */

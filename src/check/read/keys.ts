@@ -2,7 +2,7 @@
 // values.
 
 import { isList, textOf, type Value } from '../values.ts'
-import { BadHistory, shown } from './badHistory.ts'
+import { BadHistory, inputExcerpt } from './badHistory.ts'
 import { nameOf, type ParsedOp } from './parseOps.ts'
 
 /** The key used for all operations of a history that has no keys. */
@@ -17,7 +17,7 @@ export function keyedValue({ f, key, value, line }: ParsedOp, isKeyed: boolean):
   if (key !== null) return { key, value }
   if (!isKeyed || f === 'txn') return { key: ONLY_KEY, value }
   if (isPair(value)) return { key: nameOf(value[0]), value: value[1] }
-  throw new BadHistory(line, `the value ${shown(textOf(value))} must be a key and a value`)
+  throw new BadHistory(line, `the value ${inputExcerpt(textOf(value))} must be a key and a value`)
 }
 
 /**
@@ -36,7 +36,7 @@ export function looksKeyed(ops: readonly ParsedOp[]): boolean {
   const isSure = swaps.length > 0 || reads.length === 0 || reads.some(({ value }) => value === null)
   if (isSure || pairs.every(({ key }) => typeof key === 'string')) return true
   const { line, key, value } = reads[0]!
-  const both = shown(textOf([key, value]))
+  const both = inputExcerpt(textOf([key, value]))
   throw new BadHistory(line, `${both} may be a key with its value, or one value: pass --keyed or --no-keyed`)
 }
 

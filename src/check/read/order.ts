@@ -5,7 +5,7 @@ import { BadHistory } from './badHistory.ts'
 import { NO_PROCESS, type ParsedOp } from './parseOps.ts'
 
 /** Sorts by index, then by time. Throws `BadHistory` if timestamps are out of order and some line has none. */
-export function inOrder(ops: readonly ParsedOp[]): readonly ParsedOp[] {
+export function sortLines(ops: readonly ParsedOp[]): readonly ParsedOp[] {
   return inOrderOfTime(inOrderOfIndex(ops))
 }
 
@@ -23,7 +23,7 @@ function inOrderOfIndex(ops: readonly ParsedOp[]): readonly ParsedOp[] {
 }
 
 function inOrderOfTime(ops: readonly ParsedOp[]): readonly ParsedOp[] {
-  const back = firstBack(ops)
+  const back = firstOutOfTimeOrder(ops)
   if (back === null) return ops
   const timeless = ops.find(({ time }) => time === null)
   if (timeless !== undefined)
@@ -32,10 +32,10 @@ function inOrderOfTime(ops: readonly ParsedOp[]): readonly ParsedOp[] {
       `timestamps are out of order, and line ${timeless.line} has no :time to sort by`,
     )
   const sorted = [...ops].sort((a, b) => (a.time! < b.time! ? -1 : a.time! > b.time! ? 1 : 0))
-  return atOnce(sorted).flatMap(callsFirst)
+  return groupByTimestamp(sorted).flatMap(callsFirst)
 }
 
-function firstBack(ops: readonly ParsedOp[]): ParsedOp | null {
+function firstOutOfTimeOrder(ops: readonly ParsedOp[]): ParsedOp | null {
   let latest: ParsedOp['time'] = null
   for (const op of ops) {
     const { time } = op
@@ -47,7 +47,7 @@ function firstBack(ops: readonly ParsedOp[]): ParsedOp | null {
 }
 
 /** Groups consecutive lines with equal timestamps. */
-function atOnce(sorted: readonly ParsedOp[]): ParsedOp[][] {
+function groupByTimestamp(sorted: readonly ParsedOp[]): ParsedOp[][] {
   const groups: ParsedOp[][] = []
   for (const op of sorted) {
     const group = groups.at(-1)

@@ -16,7 +16,7 @@ export interface Pair {
  * Pairs invocations with completions. After an `info` completion, a process may either invoke another operation or
  * report the final outcome. Throws `BadHistory`.
  */
-export function paired(ops: Iterable<ParsedOp>): readonly Pair[] {
+export function pairInvocations(ops: Iterable<ParsedOp>): readonly Pair[] {
   const pairs: Pair[] = []
   const latest = new Map<string, number>()
   let position = 0
@@ -24,12 +24,12 @@ export function paired(ops: Iterable<ParsedOp>): readonly Pair[] {
     const place = latest.get(op.process)
     const pair = place === undefined ? undefined : pairs[place]
     if (op.type === 'invoke') {
-      if (pair !== undefined && pair.end === null) throw stillGoingOn(op, pair)
+      if (pair !== undefined && pair.end === null) throw stillPendingError(op, pair)
       latest.set(op.process, pairs.length)
       pairs.push({ begin: op, calledAt: position, end: null, endedAt: null })
     } else {
-      if (pair === undefined || isOver(pair)) throw neverBegun(op)
-      if (pair.begin.f !== op.f && !isBareFailure(op)) throw endsOther(op, pair)
+      if (pair === undefined || isOver(pair)) throw neverInvokedError(op)
+      if (pair.begin.f !== op.f && !isBareFailure(op)) throw mismatchedCompletionError(op, pair)
       pairs[place!] = { ...pair, end: op, endedAt: position }
     }
     position++
@@ -46,17 +46,17 @@ function isOver({ end }: Pair): boolean {
   return end !== null && end.type !== 'info'
 }
 
-function stillGoingOn({ line, process }: ParsedOp, { begin }: Pair): BadHistory {
+function stillPendingError({ line, process }: ParsedOp, { begin }: Pair): BadHistory {
   return new BadHistory(
     line,
     `process ${process} invokes an operation while the one on line ${begin.line} is still pending`,
   )
 }
 
-function neverBegun({ line, process }: ParsedOp): BadHistory {
+function neverInvokedError({ line, process }: ParsedOp): BadHistory {
   return new BadHistory(line, `process ${process} completes an operation that it never invoked`)
 }
 
-function endsOther({ line, process, f }: ParsedOp, { begin }: Pair): BadHistory {
+function mismatchedCompletionError({ line, process, f }: ParsedOp, { begin }: Pair): BadHistory {
   return new BadHistory(line, `process ${process} completes a ${f}, but it invoked a ${begin.f}`)
 }

@@ -1,7 +1,7 @@
 // Parses the lines of a Jepsen history, each an invocation or a completion. Nemesis lines are skipped.
 
 import { isList, textOf, type Value } from '../values.ts'
-import { BadHistory, shown } from './badHistory.ts'
+import { BadHistory, inputExcerpt } from './badHistory.ts'
 import type { Form } from './reader.ts'
 import { type Nanoseconds, nanosecondsOf } from './times.ts'
 
@@ -45,7 +45,7 @@ export function* parseOps(forms: Iterable<Form>, onLeftOut: () => void): Generat
     if (fields === null)
       throw new BadHistory(
         line,
-        `${shown(textOf(value))} is not an operation; expected maps like {:type :ok, :f :read, :value 1}, as in Jepsen's history.edn`,
+        `${inputExcerpt(textOf(value))} is not an operation; expected maps like {:type :ok, :f :read, :value 1}, as in Jepsen's history.edn`,
       )
     if (isNemesis(fields.process)) continue
     const op = parseOp(fields, line)
@@ -65,7 +65,7 @@ function parseOp(fields: Fields, line: number): ParsedOp {
     line,
     type: typeOf(fields, line),
     process: process === null ? NO_PROCESS : nameOf(process),
-    ...askedOf(fields, line),
+    ...parseFunctionAndValue(fields, line),
     key: key === null ? null : nameOf(key),
     answer,
     time: timeOf(fields, line),
@@ -75,16 +75,16 @@ function parseOp(fields: Fields, line: number): ParsedOp {
 }
 
 function typeOf({ type = null }: Fields, line: number): ParsedOpType {
-  const name = typeof type === 'string' ? plain(type) : ''
+  const name = typeof type === 'string' ? normalizeOpName(type) : ''
   if (TYPES.includes(name)) return name as ParsedOpType
-  throw new BadHistory(line, `type is ${shown(textOf(type))}: it must be one of ${TYPES.join(', ')}`)
+  throw new BadHistory(line, `type is ${inputExcerpt(textOf(type))}: it must be one of ${TYPES.join(', ')}`)
 }
 
 /** Parses the function and the value. `f` may be omitted if the value is a transaction. */
-function askedOf({ f = null, value = null }: Fields, line: number): Pick<ParsedOp, 'f' | 'value'> {
+function parseFunctionAndValue({ f = null, value = null }: Fields, line: number): Pick<ParsedOp, 'f' | 'value'> {
   if (f === null && isTransaction(value)) return { f: 'txn', value }
-  if (typeof f !== 'string') throw new BadHistory(line, `f is ${shown(textOf(f))}: it must be a name`)
-  const name = plain(f)
+  if (typeof f !== 'string') throw new BadHistory(line, `f is ${inputExcerpt(textOf(f))}: it must be a name`)
+  const name = normalizeOpName(f)
   return { f: NAMES[name] ?? name, value }
 }
 
@@ -92,13 +92,13 @@ function askedOf({ f = null, value = null }: Fields, line: number): Pick<ParsedO
  * Converts single-step transactions to plain operations. If any transaction has more steps, none is converted. Throws
  * `BadHistory`.
  */
-export function unwrapped(ops: readonly ParsedOp[]): readonly ParsedOp[] {
+export function unwrapSingleSteps(ops: readonly ParsedOp[]): readonly ParsedOp[] {
   const transactions = ops.filter(({ f }) => f === 'txn')
   const strange = transactions.find(({ value }) => value !== null && !isTransaction(value))
   if (strange !== undefined)
     throw new BadHistory(
       strange.line,
-      `${shown(textOf(strange.value))} is not a transaction: it must be a list of [operation, key, value]`,
+      `${inputExcerpt(textOf(strange.value))} is not a transaction: it must be a list of [operation, key, value]`,
     )
   const isAlone = ({ value }: ParsedOp) =>
     value === null || (isList(value) && value.length === 1 && isFullStep(value[0]!))
@@ -109,14 +109,14 @@ export function unwrapped(ops: readonly ParsedOp[]): readonly ParsedOp[] {
 function isFullStep(step: Value): boolean {
   return (
     isList(step) &&
-    (step.length === 3 || (step.length === 2 && !/^(?:w|write|append)$/.test(plain(String(step[0])))))
+    (step.length === 3 || (step.length === 2 && !/^(?:w|write|append)$/.test(normalizeOpName(String(step[0])))))
   )
 }
 
 function unwrap(op: ParsedOp): ParsedOp {
   if (op.f !== 'txn' || !isList(op.value)) return op
   const [f, key, value = null] = op.value[0] as readonly [string, Value, Value?]
-  const name = plain(f)
+  const name = normalizeOpName(f)
   return { ...op, f: NAMES[name] ?? name, key: nameOf(key), value }
 }
 
@@ -128,11 +128,11 @@ function isTransaction(value: Value): boolean {
 function timeOf({ time = null }: Fields, line: number): ParsedOp['time'] {
   const nanoseconds = nanosecondsOf(time)
   if (nanoseconds !== null || time === null) return nanoseconds
-  throw new BadHistory(line, `time is ${shown(textOf(time))}: it must be nanoseconds, or a date and a time`)
+  throw new BadHistory(line, `time is ${inputExcerpt(textOf(time))}: it must be nanoseconds, or a date and a time`)
 }
 
 /** Normalizes the spelling of a name, so that ":Write" becomes "write". */
-function plain(name: string): string {
+function normalizeOpName(name: string): string {
   return name.trim().replace(/^:/, '').toLowerCase()
 }
 

@@ -6,9 +6,9 @@ import { type Expanded, expand } from './abbreviated.ts'
 import { BadHistory } from './badHistory.ts'
 import { keyedValue, looksKeyed } from './keys.ts'
 import { notationOf } from './notations.ts'
-import { inOrder } from './order.ts'
-import { type Pair, paired } from './pairs.ts'
-import { type ParsedOp, parseOps, unwrapped } from './parseOps.ts'
+import { sortLines } from './order.ts'
+import { type Pair, pairInvocations } from './pairs.ts'
+import { type ParsedOp, parseOps, unwrapSingleSteps } from './parseOps.ts'
 import { readForms } from './reader.ts'
 import { isTable, readTable } from './table.ts'
 import { microsecondsIn } from './times.ts'
@@ -52,13 +52,13 @@ export function readHistory(
     if (all.push(op) % PROGRESS_INTERVAL === 0) onOps(all.length)
     if (all.length > MAX_LINES) throw new BadHistory(op.line, TOO_LONG)
   }
-  const asWritten = unwrapped(all)
+  const asWritten = unwrapSingleSteps(all)
   if (all.length === 0) throw new BadHistory(null, 'the history has no client operations: nothing to check')
-  const sorted = inOrder(asWritten)
+  const sorted = sortLines(asWritten)
   const { ops, hasProcesses, realTimeGap } = expand(sorted)
   if (ops.length > MAX_LINES) throw new BadHistory(null, TOO_LONG)
   const arePairs = isKeyed ?? looksKeyed(ops)
-  const pairs = paired(ops)
+  const pairs = pairInvocations(ops)
   const toUs = microsecondsIn(ops.map(({ time }) => time))
   return {
     history: pairs.map((pair, id) => ({ id, ...operationOf(pair, arePairs), ...timesOf(pair, toUs) })),
@@ -92,7 +92,7 @@ type Timeless = Omit<HistoryOperation, 'id' | 'invokedUs' | 'completedUs'>
 function operationOf({ begin, calledAt, end, endedAt }: Pair, arePairs: boolean): Timeless {
   const { process, f } = begin
   const { key, value } = keyedValue(begin, arePairs)
-  const { outcome, output } = toldBy(end, arePairs)
+  const { outcome, output } = completionResult(end, arePairs)
   return {
     process,
     f,
@@ -109,7 +109,7 @@ function operationOf({ begin, calledAt, end, endedAt }: Pair, arePairs: boolean)
  * The outcome and output of an operation. A failed operation had no effect, except that a cas reporting a mismatch
  * counts as a successful read.
  */
-function toldBy(end: ParsedOp | null, arePairs: boolean): Pick<HistoryOperation, 'outcome' | 'output'> {
+function completionResult(end: ParsedOp | null, arePairs: boolean): Pick<HistoryOperation, 'outcome' | 'output'> {
   if (end === null || end.type === 'info') return { outcome: 'unknown', output: null }
   const { type, f, answer } = end
   if (f === 'cas' && answer === false) return { outcome: 'ok', output: false }

@@ -2,7 +2,7 @@
 // has its own line number.
 
 import { textOf, type Value } from '../values.ts'
-import { BadHistory, shown } from './badHistory.ts'
+import { BadHistory, inputExcerpt } from './badHistory.ts'
 
 /** A parsed value and the 1-based line on which it starts. */
 export interface Form {
@@ -27,9 +27,9 @@ export interface Notation {
 const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' }
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' }
 /** Nesting limit: deeper than any real history, but safe for the call stack. */
-const DEEPEST = 200
+const MAX_NESTING_DEPTH = 200
 /** Limit on the length of a string or token, well above any realistic value. */
-const LONGEST_TEXT = 1_000_000
+const MAX_STRING_LENGTH = 1_000_000
 const TOO_LONG = 'a string of more than 1,000,000 characters'
 
 /** Marks a form that was discarded with `#_`. */
@@ -99,8 +99,8 @@ class Reader {
     const { token, name } = this.notation
     token.lastIndex = this.at
     const found = token.exec(this.text)?.[0]
-    if (found === undefined) throw this.bad(`${shown(this.text.slice(this.at))} is not ${name}`)
-    if (found.length > LONGEST_TEXT) throw this.bad(TOO_LONG)
+    if (found === undefined) throw this.bad(`${inputExcerpt(this.text.slice(this.at))} is not ${name}`)
+    if (found.length > MAX_STRING_LENGTH) throw this.bad(TOO_LONG)
     this.at += found.length
     return found
   }
@@ -115,7 +115,7 @@ class Reader {
       case '{':
         return this.map()
       case '#{':
-        return inAnyOrder(this.items(token))
+        return canonicalSet(this.items(token))
       case '#_':
         this.required(token)
         return NOTHING
@@ -138,7 +138,7 @@ class Reader {
       this.depth--
       return value
     }
-    throw this.bad(`nothing follows ${shown(before)}`)
+    throw this.bad(`nothing follows ${inputExcerpt(before)}`)
   }
 
   private items(opening: string): Value[] {
@@ -158,7 +158,7 @@ class Reader {
   }
 
   private enter(): void {
-    if (++this.depth > DEEPEST) throw this.bad(`more than ${DEEPEST} nested brackets`)
+    if (++this.depth > MAX_NESTING_DEPTH) throw this.bad(`more than ${MAX_NESTING_DEPTH} nested brackets`)
   }
 
   private map(): Value {
@@ -174,10 +174,10 @@ class Reader {
     const begin = this.at
     let end = this.text.indexOf(quote, begin)
     while (end >= 0 && isEscaped(this.text, begin, end)) end = this.text.indexOf(quote, end + 1)
-    if (end - begin > LONGEST_TEXT) throw this.bad(TOO_LONG)
+    if (end - begin > MAX_STRING_LENGTH) throw this.bad(TOO_LONG)
     const text = this.text.slice(begin, end < 0 ? undefined : end)
     if (end < 0 || (text.includes('\n') && !this.notation.hasLongTexts))
-      throw this.bad(`${quote}${shown(text)} is never closed`)
+      throw this.bad(`${quote}${inputExcerpt(text)} is never closed`)
     this.at = end + 1
     return text.includes('\\') ? text.replace(/\\(u[0-9a-fA-F]{4}|[\s\S])/g, unescaped) : text
   }
@@ -185,7 +185,7 @@ class Reader {
   private scalar(token: string): Value {
     if (/^[+-]?\d/.test(token)) return this.number(token)
     const value = this.notation.word(token)
-    if (value === undefined) throw this.bad(`${shown(token)} is not ${this.notation.name}`)
+    if (value === undefined) throw this.bad(`${inputExcerpt(token)} is not ${this.notation.name}`)
     return value
   }
 
@@ -193,7 +193,7 @@ class Reader {
   private number(token: string): Value {
     const digits = token.replace(/[NM]$/, '')
     const value = Number(digits)
-    if (!Number.isFinite(value)) throw this.bad(`${shown(token)} is not a number`)
+    if (!Number.isFinite(value)) throw this.bad(`${inputExcerpt(token)} is not a number`)
     return Number.isSafeInteger(value) || !/^[+-]?\d+$/.test(digits) ? value : BigInt(digits)
   }
 
@@ -220,7 +220,7 @@ function unescaped(_: string, code: string): string {
 }
 
 /** Converts a set to a sorted list, so that equal sets give equal lists. */
-function inAnyOrder(items: readonly Value[]): Value {
+function canonicalSet(items: readonly Value[]): Value {
   const texts = new Map(items.map((item) => [textOf(item), item]))
   return [...texts].sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1)).map(([, item]) => item)
 }

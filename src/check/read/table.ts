@@ -1,6 +1,6 @@
 // The history.txt of Jepsen and Maelstrom: process, type, function, value and an optional error, one operation per line.
 
-import { BadHistory, shown } from './badHistory.ts'
+import { BadHistory, inputExcerpt } from './badHistory.ts'
 import { EDN } from './notations.ts'
 import { type Form, readValue } from './reader.ts'
 
@@ -21,7 +21,7 @@ export function* readTable(text: string): Generator<Form> {
     if (value === undefined)
       throw new BadHistory(
         index + 1,
-        `expected process, type, function and value, but found ${shown(row)}; try history.edn instead`,
+        `expected process, type, function and value, but found ${inputExcerpt(row)}; try history.edn instead`,
       )
     yield { line: index + 1, value: { process, type, f, value } }
   }

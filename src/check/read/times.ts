@@ -38,14 +38,14 @@ export function microsecondsIn(
     isOfDay ||= typeof time === 'bigint'
     if (earliest === null || time < earliest) earliest = time
   }
-  const origin = isOfDay ? whole(earliest!) : 0n
+  const origin = isOfDay ? toBigInt(earliest!) : 0n
   return (time) => {
     if (time === null) return null
-    return (isOfDay ? Number(whole(time) - origin) : Number(time)) / 1000
+    return (isOfDay ? Number(toBigInt(time) - origin) : Number(time)) / 1000
   }
 }
 
-function whole(time: Nanoseconds): bigint {
+function toBigInt(time: Nanoseconds): bigint {
   return typeof time === 'bigint' ? time : BigInt(Math.trunc(time))
 }
 

@@ -1,7 +1,7 @@
 // Repeatedly searches for a legal order of the same operations, each time treating a subset as completed and the rest
 // as open.
 
-import { type HistoryOperation, opened } from '../history.ts'
+import { type HistoryOperation, withUnknownOutcome } from '../history.ts'
 import type { Budget } from '../setting.ts'
 import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
@@ -10,12 +10,12 @@ import { Trial } from './trial.ts'
  * One attempt is limited both in steps and as a fraction of the budget. All attempts together are limited to a multiple
  * of the budget.
  */
-const ONE_ATTEMPT = 100_000
-const ONE_OF_BUDGET = 1 / 20
-const ALL_ATTEMPTS = 2
+const MAX_STEPS_PER_ATTEMPT = 100_000
+const MAX_ATTEMPT_BUDGET_SHARE = 1 / 20
+const MAX_TOTAL_BUDGET_FACTOR = 2
 
 /** Setup cost of an attempt, in budget steps per operation. */
-const STEPS_TO_BEGIN = 15
+const SETUP_STEPS_PER_OPERATION = 15
 
 export class Attempts {
   /** True if any attempt ran out of budget. */
@@ -31,17 +31,17 @@ export class Attempts {
     this.operations = operations
     this.rules = rules
     this.budget = budget
-    this.whenOpen = new Map(operations.map((operation) => [operation, opened(operation)]))
+    this.whenOpen = new Map(operations.map((operation) => [operation, withUnknownOutcome(operation)]))
   }
 
   /** Returns a legal order, null if there is none, or an empty list if the budget ran out. */
   orderOf(closed: readonly HistoryOperation[]): readonly HistoryOperation[] | null {
     const { total, used } = this.budget
-    if (used > total * ALL_ATTEMPTS) return this.giveUp()
+    if (used > total * MAX_TOTAL_BUDGET_FACTOR) return this.giveUp()
     const chosen = this.with(closed)
     const trial = new Trial(chosen, this.rules)
-    const found = trial.run(Math.min(ONE_ATTEMPT, Math.ceil(total * ONE_OF_BUDGET)))
-    this.budget.used += trial.steps + chosen.length * STEPS_TO_BEGIN
+    const found = trial.run(Math.min(MAX_STEPS_PER_ATTEMPT, Math.ceil(total * MAX_ATTEMPT_BUDGET_SHARE)))
+    this.budget.used += trial.steps + chosen.length * SETUP_STEPS_PER_OPERATION
     if (found === 'none') return null
     return found === 'order' ? trial.best() : this.giveUp()
   }
@@ -56,7 +56,7 @@ export class Attempts {
    */
   private with(closed: readonly HistoryOperation[]): readonly HistoryOperation[] {
     const kept = new Set(closed)
-    const isFew = closed.length * FEW < this.operations.length
+    const isFew = closed.length * MIN_RATIO_FOR_HELPER_INDEX < this.operations.length
     if (isFew) this.helpersOf ??= this.rules.machine.helpers([...this.whenOpen.values()])
     const helpers = isFew ? this.helpersOf!(closed) : null
     if (helpers === null)
@@ -74,4 +74,4 @@ export class Attempts {
 }
 
 /** The helper index is used only if the history is more than this many times larger than the chosen subset. */
-const FEW = 4
+const MIN_RATIO_FOR_HELPER_INDEX = 4

@@ -1,7 +1,7 @@
 // The operations that can be placed next, in two circular linked lists (rings): read-only operations and updates. A
 // removed element keeps its own links, so removals can be undone in reverse order (Knuth's dancing links).
 
-export class Available {
+export class AvailableOperations {
   /** The sentinel index of each ring. */
   readonly pure: number
   readonly changing: number

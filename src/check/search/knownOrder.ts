@@ -14,7 +14,7 @@ export interface Placement {
  * Places the operations of one part around the given order of updates. `operations` must not be empty. Open operations
  * that are not in `changes` are omitted.
  */
-export function placedAround(
+export function placeAroundUpdates(
   changes: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
   rules: Rules,

@@ -1,18 +1,18 @@
 // Finds the legal prefix of an order that was built with some operations treated as open, or that ends in a
 // contradiction.
 
-import { endOf, grouped, type HistoryOperation, isOpen, precedes } from '../history.ts'
+import { endOf, groupOperations, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
 
 /** The longest prefix of `order` that is legal for the operations' actual results and skips no required predecessor. */
-export function legalPart(
+export function legalPrefix(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
   rules: Rules,
 ): readonly HistoryOperation[] {
   const { machine, model, precedence } = rules
   const byId = new Map(operations.map((operation) => [operation.id, operation]))
-  const waiting = grouped(byLastEnd(operations), precedence.sessionOf)
+  const waiting = groupOperations(byLastEnd(operations), precedence.sessionOf)
   const states = new Map<string, unknown>()
   const placed = new Set<HistoryOperation>()
   for (const { id } of order) {

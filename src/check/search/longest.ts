@@ -2,19 +2,19 @@
 // it.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
-import type { Longest } from '../verdict.ts'
+import type { LongestOrder } from '../verdict.ts'
 import type { Attempts } from './attempts.ts'
-import { legalPart } from './legalPart.ts'
+import { legalPrefix } from './legalPart.ts'
 import { Replay } from './replay.ts'
 import type { Rules } from './rules.ts'
 
 /** Describes a partial order: the state after each operation, and why each candidate cannot be placed next. */
-export function longestOf(
+export function buildLongestOrder(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
   rules: Rules,
   isLongest: boolean,
-): Longest {
+): LongestOrder {
   const replay = new Replay(order, rules)
   const missing = missingFrom(order, operations)
   const next = missing.filter((each) => !missing.some((other) => rules.precedence.isBefore(other, each)))
@@ -42,7 +42,7 @@ export function missingFrom(
  * that order. A prefix that includes all of `broken` has none. The next shorter prefix usually has one, so it is tried
  * first.
  */
-export function orderOfEarly(
+export function orderOfLongestPrefix(
   operations: readonly HistoryOperation[],
   broken: readonly HistoryOperation[],
   attempts: Attempts,
@@ -60,5 +60,5 @@ export function orderOfEarly(
       best = order
     }
   }
-  return legalPart(best, operations, rules)
+  return legalPrefix(best, operations, rules)
 }

@@ -1,7 +1,7 @@
 // Precedence constraints between operations, as successor lists. Transitive edges are omitted, so with c concurrent
 // operations each has at most about c successors.
 
-import { endOf, grouped, type HistoryOperation, isBefore, isOpen, precedes } from '../history.ts'
+import { endOf, groupOperations, type HistoryOperation, isBefore, isOpen, precedes } from '../history.ts'
 
 export interface Precedence {
   /** Precedence applies only between operations of the same session. */
@@ -34,7 +34,7 @@ export const programOrder: Precedence = {
 
 function sessionsOf(operations: readonly HistoryOperation[]): number[][] {
   const numbers = new Map(operations.map((operation, index) => [operation, index]))
-  const sessions = [...grouped(operations, ({ process }) => process).values()]
+  const sessions = [...groupOperations(operations, ({ process }) => process).values()]
   return sessions.map((session) => session.map((operation) => numbers.get(operation)!))
 }
 

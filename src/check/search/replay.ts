@@ -1,12 +1,12 @@
 // Replays an order of operations to get the state after each one, and to explain why another operation cannot follow.
 
 import type { HistoryOperation } from '../history.ts'
-import type { Placed } from '../verdict.ts'
-import { type Said, said } from '../words.ts'
+import type { PlacedOperation } from '../verdict.ts'
+import { type CheckMessage, checkMessage } from '../words.ts'
 import type { Rules } from './rules.ts'
 
 export class Replay {
-  readonly placed: readonly Placed[]
+  readonly placed: readonly PlacedOperation[]
   private readonly rules: Rules
   private readonly states = new Map<string, unknown>()
 
@@ -21,10 +21,10 @@ export class Replay {
   }
 
   /** Explains why the operation cannot be placed next. */
-  refusal(operation: HistoryOperation): Said {
+  refusal(operation: HistoryOperation): CheckMessage {
     const state = this.stateFor(operation)
     const isRefused = this.rules.machine.stepOf(operation).apply(state) === undefined
-    return isRefused ? this.rules.machine.refusal(operation, state) : said('leadsNowhere')
+    return isRefused ? this.rules.machine.refusal(operation, state) : checkMessage('leadsNowhere')
   }
 
   private stateFor(operation: HistoryOperation): unknown {

@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import type { Machine, Model } from '../models/model.ts'
-import type { Setting } from '../setting.ts'
+import type { CheckContext } from '../setting.ts'
 import { textOf, type Value } from '../values.ts'
 import { type Precedence, realTime } from './precedence.ts'
 
@@ -21,7 +21,7 @@ export class Rules {
   private readonly kindsByText = new Map<string, number>()
 
   constructor(
-    { model, initialOf }: Pick<Setting, 'model' | 'initialOf'>,
+    { model, initialOf }: Pick<CheckContext, 'model' | 'initialOf'>,
     precedence: Precedence,
     known: readonly number[],
   ) {

@@ -10,8 +10,8 @@
 // - Candidates that enable the earliest-completing operation are tried first.
 // - The model's pruner may detect dead ends early.
 
-import type { Step, Watch } from '../models/model.ts'
-import { Available } from './available.ts'
+import type { Step, Pruner } from '../models/model.ts'
+import { AvailableOperations } from './available.ts'
 import { Bits, Configurations, mix } from './configurations.ts'
 import type { Edges } from './precedence.ts'
 import type { Twins } from './twins.ts'
@@ -31,11 +31,11 @@ export interface Problem {
    * The pruner for each part, or null to explore dead ends too. `placeInPart` is each operation's index within its
    * part.
    */
-  readonly watches: readonly (Watch | null)[]
+  readonly watches: readonly (Pruner | null)[]
   readonly placeInPart: Int32Array
 }
 
-export type Found = 'order' | 'none' | 'more'
+export type SearchStatus = 'order' | 'none' | 'more'
 
 /** A placed operation, with the state needed to backtrack over it. */
 interface Frame {
@@ -69,7 +69,7 @@ export class Search {
   private readonly numbers = new Map<unknown, number>()
 
   // Candidates for the next position.
-  private readonly available: Available
+  private readonly available: AvailableOperations
   /** The number of available required operations in each equivalence class. */
   private readonly availableOf = new Map<number, number>()
   private readonly waits: Int32Array
@@ -93,7 +93,7 @@ export class Search {
     this.problem = problem
     this.must = new Bits(mustPlace)
     this.may = new Bits(steps.length - mustPlace)
-    this.available = new Available(steps.map(({ isPure }) => isPure))
+    this.available = new AvailableOperations(steps.map(({ isPure }) => isPure))
     this.waits = edges.waits.slice()
     this.states = Int32Array.from(initial, (state) => this.numberOf(state))
     this.states.forEach((state, part) => {
@@ -110,7 +110,7 @@ export class Search {
    * Continues for at most `budget` steps. Returns 'order' if a legal order was found, 'none' if none exists, or 'more'
    * if the budget ran out.
    */
-  run(budget: number): Found {
+  run(budget: number): SearchStatus {
     const until = this.steps + budget
     while (this.placed < this.problem.mustPlace) {
       if (this.isOver) return 'none'

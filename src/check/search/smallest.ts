@@ -1,7 +1,7 @@
 // Finds the smallest subset for which `isBroken` holds. `isBroken` must be monotone: a superset of a failing set also
 // fails. It may return false when undecided, in which case the result still fails but may not be the smallest.
 
-export interface Smallest<T> {
+export interface MinimalSubset<T> {
   readonly chosen: readonly T[]
   /** True if no smaller set fails, according to `isBroken`. */
   readonly isProven: boolean
@@ -11,16 +11,16 @@ export interface Smallest<T> {
  * Finds the smallest failing subset of `all`, which must itself fail. Returns the best set so far once `mayGoOn`
  * returns false.
  */
-export function smallest<T>(
+export function smallestFailingSubset<T>(
   all: readonly T[],
   isBroken: (chosen: readonly T[]) => boolean,
   mayGoOn: () => boolean,
-): Smallest<T> {
-  return smallerThan(irreducible(all, isBroken), all, isBroken, mayGoOn)
+): MinimalSubset<T> {
+  return findSmallerFailingSubset(quickXplain(all, isBroken), all, isBroken, mayGoOn)
 }
 
 /** Junker's QuickXplain: returns a failing subset from which no element can be removed, preferring earlier elements. */
-export function irreducible<T>(all: readonly T[], isBroken: (chosen: readonly T[]) => boolean): readonly T[] {
+export function quickXplain<T>(all: readonly T[], isBroken: (chosen: readonly T[]) => boolean): readonly T[] {
   const reduce = (kept: readonly T[], rest: readonly T[], hasGrown: boolean): readonly T[] => {
     if (hasGrown && isBroken(kept)) return []
     if (rest.length <= 1) return rest
@@ -38,12 +38,12 @@ export function irreducible<T>(all: readonly T[], isBroken: (chosen: readonly T[
  * maximal passing set, and every failing set must intersect its complement. The smallest set that intersects all such
  * complements either fails, and is then the minimum, or yields another complement.
  */
-export function smallerThan<T>(
+export function findSmallerFailingSubset<T>(
   chosen: readonly T[],
   all: readonly T[],
   isBroken: (chosen: readonly T[]) => boolean,
   mayGoOn: () => boolean,
-): Smallest<T> {
+): MinimalSubset<T> {
   const leftovers: (readonly T[])[] = []
   while (mayGoOn()) {
     const hitting = smallestHitting(leftovers, chosen.length - 1, mayGoOn)

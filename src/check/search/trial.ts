@@ -1,32 +1,32 @@
 // One attempt to find a legal order. It uses the known or forced order of updates if there is one, and searches
 // otherwise.
 
-import { endOf, grouped, type HistoryOperation, isOpen } from '../history.ts'
-import { placedAround } from './knownOrder.ts'
-import { legalPart } from './legalPart.ts'
+import { endOf, groupOperations, type HistoryOperation, isOpen } from '../history.ts'
+import { placeAroundUpdates } from './knownOrder.ts'
+import { legalPrefix } from './legalPart.ts'
 import type { Rules } from './rules.ts'
-import { type Found, Search } from './search.ts'
+import { type SearchStatus, Search } from './search.ts'
 import { twinsAmong } from './twins.ts'
 
 export class Trial {
   steps = 0
   private readonly operations: readonly HistoryOperation[]
   private readonly rules: Rules
-  private found: Found = 'more'
+  private found: SearchStatus = 'more'
   private order: readonly HistoryOperation[] = []
   private search: Search | null = null
   private hasGuessed: boolean
   private seen: readonly HistoryOperation[] | null | undefined
 
   constructor(operations: readonly HistoryOperation[], rules: Rules) {
-    const parts = [...grouped(inTime(operations, rules), rules.model.partOf).values()]
+    const parts = [...groupOperations(dropTrailingOperations(operations, rules), rules.model.partOf).values()]
     this.operations = inSearchOrder(parts.flatMap((part) => rules.machine.serving(part)))
     this.rules = rules
     this.hasGuessed = !rules.isInTime
   }
 
   /** Continues for at most `budget` search steps. */
-  run(budget: number): Found {
+  run(budget: number): SearchStatus {
     if (!this.hasGuessed) this.guess()
     if (this.found === 'more' && this.seenAtOnce() !== null) this.found = 'none'
     if (this.found !== 'more') return this.found
@@ -56,11 +56,11 @@ export class Trial {
     return this.goOn(searchFor(this.operations, this.rules, false), budget) === 'none'
   }
 
-  private goOn(search: Search, budget: number): Found {
+  private goOn(search: Search, budget: number): SearchStatus {
     const before = search.steps
     const found = search.run(budget)
     const order = search.best().map((index) => this.operations[index]!)
-    if (found === 'order' || closedOf(order) > closedOf(this.order)) this.order = order
+    if (found === 'order' || countCompleted(order) > countCompleted(this.order)) this.order = order
     this.steps += search.steps - before
     return found
   }
@@ -79,8 +79,8 @@ export class Trial {
   }
 
   private isLegal(changes: readonly HistoryOperation[]): boolean {
-    const { order, isWhole } = placedAround(changes, this.operations, this.rules)
-    this.order = isWhole ? order : legalPart(order, this.operations, this.rules)
+    const { order, isWhole } = placeAroundUpdates(changes, this.operations, this.rules)
+    this.order = isWhole ? order : legalPrefix(order, this.operations, this.rules)
     if (isWhole) this.found = 'order'
     return isWhole
   }
@@ -89,7 +89,7 @@ export class Trial {
 /**
  * Under real-time order, drops the operations invoked after the last completion, since they cannot affect any result.
  */
-function inTime(operations: readonly HistoryOperation[], { isInTime }: Rules): readonly HistoryOperation[] {
+function dropTrailingOperations(operations: readonly HistoryOperation[], { isInTime }: Rules): readonly HistoryOperation[] {
   if (!isInTime) return operations
   const lastEnd = operations.reduce((last, { endedAt }) => Math.max(last, endedAt ?? last), -1)
   return operations.filter(({ calledAt }) => calledAt < lastEnd)
@@ -100,7 +100,7 @@ function inSearchOrder(operations: readonly HistoryOperation[]): HistoryOperatio
   return [...operations].sort((a, b) => Number(isOpen(a)) - Number(isOpen(b)) || a.calledAt - b.calledAt)
 }
 
-function closedOf(operations: readonly HistoryOperation[]): number {
+function countCompleted(operations: readonly HistoryOperation[]): number {
   return operations.reduce((sum, operation) => sum + Number(!isOpen(operation)), 0)
 }
 
@@ -116,7 +116,7 @@ function searchFor(operations: readonly HistoryOperation[], rules: Rules, seesAh
   const kinds = Int32Array.from(operations, (operation) => rules.kindOf(operation))
   return new Search({
     steps: operations.map((operation) => rules.machine.stepOf(operation)),
-    mustPlace: closedOf(operations),
+    mustPlace: countCompleted(operations),
     ends: Float64Array.from(operations, endOf),
     partOf,
     initial: parts.map((part) => rules.stateAtFirst(part)),

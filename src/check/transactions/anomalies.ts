@@ -1,7 +1,7 @@
 // Checks whether a transaction history is serializable and names the anomaly if not. The phenomena of Adya 1999 are
 // tested in the order in which isolation levels forbid them, and the first (most severe) one found is reported.
 
-import { pathBetween, shortestCycle, tangled } from '../cycle.ts'
+import { pathBetween, shortestCycle, trimAcyclicEdges } from '../cycle.ts'
 import { type Dependency, dependencies } from './dependencies.ts'
 import { lastWrite, type Read, type TransactionHistory } from './history.ts'
 
@@ -33,18 +33,18 @@ export function anomalyIn(history: TransactionHistory): Anomaly | null {
   const among = (kinds: readonly Dependency['kind'][]) => edges.filter(({ kind }) => kinds.includes(kind))
   const told = among(['ww', 'wr'])
   return (
-    circle('G0', shortestCycle(size, among(['ww']))) ??
+    cycleAnomaly('G0', shortestCycle(size, among(['ww']))) ??
     badRead('G1a', history, ({ version }) => !history.transactions[version!.writer]!.isCommitted) ??
     badRead('G1b', history, ({ key, version }) => {
       return version!.nth !== lastWrite(history.transactions[version!.writer]!, key)
     }) ??
-    circle('G1c', shortestCycle(size, told)) ??
-    circle('G-single', withOneMissed(size, edges)) ??
-    circle('G2', shortestCycle(size, edges))
+    cycleAnomaly('G1c', shortestCycle(size, told)) ??
+    cycleAnomaly('G-single', findSingleRwCycle(size, edges)) ??
+    cycleAnomaly('G2', shortestCycle(size, edges))
   )
 }
 
-function circle(name: AnomalyName, cycle: readonly Dependency[] | null): Anomaly | null {
+function cycleAnomaly(name: AnomalyName, cycle: readonly Dependency[] | null): Anomaly | null {
   return cycle === null ? null : { name, cycle, read: null }
 }
 
@@ -64,8 +64,8 @@ function badRead(
 }
 
 /** The shortest cycle with exactly one anti-dependency (`rw`) edge, or null if there is none. */
-function withOneMissed(size: number, edges: readonly Dependency[]): readonly Dependency[] | null {
-  const tangle = tangled(size, edges)
+function findSingleRwCycle(size: number, edges: readonly Dependency[]): readonly Dependency[] | null {
+  const tangle = trimAcyclicEdges(size, edges)
   const out: Dependency[][] = Array.from({ length: size }, () => [])
   for (const each of tangle) if (each.kind !== 'rw') out[each.from]!.push(each)
   let best: readonly Dependency[] | null = null

@@ -1,10 +1,10 @@
 // The options of calls: how a caller picks a server, and how it protects itself from a slow or failing one.
 
 import { MS } from '../../kit/util/time.ts'
-import { SERVING } from './servers.ts'
+import { SERVER_KINDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
-const CALLERS = ['users', ...SERVING] as const
+const CALLERS = ['users', ...SERVER_KINDS] as const
 
 export const ROUTING_OPTIONS = forKinds(CALLERS, [
   choiceOption(

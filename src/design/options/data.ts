@@ -2,7 +2,7 @@
 
 import { MS } from '../../kit/util/time.ts'
 import { PRIMARY_MODES } from '../database.ts'
-import { MANY } from './servers.ts'
+import { LARGE_COUNT_BOUNDS } from './servers.ts'
 import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 export const CACHE_OPTIONS = forKinds(
@@ -26,7 +26,7 @@ export const CACHE_OPTIONS = forKinds(
       '# entries|# keys|# items|size #|capacity #|max # entries',
       'Entries per server, with LRU eviction',
       {
-        ...MANY,
+        ...LARGE_COUNT_BOUNDS,
         zero: ['unlimited', 'unlimited entries'],
         basicFor: ['cache', 'cdn'],
       },

@@ -33,9 +33,9 @@ const END = String.raw`(?![\p{L}\p{N}])`
 const TIME = `(?:${TIME_UNITS.map(([pattern]) => pattern).join('|')})${END}`
 const DIGITS = String.raw`\d{1,3}(?:[,_]\d{3})+(?!\d)|\d+(?:\.\d+)?|\.\d+`
 const SCALE = 'thousand|million|billion|k|m|b'
-const THINGS =
+const RATE_NOUNS =
   'requests?|reqs?|r|queries|ops|calls|events|messages|msgs?|jobs|transactions|tx|users|clicks|orders|uploads|(?<operation>reads|writes)'
-const PER = String.raw`(?:(?:${THINGS})\s*)?(?:/|per\s|an?\s)\s*(?<period>${TIME})`
+const PER = String.raw`(?:(?:${RATE_NOUNS})\s*)?(?:/|per\s|an?\s)\s*(?<period>${TIME})`
 const QUANTITY = new RegExp(
   String.raw`(?<digits>${DIGITS})\s*(?:(?<percent>%|percent)|(?<bytes>[kmgt]i?b${END})|` +
     String.raw`(?<rateScale>${SCALE})?\s*(?:(?<perSecond>[rqtw]ps${END})|(?<perMinute>[rq]pm${END})|${PER})|` +
@@ -50,7 +50,7 @@ function unitUs(unit: string): number {
 }
 
 /** Removes the rounding error of a decimal product, so that "1.1k" is 1100. */
-function exact(value: number): number {
+function removeRoundingError(value: number): number {
   return Number(value.toPrecision(14))
 }
 
@@ -59,8 +59,8 @@ function quantityOf(groups: Readonly<Record<string, string | undefined>>, isCoun
   // "5m" is five minutes, but "5M" and "5m users" are five million.
   const isMillions = time === 'M' || (time === 'm' && isCounted)
   const factor = SCALES[(rateScale ?? scale ?? (isMillions ? 'm' : '')).toLowerCase()] ?? 1
-  const value = exact(Number(digits!.replace(/[,_]/g, '')) * factor)
-  if (percent) return [{ type: 'share', value: exact(value / 100) }]
+  const value = removeRoundingError(Number(digits!.replace(/[,_]/g, '')) * factor)
+  if (percent) return [{ type: 'share', value: removeRoundingError(value / 100) }]
   if (bytes) return [{ type: 'bytes', value }]
   if (time && !isMillions) return [{ type: 'time', value: Math.round(value * unitUs(time)) }]
   if (!(perSecond || perMinute || period)) return [{ type: 'number', value }]
@@ -129,7 +129,7 @@ export function withSpelledNumbers(tokens: readonly Token[]): Token[] {
 /** Formats a quantity so that `tokenize` parses it back to exactly this value. */
 export function formatQuantity(type: NumberType, value: number): string {
   if (type === 'count') return String(value)
-  if (type === 'share') return `${decimal(exact(value * 100))}%`
+  if (type === 'share') return `${decimal(removeRoundingError(value * 100))}%`
   if (type === 'rate') return formatRate(value)
   const units = [
     ['h', 3_600 * S],

@@ -6,9 +6,9 @@ import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './
 
 /** Higher rates take too long to simulate. */
 export const MAX_RATE = 20_000
-export const MANY = { min: 1, max: 100_000, isSliced: true } as const
-export const SERVING: readonly Kind[] = ['balancer', 'service', 'cache', 'store', 'cdn', 'limiter']
-const WORKING: readonly Kind[] = ['service', 'store']
+export const LARGE_COUNT_BOUNDS = { min: 1, max: 100_000, isSliced: true } as const
+export const SERVER_KINDS: readonly Kind[] = ['balancer', 'service', 'cache', 'store', 'cdn', 'limiter']
+const KINDS_WITH_WORKERS: readonly Kind[] = ['service', 'store']
 
 /** The median of an exponential distribution is ln 2 times its mean. Two digits are enough for an estimate. */
 const toMeanUs = (medianUs: number): number => Number((medianUs / Math.LN2).toPrecision(2))
@@ -46,7 +46,7 @@ export const USERS_OPTIONS = forKinds(
       '# keys|# distinct keys|# unique keys|keyspace #|# items',
       'Distinct keys, with Zipf popularity',
       {
-        ...MANY,
+        ...LARGE_COUNT_BOUNDS,
         zero: ['none', 'no keys'],
         basicFor: ['users'],
       },
@@ -93,14 +93,14 @@ export const USERS_OPTIONS = forKinds(
       '# distinct users|from # users|# unique users',
       'Users that per-user rate limits tell apart',
       {
-        ...MANY,
+        ...LARGE_COUNT_BOUNDS,
         zero: ['none', 'anonymous'],
       },
     ),
   ],
 )
 
-export const SERVER_OPTIONS = forKinds(SERVING, [
+export const SERVER_OPTIONS = forKinds(SERVER_KINDS, [
   numberOption(
     'workers',
     'Workers',
@@ -111,7 +111,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
       ...FROM_ONE,
       // A third-party service is scaled by its provider, so assume ample workers.
       bare: ['external|third party|3rd party', 1_000],
-      kinds: WORKING,
+      kinds: KINDS_WITH_WORKERS,
       basicFor: ['service'],
     },
   ),
@@ -123,7 +123,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'Mean time that a request occupies a worker',
     {
       min: 1,
-      kinds: WORKING,
+      kinds: KINDS_WITH_WORKERS,
       basicFor: ['service'],
       derived: ['p50 #|median #|p50 latency #|median latency #', toMeanUs, 'assumed'],
     },
@@ -144,7 +144,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'time',
     'latency #|response time #|overhead #|avg latency #',
     'Time that it adds to every request, whatever the load',
-    { kinds: SERVING.filter((kind) => !WORKING.includes(kind)) },
+    { kinds: SERVER_KINDS.filter((kind) => !KINDS_WITH_WORKERS.includes(kind)) },
   ),
   numberOption(
     'capacity',
@@ -154,7 +154,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'Throughput of one server. It replaces the service time',
     {
       min: 0.001,
-      kinds: WORKING,
+      kinds: KINDS_WITH_WORKERS,
     },
   ),
   choiceOption(
@@ -174,7 +174,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
         'Every request takes the mean',
       ],
     ],
-    { kinds: WORKING },
+    { kinds: KINDS_WITH_WORKERS },
   ),
   numberOption(
     'resampled',
@@ -183,7 +183,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     '# resampled|# resampled attempts|# luck',
     'Share of attempts with a fresh service time. Otherwise a slow request is slow on retry too',
     {
-      kinds: WORKING,
+      kinds: KINDS_WITH_WORKERS,
     },
   ),
   numberOption(
@@ -213,7 +213,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
   ]),
 ])
 
-export const LIMIT_OPTIONS = forKinds(SERVING, [
+export const LIMIT_OPTIONS = forKinds(SERVER_KINDS, [
   numberOption(
     'rateLimit',
     'Rate limit',

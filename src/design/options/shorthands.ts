@@ -2,10 +2,10 @@
 
 import type { Kind } from '../kinds.ts'
 import { DATABASE_OPTIONS } from './data.ts'
-import { SERVING } from './servers.ts'
+import { SERVER_KINDS } from './servers.ts'
 import { forKinds, type NumberType, numberOption, type OptionSpec, switchOption } from './spec.ts'
 
-const NOT_USERS: readonly Kind[] = [...SERVING, 'queue', 'log']
+const NOT_USERS: readonly Kind[] = [...SERVER_KINDS, 'queue', 'log']
 
 function shorthand(
   key: string,

@@ -34,24 +34,24 @@ export function fromBase64Url(text: string): Uint8Array | null {
 
 /** Compresses with raw deflate. */
 export async function pack(bytes: Uint8Array): Promise<Uint8Array> {
-  const stream = ifKnown(() => new CompressionStream('deflate-raw'))
+  const stream = tryCreateStream(() => new CompressionStream('deflate-raw'))
   if (stream === null) return (await import('./deflate.ts')).deflate(bytes)
-  return (await through(stream, bytes, Infinity))!
+  return (await pipeBytes(stream, bytes, Infinity))!
 }
 
 /** Decompresses raw deflate. Returns null if the data is invalid or expands beyond MAX_BYTES. */
 export async function unpack(bytes: Uint8Array): Promise<Uint8Array | null> {
-  const stream = ifKnown(() => new DecompressionStream('deflate-raw'))
+  const stream = tryCreateStream(() => new DecompressionStream('deflate-raw'))
   const other = stream === null ? await import('./deflate.ts') : null
   try {
-    return other === null ? await through(stream!, bytes, MAX_BYTES) : other.inflate(bytes, MAX_BYTES)
+    return other === null ? await pipeBytes(stream!, bytes, MAX_BYTES) : other.inflate(bytes, MAX_BYTES)
   } catch {
     return null
   }
 }
 
 /** Returns null if the stream cannot be created. Some browsers have the class but do not support 'deflate-raw'. */
-function ifKnown(make: () => GenericTransformStream): GenericTransformStream | null {
+function tryCreateStream(make: () => GenericTransformStream): GenericTransformStream | null {
   try {
     return make()
   } catch {
@@ -60,7 +60,7 @@ function ifKnown(make: () => GenericTransformStream): GenericTransformStream | n
 }
 
 /** Pipes the bytes through the stream. Returns null if the output exceeds `mostBytes`. */
-async function through(
+async function pipeBytes(
   stream: GenericTransformStream,
   bytes: Uint8Array,
   mostBytes: number,
@@ -69,10 +69,10 @@ async function through(
   const feeding = Promise.all([writer.write(bytes), writer.close()])
   // The reader gets the same error. Ignore it here to avoid an unhandled rejection.
   feeding.catch(() => undefined)
-  return collected((stream.readable as ReadableStream<Uint8Array>).getReader(), mostBytes)
+  return readAllBytes((stream.readable as ReadableStream<Uint8Array>).getReader(), mostBytes)
 }
 
-async function collected(
+async function readAllBytes(
   reader: ReadableStreamDefaultReader<Uint8Array>,
   mostBytes: number,
 ): Promise<Uint8Array | null> {

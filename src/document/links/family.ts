@@ -7,15 +7,15 @@ import type { Settings } from '../../engine/process.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import { type RunDocument, readDocument } from '../document.ts'
-import { LONGEST_US } from '../schema.ts'
+import { MAX_RUN_TIME_US } from '../schema.ts'
 import { packInterventions, unpackInterventions } from './pack.ts'
 
 /** Maximum length of a branch name. Most branches are named after their first intervention. */
-const LONGEST_NAME = 200
+const MAX_LINK_BRANCH_NAME_LENGTH = 200
 /** Maximum number of branches in a session or a link. */
 export const MAX_BRANCHES = 50
 
-export interface Relative {
+export interface LinkBranch {
   readonly name: string
   /** Index of the parent branch, or null for the main branch. */
   readonly parent: number | null
@@ -25,22 +25,22 @@ export interface Relative {
 }
 
 /** The run to compare with: either the index of a branch, or the same run with different initial settings and rules. */
-export type Beside =
+export type LinkComparison =
   | number
   | { readonly name: string; readonly settings: Settings; readonly broken: readonly string[] | null }
 
-export interface Family {
+export interface LinkBranchTree {
   /** The main branch comes first, and parents come before their children. */
-  readonly branches: readonly Relative[]
+  readonly branches: readonly LinkBranch[]
   /** Index of the displayed branch. */
   readonly shown: number
-  readonly beside: Beside | null
+  readonly beside: LinkComparison | null
 }
 
 /** Packs the branches as positional arrays, because field names would be the largest part of a link. */
-export function packFamily({ branches, shown, beside }: Family, own: RunDocument): Json {
+export function packBranchTree({ branches, shown, beside }: LinkBranchTree, own: RunDocument): Json {
   const list = branches.map(({ name, parent, madeUs, document }) => [
-    name.slice(0, LONGEST_NAME),
+    name.slice(0, MAX_LINK_BRANCH_NAME_LENGTH),
     parent ?? -1,
     madeUs,
     ...packDifference(document, own),
@@ -50,29 +50,29 @@ export function packFamily({ branches, shown, beside }: Family, own: RunDocument
 }
 
 /** Unpacks the branches stored relative to the run `own`. Returns null if any part is invalid. */
-export function unpackFamily(packed: unknown, own: RunDocument, sims: readonly Sim[]): Family | null {
+export function unpackBranchTree(packed: unknown, own: RunDocument, sims: readonly Sim[]): LinkBranchTree | null {
   if (!Array.isArray(packed) || !Array.isArray(packed[0]) || packed[0].length > MAX_BRANCHES) return null
-  const branches = packed[0].map((entry, place) => unpackRelative(entry, place, own, sims))
+  const branches = packed[0].map((entry, place) => unpackLinkBranch(entry, place, own, sims))
   const [, shown, beside = null] = packed as unknown[]
   const isPlace = (value: unknown): value is number => typeof value === 'number' && value in branches
   if (!isPlace(shown) || !branches.every((one) => one !== null)) return null
   if (!isSameJson(branches[shown]?.document, own)) return null
-  const other = beside === null || isPlace(beside) ? beside : unpackBeside(beside, own, sims)
+  const other = beside === null || isPlace(beside) ? beside : unpackLinkComparison(beside, own, sims)
   return beside !== null && other === null ? null : { branches, shown, beside: other }
 }
 
-function unpackRelative(
+function unpackLinkBranch(
   entry: unknown,
   place: number,
   own: RunDocument,
   sims: readonly Sim[],
-): Relative | null {
+): LinkBranch | null {
   if (!Array.isArray(entry)) return null
   const [name, parent, madeUs, ...difference] = entry as unknown[]
-  const isNamed = typeof name === 'string' && name !== '' && name.length <= LONGEST_NAME
+  const isNamed = typeof name === 'string' && name !== '' && name.length <= MAX_LINK_BRANCH_NAME_LENGTH
   const isKnown = place === 0 ? parent === -1 : isWhole(parent, place - 1)
   const document = unpackDifference(difference, own, sims)
-  if (!isNamed || !isKnown || !isWhole(madeUs, LONGEST_US) || document === null) return null
+  if (!isNamed || !isKnown || !isWhole(madeUs, MAX_RUN_TIME_US) || document === null) return null
   return { name, parent: place === 0 ? null : (parent as number), madeUs, document }
 }
 
@@ -81,10 +81,10 @@ function isWhole(value: unknown, most: number): value is number {
 }
 
 /** Unpacks a comparison that has its own settings and rules, and validates them as for any document. */
-function unpackBeside(value: unknown, own: RunDocument, sims: readonly Sim[]): Beside | null {
+function unpackLinkComparison(value: unknown, own: RunDocument, sims: readonly Sim[]): LinkComparison | null {
   if (!Array.isArray(value)) return null
   const [name, settings, broken] = value as unknown[]
-  if (typeof name !== 'string' || name.length > LONGEST_NAME) return null
+  if (typeof name !== 'string' || name.length > MAX_LINK_BRANCH_NAME_LENGTH) return null
   const judged = readDocument({ ...own, settings, broken: broken ?? [] }, sims)
   if (judged.problem !== null) return null
   return {

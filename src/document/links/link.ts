@@ -6,26 +6,26 @@ import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { readSetting, readTimeUs } from '../../kit/system/worldSpec.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
-import { oneSentence, quoted } from '../../kit/util/result.ts'
+import { summarizeProblems, quoted } from '../../kit/util/result.ts'
 import {
   defaultPlace,
   findPlace,
   type Place,
-  type Reading,
+  type DocumentReadResult,
   type RunDocument,
   readDocument,
   scenarioOf,
   stockDocument,
   stockSeed,
   unknownScenario,
-  unread,
+  unreadableResult,
   withoutPlayhead,
 } from '../document.ts'
-import { LONGEST_US } from '../schema.ts'
-import { type Family, unpackFamily } from './family.ts'
+import { MAX_RUN_TIME_US } from '../schema.ts'
+import { type LinkBranchTree, unpackBranchTree } from './family.ts'
 import { readMarks } from './marks.ts'
 import { isPackedBySides, unpackInterventions } from './pack.ts'
-import { asWritten } from './pasted.ts'
+import { normalizePastedText } from './pasted.ts'
 import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { readSavedRun } from './savedRun.ts'
 
@@ -42,15 +42,15 @@ const KEYS = ['line', 'grammar', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', '
 const VERSION = 6
 
 /** The result of reading a link. `family` holds the other branches, if the link has any. */
-export interface LinkReading extends Reading {
-  readonly family?: Family
+export interface LinkReadResult extends DocumentReadResult {
+  readonly family?: LinkBranchTree
   /** The practice task for which the run is opened, if any. */
   readonly task?: string
 }
 
 /** Optional data that a link carries in addition to the run. */
-export interface Company {
-  readonly family?: Family | null
+export interface LinkExtras {
+  readonly family?: LinkBranchTree | null
   /** UI state, such as "tab:feed", written as `see` parameters. */
   readonly see?: readonly string[]
 }
@@ -59,7 +59,7 @@ export interface Company {
 export async function writeLink(
   document: RunDocument,
   sims: readonly Sim[],
-  { family = null, see = [] }: Company = {},
+  { family = null, see = [] }: LinkExtras = {},
 ): Promise<string> {
   const { scenario } = scenarioOf(sims, document)
   const query: [string, string][] = []
@@ -89,7 +89,7 @@ export async function writeLink(
 }
 
 /** The lowest link version that can represent the run and its branches. */
-function earliestVersion(document: RunDocument, family: Family | null): number {
+function earliestVersion(document: RunDocument, family: LinkBranchTree | null): number {
   const runs = [document, ...(family?.branches.map((branch) => branch.document) ?? [])]
   if (runs.some(({ grammar }) => grammar !== undefined)) return 6
   if (ownPartOf(document) !== null || runs.some(({ added }) => isPackedBySides(added))) return 5
@@ -97,8 +97,8 @@ function earliestVersion(document: RunDocument, family: Family | null): number {
 }
 
 /** Reads a link, a scenario id or the text of a saved run. The result is runnable for any input. */
-export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkReading> {
-  const written = asWritten(text)
+export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkReadResult> {
+  const written = normalizePastedText(text)
   if (written.startsWith('{')) return readSavedRun(written, sims)
   const hash = written.indexOf('#')
   const isName = !/[#?]/.test(written)
@@ -117,7 +117,7 @@ const ADDRESS = /^[\w/.:~-]+$/
  * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that specifies
  * neither predates both, so it uses version 1.
  */
-async function readFragment(fragment: string, isName: boolean, sims: readonly Sim[]): Promise<LinkReading> {
+async function readFragment(fragment: string, isName: boolean, sims: readonly Sim[]): Promise<LinkReadResult> {
   const [path = '', ...rest] = fragment.split('?')
   const id = unescaped(path).replace(/^\/+|\/+$/g, '')
   if (id === '') return { document: stockDocument(defaultPlace(sims)), problem: null }
@@ -126,11 +126,11 @@ async function readFragment(fragment: string, isName: boolean, sims: readonly Si
     const problem = ADDRESS.test(id)
       ? unknownScenario(sims, id)
       : `this is neither a link nor a saved run: ${quoted(id)}`
-    return unread(sims, problem)
+    return unreadableResult(sims, problem)
   }
 
   const query = new URLSearchParams(rest.join('?'))
-  const problems = strangeParts(query)
+  const problems = unknownParameterProblems(query)
   const stock = stockDocument(place, readDice(query.get('dice'), isName ? LATEST_DICE : 1, problems))
   const payload = await readPayload(query.get('x'), problems)
   const line = query.get('line') ?? payload.own.line ?? null
@@ -148,20 +148,20 @@ async function readFragment(fragment: string, isName: boolean, sims: readonly Si
     disabled: payload.disabled,
     at: readPlayhead(query, problems),
     fingerprint: readFingerprint(query.get('f'), problems),
-    marks: readWay(query.get('w'), problems),
+    marks: readMarksParameter(query.get('w'), problems),
   }
   const { document, problem } = readDocument(draft, sims)
   if (problem !== null) problems.push(problem)
-  const family = readFamily(payload.family, document, problem, sims, problems)
+  const family = readBranchTree(payload.family, document, problem, sims, problems)
   return {
     document,
-    problem: problems.length === 0 ? null : oneSentence(problems),
+    problem: problems.length === 0 ? null : summarizeProblems(problems),
     ...(family !== null && { family }),
   }
 }
 
 /** Error messages for a newer link version and for unknown parameters, so that nothing is silently ignored. */
-function strangeParts(query: URLSearchParams): string[] {
+function unknownParameterProblems(query: URLSearchParams): string[] {
   const version = query.get('v')
   const isNewer = version !== null && !(/^\d{1,6}$/.test(version) && Number(version) <= VERSION)
   const newer = isNewer ? [`v is ${quoted(version)}: links up to version ${VERSION} are understood`] : []
@@ -170,20 +170,20 @@ function strangeParts(query: URLSearchParams): string[] {
 }
 
 /** Branches are stored as diffs against the run, so they are dropped if the run itself had any problem. */
-function readFamily(
+function readBranchTree(
   packed: unknown,
   document: RunDocument,
   problem: string | null,
   sims: readonly Sim[],
   problems: string[],
-): Family | null {
+): LinkBranchTree | null {
   if (packed === null) return null
-  const family = problem === null ? unpackFamily(packed, withoutPlayhead(document), sims) : null
+  const family = problem === null ? unpackBranchTree(packed, withoutPlayhead(document), sims) : null
   if (family === null) problems.push('the branches in x cannot be read: they were left out')
   return family
 }
 
-function readWay(text: string | null, problems: string[]): readonly string[] {
+function readMarksParameter(text: string | null, problems: string[]): readonly string[] {
   const marks = readMarks(text ?? '')
   if (marks === null) problems.push(`w is ${quoted(text)}: it must be marks of 3 characters each`)
   return marks ?? []
@@ -230,7 +230,7 @@ function readPlayhead(query: URLSearchParams, problems: string[]): RunDocument['
   const [time, event] = [query.get('t'), query.get('e')]
   if (time === null) return null
   const us = readTimeUs(time, 'ms')
-  if (us === null || us > LONGEST_US) {
+  if (us === null || us > MAX_RUN_TIME_US) {
     problems.push(`t is ${quoted(time)}: it must be a time up to 600s, like 3400ms`)
     return null
   }

@@ -1,7 +1,7 @@
 // Marks are short prefixes of a run's fingerprint, taken after 8, 12, 16, 24, 32 … events. Two runs have the same marks
 // until they diverge, so the marks locate the divergence when a link was written by another version.
 
-import { grouped } from '../../kit/util/result.ts'
+import { formatThousands } from '../../kit/util/result.ts'
 
 /** Base64 digits per mark. The chance that two different runs share a mark is about 1 in 260,000. */
 const LENGTH = 3
@@ -31,7 +31,7 @@ export function readMarks(text: string): readonly string[] | null {
  * Describes where a run diverges from the recorded one. `given` holds the recorded marks and `own` those of this run.
  * `by` is an event by which the runs are known to differ, or null. Returns null if the marks match and `by` is null.
  */
-export function partingWords(
+export function divergenceText(
   given: readonly string[],
   own: readonly string[],
   by: number | null,
@@ -41,6 +41,6 @@ export function partingWords(
   const differsBy = first < 0 ? by : markedAt(first)
   if (differsBy === null) return null
   const same = (first < 0 ? both : first) - 1
-  const until = same < 0 ? '' : `the same up to event ${grouped(markedAt(same))}, `
-  return `${until}different by event ${grouped(differsBy)}`
+  const until = same < 0 ? '' : `the same up to event ${formatThousands(markedAt(same))}, `
+  return `${until}different by event ${formatThousands(differsBy)}`
 }

@@ -38,7 +38,7 @@ const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record
 const KINDS = Object.keys(FIELDS)
 
 /** The id of the nth user intervention. Consecutive ids need not be stored in a link. */
-export function handId(number: number): string {
+export function userInterventionId(number: number): string {
   return `h${number}`
 }
 
@@ -50,7 +50,7 @@ export function packInterventions(list: readonly Intervention[]): Json[] {
   let atUs = 0
   let number = 0
   return list.map((intervention) => {
-    const isNext = intervention.id === handId(number + 1)
+    const isNext = intervention.id === userInterventionId(number + 1)
     number = isNext ? number + 1 : (numberOf(intervention.id) ?? number)
     const sinceUs = intervention.atUs - atUs
     atUs = intervention.atUs
@@ -69,7 +69,7 @@ export function unpackInterventions(packed: readonly unknown[]): unknown[] {
   return packed.map((entry) => {
     if (!Array.isArray(entry)) return entry
     const [id, sinceUs, after, kindIndex, ...fields] = entry as unknown[]
-    const fullId = id === 0 ? handId(number + 1) : id
+    const fullId = id === 0 ? userInterventionId(number + 1) : id
     number = numberOf(fullId) ?? number
     atUs += typeof sinceUs === 'number' ? sinceUs : Number.NaN
     const kind = typeof kindIndex === 'number' ? (KINDS[kindIndex] ?? 'unknown') : 'unknown'

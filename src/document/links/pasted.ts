@@ -2,22 +2,22 @@
 // generated link are removed, so an intact link is unchanged.
 
 /** Cleans up pasted text, which may be a saved run, a link or a scenario name. */
-export function asWritten(text: string): string {
+export function normalizePastedText(text: string): string {
   const trimmed = text.replace(/^\uFEFF/, '').trim()
   if (trimmed.startsWith('{') || !/[#?]|%23/.test(trimmed)) return trimmed
-  const line = onOneLine(fromMail(trimmed)).replace(/&(?:amp;|#38;)+/g, '&')
-  return withoutTraces(decoded(alone(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))))
+  const line = joinWrappedLines(decodeQuotedPrintable(trimmed)).replace(/&(?:amp;|#38;)+/g, '&')
+  return removeWrapArtifacts(undoPercentEncoding(stripTrailingPunctuation(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))))
 }
 
 /** Undoes quoted-printable encoding, which breaks lines after a "=" and writes a literal "=" as "=3D". */
-function fromMail(text: string): string {
+function decodeQuotedPrintable(text: string): string {
   const values = text.match(/[?&][\w;]+=(?:3D)?/g) ?? []
   const isEncoded = values.length > 1 && values.every((each) => each.endsWith('=3D'))
   return isEncoded ? text.replace(/=(3D|\r?\n)?/g, (_, code) => (code === '3D' ? '=' : '')) : text
 }
 
 /** Rejoins a link that was wrapped. Continuation lines contain no spaces, and may start with a quote marker. */
-function onOneLine(text: string): string {
+function joinWrappedLines(text: string): string {
   const lines = text.split('\n').map((line) => line.replace(/^[>|\s]+/, '').trimEnd())
   const first = lines.findIndex((line) => /#|%23/.test(line))
   const [begin = '', ...rest] = lines.slice(Math.max(0, first))
@@ -33,7 +33,7 @@ function isWhole(link: string): boolean {
 }
 
 /** Strips the quotes, brackets and punctuation that follow a link in prose or markup. */
-function alone(line: string): string {
+function stripTrailingPunctuation(line: string): string {
   const at = line.indexOf('#') + 1
   const link = cutAtDelimiter(line.slice(at))
   const bare = link.replace(/[.,;:!?)\]}'’»*]+$/, '')
@@ -67,11 +67,11 @@ function withClosingBrackets(link: string, rest: string): string {
 }
 
 /** Undoes extra percent-encoding. Some programs encode the "#" or everything after it, sometimes twice. */
-function decoded(link: string): string {
+function undoPercentEncoding(link: string): string {
   const isEncoded = !link.includes('#') || /#%(?:25)*2F/i.test(link)
   if (!isEncoded || !link.includes('%')) return link
   try {
-    return decoded(decodeURIComponent(link))
+    return undoPercentEncoding(decodeURIComponent(link))
   } catch {
     return link
   }
@@ -80,8 +80,8 @@ function decoded(link: string): string {
 /** Matches the parameters that never contain user text. */
 const PACKED = /([?&](?:dice|t|e|f|w|x|v)=)([^&]*)/g
 /** Matches the whitespace and quote markers that remain when a wrapped link is pasted into an address bar. */
-const TRACES = /%3E|%7C|%20|[>|\s]/gi
+const WRAP_ARTIFACTS = /%3E|%7C|%20|[>|\s]/gi
 
-function withoutTraces(link: string): string {
-  return link.replace(PACKED, (_, name: string, value: string) => name + value.replace(TRACES, ''))
+function removeWrapArtifacts(link: string): string {
+  return link.replace(PACKED, (_, name: string, value: string) => name + value.replace(WRAP_ARTIFACTS, ''))
 }

@@ -5,7 +5,7 @@ import type { Json } from '../../engine/json.ts'
 import { quoted } from '../../kit/util/result.ts'
 import type { RunDocument } from '../document.ts'
 import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from './codec.ts'
-import { type Family, packFamily } from './family.ts'
+import { type LinkBranchTree, packBranchTree } from './family.ts'
 import { packInterventions } from './pack.ts'
 
 interface Payload {
@@ -21,12 +21,12 @@ const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null
 /**
  * Longer lines go into the compressed payload. They are unreadable in a URL, where each symbol takes three characters.
  */
-const LONGEST_READABLE_LINE = 200
+const MAX_READABLE_LINE_LENGTH = 200
 
 /** The payload fields added in link version 5, or null if the document needs none of them. */
 export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['own'] | null {
   const own = {
-    ...(line.length > LONGEST_READABLE_LINE && { line }),
+    ...(line.length > MAX_READABLE_LINE_LENGTH && { line }),
     ...(story && { story }),
     ...(handout && { handout }),
   }
@@ -34,12 +34,12 @@ export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['
 }
 
 /** The parts to pack, or null if the run needs no payload. */
-export function payloadOf(document: RunDocument, family: Family | null): readonly Json[] | null {
+export function payloadOf(document: RunDocument, family: LinkBranchTree | null): readonly Json[] | null {
   const { added, planned, disabled } = document
   const parts: Json[] = [packInterventions(added), planned, disabled]
   const own = ownPartOf(document)
-  if (own !== null) return [...parts, family && packFamily(family, document), own as Json]
-  if (family !== null) return [...parts, packFamily(family, document)]
+  if (own !== null) return [...parts, family && packBranchTree(family, document), own as Json]
+  if (family !== null) return [...parts, packBranchTree(family, document)]
   const last = parts.findLastIndex((part) => Object.keys(part as object).length > 0)
   return last < 0 ? null : parts.slice(0, last + 1)
 }
@@ -55,7 +55,7 @@ export async function writePayload(payload: readonly Json[]): Promise<string> {
 /** Decodes the payload. On failure, adds a message to `problems` and returns an empty payload. */
 export async function readPayload(text: string | null, problems: string[]): Promise<Payload> {
   if (text === null) return NO_PAYLOAD
-  const value = await decoded(text)
+  const value = await decodePayloadText(text)
   if (Array.isArray(value) && Array.isArray(value[0])) return readParts(value as [unknown[], ...unknown[]])
   problems.push(`the interventions in x cannot be read: ${quoted(text)}`)
   return NO_PAYLOAD
@@ -69,7 +69,7 @@ function readParts([added, planned = {}, disabled = [], family = null, own]: [
   return { added, planned, disabled, family, own: own ?? {} }
 }
 
-async function decoded(text: string): Promise<unknown> {
+async function decodePayloadText(text: string): Promise<unknown> {
   const bytes = fromBase64Url(text.slice(1))
   if (bytes === null) return null
   const plain = text[0] === 'z' ? await unpack(bytes) : text[0] === 'j' ? bytes : null

@@ -3,16 +3,16 @@
 
 import type { Sim } from '../../kit/system/sim.ts'
 import { quoted } from '../../kit/util/result.ts'
-import { type Reading, readDocument, unread } from '../document.ts'
+import { type DocumentReadResult, readDocument, unreadableResult } from '../document.ts'
 
 /** Returns a runnable document for any input. */
-export function readSavedRun(text: string, sims: readonly Sim[]): Reading {
+export function readSavedRun(text: string, sims: readonly Sim[]): DocumentReadResult {
   const value = parsed(text)
-  if (value === undefined) return unread(sims, problemWith(text))
+  if (value === undefined) return unreadableResult(sims, problemWith(text))
   const isRun = ['v', 'sim', 'scenario'].some((name) => Object.hasOwn(value, name))
   return isRun
     ? readDocument(value, sims)
-    : unread(sims, 'this is JSON, but not a saved run: it names no scenario')
+    : unreadableResult(sims, 'this is JSON, but not a saved run: it names no scenario')
 }
 
 function problemWith(text: string): string {

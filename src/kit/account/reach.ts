@@ -2,13 +2,13 @@
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
-import { listed } from '../explain/obstacles.ts'
+import { joinWithAnd } from '../explain/obstacles.ts'
 import { type Condition, stuck } from './words.ts'
 
 type View = Pick<WorldView, 'faults'>
 
 /** Returns "down" or "paused", or null if the node is running. */
-export function haltedAs({ faults }: View, id: NodeId): 'down' | 'paused' | null {
+export function haltedStatusOf({ faults }: View, id: NodeId): 'down' | 'paused' | null {
   for (const { command } of faults)
     if ((command.kind === 'crash' || command.kind === 'pause') && command.node === id)
       return command.kind === 'crash' ? 'down' : 'paused'
@@ -17,7 +17,7 @@ export function haltedAs({ faults }: View, id: NodeId): 'down' | 'paused' | null
 
 /** True if both nodes are running and messages get through in both directions. */
 export function canTalk(view: View, a: NodeId, b: NodeId): boolean {
-  return haltedAs(view, a) === null && haltedAs(view, b) === null && (a === b || !isBlocked(view, a, b))
+  return haltedStatusOf(view, a) === null && haltedStatusOf(view, b) === null && (a === b || !isBlocked(view, a, b))
 }
 
 function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
@@ -30,13 +30,13 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
 }
 
 /** The reason why a node cannot be reached: "down", "paused" or "unreachable". */
-export function absence(view: View, id: NodeId): string {
-  return haltedAs(view, id) ?? 'unreachable'
+export function unavailabilityReason(view: View, id: NodeId): string {
+  return haltedStatusOf(view, id) ?? 'unreachable'
 }
 
 /** Describes unavailable nodes in both tenses, such as "k1, which [is|was] down". */
 export function describeAbsent(view: View, ids: readonly NodeId[], name = listNodes(ids)): string {
-  const states = [...new Set(ids.map((id) => absence(view, id)))]
+  const states = [...new Set(ids.map((id) => unavailabilityReason(view, id)))]
   return `${name}, which ${ids.length === 1 ? '[is|was]' : '[are|were]'} ${states.join(' or ')}`
 }
 
@@ -52,7 +52,7 @@ export function strandedClients(
   name: string,
 ): readonly Condition[] {
   const ids = view.nodes
-    .filter(({ id, process }) => process === 'client' && haltedAs(view, id) === null)
+    .filter(({ id, process }) => process === 'client' && haltedStatusOf(view, id) === null)
     .map(({ id }) => id)
     .filter((id) => !servers.some((server) => canTalk(view, id, server)))
   return ids.length === 0 ? [] : [stuck('stranded', `${listNodes(ids)} [cannot|could not] reach ${name}`)]
@@ -62,6 +62,6 @@ const MAX_NAMED = 4
 
 /** "n1, n2 and n3", or "n1, n2, n3 and 4 others". */
 export function listNodes(ids: readonly NodeId[]): string {
-  if (ids.length <= MAX_NAMED) return listed(ids)
-  return listed([...ids.slice(0, MAX_NAMED - 1), `${ids.length - MAX_NAMED + 1} others`])
+  if (ids.length <= MAX_NAMED) return joinWithAnd(ids)
+  return joinWithAnd([...ids.slice(0, MAX_NAMED - 1), `${ids.length - MAX_NAMED + 1} others`])
 }

@@ -20,7 +20,7 @@ export interface Submission {
   readonly cost: Cost
   readonly trials: readonly Trial[]
   /** Scores the requirements. `results` has one entry per trial, in the order of `trials`. */
-  score(results: readonly TrialResult[]): readonly Scored[]
+  score(results: readonly TrialResult[]): readonly ScoredRequirement[]
 }
 
 /** One drill on one seed. */
@@ -48,6 +48,6 @@ export interface Measurement {
   readonly component: string | null
 }
 
-export interface Scored extends RequirementScore {
+export interface ScoredRequirement extends RequirementScore {
   readonly worst: { readonly trial: number; readonly atUs: number } | null
 }

@@ -8,8 +8,8 @@ import { type Command, type Intervention, type Link, PERSISTENT } from '../../en
 import type { NodeId, Order, Settings } from '../../engine/process.ts'
 import type { SettingValue } from '../system/worldSpec.ts'
 import type { FaultPlan } from './faultPlan.ts'
-import { bridge, cutRegion, deaf, isolate, majoritiesRing, mute, split } from './partitions.ts'
-import { type Dice, diceFrom, drawOne } from './random.ts'
+import { bridge, cutRegion, cutInboundLinks, isolate, majoritiesRing, cutOutboundLinks, split } from './partitions.ts'
+import { type RandomSource, createRandomSource, drawOne } from './random.ts'
 
 export interface ChaosOptions {
   readonly seed: string
@@ -36,13 +36,13 @@ export interface ChaosOptions {
 }
 
 /** A fault class, which draws a set of commands to apply at the same time. */
-type Class = (dice: Dice, options: ChaosOptions) => readonly Command[]
+type FaultClass = (dice: RandomSource, options: ChaosOptions) => readonly Command[]
 
-const CLASSES: Readonly<Record<string, Class>> = {
+const CLASSES: Readonly<Record<string, FaultClass>> = {
   crash: (dice, { servers }) => [{ kind: 'crash', node: dice.pick(servers) }],
   /** A power failure that crashes a subset of the servers, or all of them. */
   blackout: (dice, { servers }) => {
-    const dark = dice.unit() < 0.5 ? servers : someOf(dice, servers)
+    const dark = dice.unit() < 0.5 ? servers : drawNodeSubset(dice, servers)
     return dark.map((node) => ({ kind: 'crash', node }))
   },
   client: (dice, { servers, everyone }) => {
@@ -53,17 +53,17 @@ const CLASSES: Readonly<Record<string, Class>> = {
   partition: (dice, options) => [{ kind: 'cut', ...dice.pick(SHAPES)(dice, options) }],
   link: (dice, { everyone }) => {
     if (everyone.length < 2) return []
-    const link = aLink(dice, everyone)
+    const link = drawRandomLink(dice, everyone)
     return [{ kind: 'cut', name: `${link[0]} to ${link[1]} cut`, links: [link] }]
   },
-  latency: (dice) => [{ kind: 'latency', links: 'all', latency: aLatency(dice) }],
+  latency: (dice) => [{ kind: 'latency', links: 'all', latency: drawRandomLatency(dice) }],
   loss: (dice) => [{ kind: 'loss', links: 'all', probability: 0.02 + 0.3 * dice.unit() }],
   duplicate: (dice) => [{ kind: 'duplicate', links: 'all', probability: 0.5 * dice.unit() }],
   reorder: (dice) => [
     { kind: 'reorder', links: 'all', probability: 0.5 * dice.unit(), extraUs: dice.integer(1_000, 200_000) },
   ],
   hold: (dice, { everyone }) =>
-    everyone.length < 2 ? [] : [{ kind: 'hold', links: [aLink(dice, everyone)] }],
+    everyone.length < 2 ? [] : [{ kind: 'hold', links: [drawRandomLink(dice, everyone)] }],
   slow: (dice, { servers }) => [
     { kind: 'slow', node: dice.pick(servers), serviceUs: dice.integer(500, 20_000) },
   ],
@@ -87,12 +87,12 @@ const CLASSES: Readonly<Record<string, Class>> = {
 }
 
 const SHAPES = [
-  (dice: Dice, { servers, everyone }: ChaosOptions) => isolate(dice.pick(servers), everyone),
-  (dice: Dice, { servers }: ChaosOptions) => split(someOf(dice, servers), servers),
-  (dice: Dice, { servers }: ChaosOptions) => deaf(dice.pick(servers), servers),
-  (dice: Dice, { servers }: ChaosOptions) => mute(dice.pick(servers), servers),
-  (dice: Dice, { servers }: ChaosOptions) => bridge(dice.pick(servers), servers),
-  (_: Dice, { servers }: ChaosOptions) => majoritiesRing(servers),
+  (dice: RandomSource, { servers, everyone }: ChaosOptions) => isolate(dice.pick(servers), everyone),
+  (dice: RandomSource, { servers }: ChaosOptions) => split(drawNodeSubset(dice, servers), servers),
+  (dice: RandomSource, { servers }: ChaosOptions) => cutInboundLinks(dice.pick(servers), servers),
+  (dice: RandomSource, { servers }: ChaosOptions) => cutOutboundLinks(dice.pick(servers), servers),
+  (dice: RandomSource, { servers }: ChaosOptions) => bridge(dice.pick(servers), servers),
+  (_: RandomSource, { servers }: ChaosOptions) => majoritiesRing(servers),
 ]
 
 /** Generates the interventions of one chaos run, in time order. */
@@ -110,7 +110,7 @@ export function chaos(options: ChaosOptions): readonly Intervention[] {
 }
 
 function drawFaults(options: ChaosOptions): Intervention[] {
-  const dice = diceFrom(options.seed, 'chaos')
+  const dice = createRandomSource(options.seed, 'chaos')
   const used = drawClasses(dice)
   const meanPauseUs = dice.pick([20_000, 100_000, 500_000])
   // Some runs have only short faults, because a restart during an election finds different bugs than a long outage.
@@ -136,7 +136,7 @@ function healOf(id: string, atUs: number): Intervention {
 
 /** Picks a fault plan for one third of the seeds. Returns null for the rest, or if there are no plans. */
 export function drawPlan(seed: string, plans: readonly FaultPlan[]): FaultPlan | null {
-  const dice = diceFrom(seed, 'fault plan')
+  const dice = createRandomSource(seed, 'fault plan')
   return plans.length > 0 && dice.unit() < 1 / 3 ? dice.pick(plans) : null
 }
 
@@ -144,7 +144,7 @@ function stepsOf(draw: ChaosOptions['operations'], name: string, options: ChaosO
   if (!draw) return []
   const { seed, servers, everyone, settings = {}, fromUs, untilUs } = options
   const clients = everyone.filter((id) => !servers.includes(id))
-  const steps = draw(diceFrom(seed, `${name} faults`), { servers, clients, settings, fromUs, untilUs })
+  const steps = draw(createRandomSource(seed, `${name} faults`), { servers, clients, settings, fromUs, untilUs })
   return steps.flatMap(({ atUs, do: command, forUs }, i) => {
     const id = `${name}-${i}`
     const step = { id, atUs, do: command }
@@ -155,7 +155,7 @@ function stepsOf(draw: ChaosOptions['operations'], name: string, options: ChaosO
 /** Draws up to six operator commands. They use their own random stream, so they do not change the other faults. */
 function drawCommands({ seed, fromUs, untilUs, chaosCommands = [] }: ChaosOptions): readonly Intervention[] {
   if (chaosCommands.length === 0) return []
-  const dice = diceFrom(seed, 'upheavals')
+  const dice = createRandomSource(seed, 'upheavals')
   return Array.from({ length: dice.pick([0, 1, 3, 6]) }, (_, i) => ({
     id: `upheaval-${i}`,
     atUs: dice.integer(fromUs, untilUs),
@@ -167,7 +167,7 @@ function drawCommands({ seed, fromUs, untilUs, chaosCommands = [] }: ChaosOption
 function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions): readonly Intervention[] {
   const regions = [...new Set(located.flatMap(({ region }) => region ?? []))]
   if (regions.length < 2) return []
-  const dice = diceFrom(seed, 'regions')
+  const dice = createRandomSource(seed, 'regions')
   return Array.from({ length: dice.integer(0, 3) }, () => dice.pick(regions)).flatMap((region, i) => {
     const atUs = dice.integer(fromUs, untilUs)
     const healUs = dice.integer(atUs, untilUs)
@@ -185,7 +185,7 @@ function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions)
 /**
  * Draws the fault classes of a run. Most runs get only a few, so that the same faults overlap often, and some get many.
  */
-function drawClasses(dice: Dice): readonly string[] {
+function drawClasses(dice: RandomSource): readonly string[] {
   const left = Object.keys(CLASSES)
   const drawn = Array.from(
     { length: dice.pick([1, 2, 3, 3, 6]) },
@@ -205,19 +205,19 @@ export function drawSettings(
   )
 }
 
-function aLink(dice: Dice, nodes: readonly NodeId[]): Link {
+function drawRandomLink(dice: RandomSource, nodes: readonly NodeId[]): Link {
   const from = dice.pick(nodes)
   return [from, dice.pick(nodes.filter((id) => id !== from))]
 }
 
 /** A random non-empty subset of at most half of the nodes. */
-function someOf(dice: Dice, nodes: readonly NodeId[]): readonly NodeId[] {
+function drawNodeSubset(dice: RandomSource, nodes: readonly NodeId[]): readonly NodeId[] {
   const count = dice.integer(1, Math.floor(nodes.length / 2))
   const first = dice.integer(0, nodes.length - 1)
   return Array.from({ length: count }, (_, i) => nodes[(first + i) % nodes.length]!)
 }
 
-function aLatency(dice: Dice): Distribution {
+function drawRandomLatency(dice: RandomSource): Distribution {
   const us = dice.integer(200, 150_000)
   if (dice.unit() < 0.5) return { kind: 'exponential', minUs: Math.floor(us / 4), meanUs: us }
   return { kind: 'bimodal', fastUs: Math.floor(us / 10), slowUs: 2 * us, slowShare: 0.1 }

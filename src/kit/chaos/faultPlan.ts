@@ -5,7 +5,7 @@ import type { Command } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
 import type { AnySystem, SettingsOf, SomeSettings, SystemTypes } from '../../engine/systemTypes.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
-import type { Dice } from './random.ts'
+import type { RandomSource } from './random.ts'
 
 /** The nodes, settings and time window for which a plan is generated. */
 export interface Target<S extends SystemTypes = AnySystem> {
@@ -32,5 +32,5 @@ export interface FaultPlan<S extends SystemTypes = AnySystem> {
   /** True if the plan can do harm to this cluster. Otherwise another cluster is drawn for the run. */
   readonly suits?: (topology: readonly ScenarioNode[]) => boolean
   /** Returns the steps in any order, or none if there are too few nodes for the plan. */
-  readonly steps: (dice: Dice, target: Target<S>) => readonly Step[]
+  readonly steps: (dice: RandomSource, target: Target<S>) => readonly Step[]
 }

@@ -35,7 +35,7 @@ export function isolate(node: NodeId, everyone: readonly NodeId[]): Shape {
 }
 
 /** Cuts a node off from the other servers. Clients can still reach it. */
-export function alone(node: NodeId, servers: readonly NodeId[]): Shape {
+export function isolateFromServers(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `${node} alone with the clients`, links: between([node], without(servers, [node])) }
 }
 
@@ -45,12 +45,12 @@ export function split(side: readonly NodeId[], servers: readonly NodeId[]): Shap
 }
 
 /** A one-way partition: the node can send to the other servers but receives nothing from them. */
-export function deaf(node: NodeId, servers: readonly NodeId[]): Shape {
+export function cutInboundLinks(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `${node} hears nobody`, links: oneWay(without(servers, [node]), [node]) }
 }
 
 /** A one-way partition: the node receives from the other servers but cannot send to them. */
-export function mute(node: NodeId, servers: readonly NodeId[]): Shape {
+export function cutOutboundLinks(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `nobody hears ${node}`, links: oneWay([node], without(servers, [node])) }
 }
 
@@ -88,15 +88,15 @@ export function shape(name: ShapeName, servers: readonly NodeId[], pivot: NodeId
   const fromPivot = [node, ...without(servers, [node])]
   switch (name) {
     case 'isolate-one':
-      return { ...alone(node, servers), name: `${node} cut off from the others` }
+      return { ...isolateFromServers(node, servers), name: `${node} cut off from the others` }
     case 'leader-alone':
-      return { ...alone(node, servers), name: `${node} alone` }
+      return { ...isolateFromServers(node, servers), name: `${node} alone` }
     case 'halves':
       return halves(fromPivot, Math.ceil(servers.length / 2))
     case 'minority':
       return halves(fromPivot, Math.floor((servers.length - 1) / 2))
     case 'one-way':
-      return deaf(node, servers)
+      return cutInboundLinks(node, servers)
     case 'bridge':
       return bridge(node, servers)
     case 'majorities-ring':

@@ -2,13 +2,13 @@
 
 import { createStreams } from '../../engine/random.ts'
 
-export interface Dice {
+export interface RandomSource {
   unit(): number
   integer(min: number, max: number): number
   pick<T>(from: readonly T[]): T
 }
 
-export function diceFrom(seed: string, stream: string): Dice {
+export function createRandomSource(seed: string, stream: string): RandomSource {
   const draw = createStreams(seed).open(stream)
   const integer = (min: number, max: number) => min + Math.floor(draw() * (max - min + 1))
   return { unit: draw, integer, pick: (from) => from[integer(0, from.length - 1)]! }

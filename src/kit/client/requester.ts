@@ -6,7 +6,7 @@
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
 import { RetryLoop } from './retryLoop.ts'
-import { drawOperation, ownValue, think } from './workload.ts'
+import { drawOperation, uniqueWriteValue, scheduleNextOperation } from './workload.ts'
 
 /** A client has no durable state. After a restart it is a new client with a new `clientId`. */
 export type ClientDisk = Record<string, never>
@@ -19,7 +19,7 @@ interface AnyTask {
 }
 
 /** The client state common to all systems. Each system may extend it. */
-export interface Requesting<Task> {
+export interface RequesterMemory<Task> {
   /** The session id: the node id, plus the boot time after a restart. */
   readonly clientId: string
   /** Sequence number of the latest operation. */
@@ -62,7 +62,7 @@ export interface RequesterSpec<Task, Memory, M extends Message> {
 /** Backoff per attempt made, applied after a rejection that has no usable redirect. */
 const BACKOFF_US = 25_000
 
-export function freshRequesting(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): Requesting<never> {
+export function freshRequesterMemory(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): RequesterMemory<never> {
   const nowUs = ctx.now()
   return {
     clientId: nowUs === 0 ? ctx.id : `${ctx.id}@${nowUs}`,
@@ -80,7 +80,7 @@ export function freshRequesting(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): R
   }
 }
 
-export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M extends Message> {
+export class Requester<Task extends AnyTask, Memory extends RequesterMemory<Task>, M extends Message> {
   private readonly spec: RequesterSpec<Task, Memory, M>
   private readonly loop: RetryLoop<Memory, Task, Ctx<ClientDisk, M>>
 
@@ -167,8 +167,8 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     const { key, isRead } = drawOperation(ctx)
     if (memory.task !== null) ctx.note('stillBusy')
     else if (isRead) this.accept(memory, this.spec.taskFor('read', key, null), ctx)
-    else this.accept(memory, this.spec.taskFor('write', key, ownValue(++memory.made, ctx)), ctx)
-    think(ctx)
+    else this.accept(memory, this.spec.taskFor('write', key, uniqueWriteValue(++memory.made, ctx)), ctx)
+    scheduleNextOperation(ctx)
   }
 
   /** Makes another attempt at the operation in progress. */

@@ -5,7 +5,7 @@ import type { Json } from '../../engine/json.ts'
 import type { Ctx, NodeId, NodeState, Order, Outcome, Process, Request } from '../../engine/process.ts'
 import type { SystemTypes } from '../../engine/systemTypes.ts'
 import { type RetryingMemory, RetryLoop } from './retryLoop.ts'
-import { think } from './workload.ts'
+import { scheduleNextOperation } from './workload.ts'
 
 export type { RetryingMemory }
 
@@ -66,14 +66,14 @@ export function retryingClient<S extends SystemTypes, Task>(
     const task = spec.drawTask(state, ctx)
     if (state.memory.task === null) loop.accept(state, task, ctx)
     else ctx.note('stillBusy')
-    think(ctx)
+    scheduleNextOperation(ctx)
   }
 
   return {
     name: 'client',
     format: spec.format,
     boot(_disk, ctx) {
-      think(ctx)
+      scheduleNextOperation(ctx)
       return { task: null, attempts: 0, operation: -1, queue: [], ...spec.boot(ctx) }
     },
     onMessage(state, from, message, ctx) {

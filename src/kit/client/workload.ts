@@ -6,7 +6,7 @@ import type { AnyProcess, Ctx, Order } from '../../engine/process.ts'
 type Draws = Pick<Ctx, 'settings' | 'setTimer' | 'randomInteger' | 'random'>
 
 /** Sets the `workload` timer to a think time between 0.5 and 1.5 times the mean. Does nothing if the mean is 0. */
-export function think(ctx: Draws): void {
+export function scheduleNextOperation(ctx: Draws): void {
   const { workloadEveryUs: mean } = ctx.settings as { workloadEveryUs: number }
   if (mean === 0) return
   ctx.setTimer(
@@ -22,7 +22,7 @@ export function withWorkloadOrder(client: AnyProcess): AnyProcess {
   return {
     ...client,
     onOrder: (state, order, ctx) =>
-      order.name === START_WORKLOAD.name ? think(ctx) : client.onOrder?.(state, order, ctx),
+      order.name === START_WORKLOAD.name ? scheduleNextOperation(ctx) : client.onOrder?.(state, order, ctx),
   }
 }
 
@@ -39,7 +39,7 @@ function keyName(index: number): string {
 }
 
 /** The value of this client's `n`th write, counting from 1. It is unique across all writes of all clients. */
-export function ownValue(n: number, ctx: Pick<Ctx, 'id' | 'group'>): number {
+export function uniqueWriteValue(n: number, ctx: Pick<Ctx, 'id' | 'group'>): number {
   const clients = ctx.group('client')
   return (n - 1) * clients.length + clients.indexOf(ctx.id) + 1
 }

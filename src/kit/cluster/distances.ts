@@ -3,7 +3,7 @@
 import type { Located } from '../../engine/distance.ts'
 import { type Distance, NAMES, type Refusal, refusal, type Span } from '../topology/topology.ts'
 
-export const LONGEST_DISTANCE_US = 10_000_000
+export const MAX_DISTANCE_US = 10_000_000
 
 export function distanceBetween(distances: readonly Distance[], a: string, b: string): Distance | undefined {
   return distances.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a))
@@ -15,7 +15,7 @@ export function distancesProblem(line: string, distances: readonly Distance[]): 
     const refuse = (error: string) => refusal(error, spanOfName(line, b))
     if (a === b) return refuse(`${a} cannot have a distance to itself`)
     if (distanceBetween(distances, a, b) !== distance) return refuse(`${a} has two distances to ${b}`)
-    if (distance.us > LONGEST_DISTANCE_US)
+    if (distance.us > MAX_DISTANCE_US)
       return refuse(`${a} is ${distance.us / 1000} ms from ${b}: the maximum is 10 s`)
   }
   return null

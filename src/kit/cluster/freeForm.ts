@@ -7,7 +7,7 @@ import { type Distance, MAX_IN_CLUSTER, nameProblem, type Span } from '../topolo
 import type { Cluster, ClusterKit, ClusterNode } from './cluster.ts'
 import { distanceBetween, distancesProblem } from './distances.ts'
 import { REGION_SETS } from './regionSets.ts'
-import { type Group, type Scanned, scanCluster } from './scan.ts'
+import { type Group, type ScanResult, scanCluster } from './scan.ts'
 import { extractSettings } from './vocabulary.ts'
 
 export interface ClusterReading {
@@ -107,7 +107,7 @@ function takeCopies(
 }
 
 function spreadRegions(
-  { regions, spread }: Scanned,
+  { regions, spread }: ScanResult,
   groups: Group[],
   whole: Span,
 ): Pick<Cluster, 'regions' | 'distances'> {
@@ -258,7 +258,7 @@ function numberNodes(
 }
 
 function fillDistances(
-  { distances, latency, regions: named }: Scanned,
+  { distances, latency, regions: named }: ScanResult,
   stock: readonly Distance[],
   regions: readonly string[],
   notices: Notice[],

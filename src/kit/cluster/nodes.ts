@@ -10,7 +10,7 @@ import { readWithSpans } from './text.ts'
 import { extractSettings, meaningOf } from './vocabulary.ts'
 
 /** An error message and the node that it concerns. `node` is omitted if it concerns the whole cluster. */
-export interface Objection {
+export interface ClusterProblem {
   readonly error: string
   readonly node?: ClusterNode
 }
@@ -24,7 +24,7 @@ export interface Builder {
   /** Kinds or node names to sort before all others, in this order. */
   readonly first?: readonly string[]
   /** Additional validation beyond the kit's limits. Returns null if the cluster is valid. */
-  readonly objection?: (nodes: readonly ClusterNode[]) => Objection | null
+  readonly objection?: (nodes: readonly ClusterNode[]) => ClusterProblem | null
   /**
    * Returns a node's initial disk and options. If omitted, nodes start with an empty disk. A node's process is always
    * named by its kind.
@@ -81,7 +81,7 @@ function firstWord(option: string): string {
   return option.split(' ')[0]!
 }
 
-function kindProblem(nodes: readonly ClusterNode[], { kinds }: ClusterKit): Objection | null {
+function kindProblem(nodes: readonly ClusterNode[], { kinds }: ClusterKit): ClusterProblem | null {
   for (const { name, title, prefix, least, most, options } of kinds) {
     const found = ofKind(nodes, name)
     const counted = (count: number) => `${count} ${title.toLowerCase()}${count === 1 ? '' : 's'}`
@@ -113,7 +113,7 @@ function optionProblem({ id, options }: ClusterNode, examples: readonly string[]
   return twice === undefined ? null : `${id} has the option “${twice}” twice`
 }
 
-function regionProblem({ nodes, distances }: Cluster): Objection | null {
+function regionProblem({ nodes, distances }: Cluster): ClusterProblem | null {
   const inUse = [...new Set(nodes.flatMap(({ region }) => region ?? []))]
   for (const node of nodes) {
     const { id, region } = node

@@ -24,7 +24,7 @@ export interface Group extends Span {
   readonly options: string[]
 }
 
-export interface Scanned {
+export interface ScanResult {
   readonly groups: Group[]
   readonly regions: string[]
   readonly distances: Distance[]
@@ -43,7 +43,7 @@ export const ROLE_PAIR = /\b(master|primary|leader)-(slave|replica|follower|stan
 const UNSUPPORTED = /^(?:witness|arbiter|learner|observer|non-?voter|non-?voting)/i
 
 class Scanner {
-  readonly result: Scanned = { groups: [], regions: [], distances: [], spread: null, latency: null }
+  readonly result: ScanResult = { groups: [], regions: [], distances: [], spread: null, latency: null }
   private readonly text: string
   private readonly kit: ClusterKit
   private at = 0
@@ -61,7 +61,7 @@ class Scanner {
     this.kit = kit
   }
 
-  scan(): Scanned {
+  scan(): ScanResult {
     while (this.at < this.text.length) {
       this.from = this.at
       if (this.skip() || this.scanDistance() || this.scanSpread() || this.scanRegion()) continue
@@ -363,6 +363,6 @@ class Scanner {
   }
 }
 
-export function scanCluster(text: string, kit: ClusterKit): Scanned {
+export function scanCluster(text: string, kit: ClusterKit): ScanResult {
   return new Scanner(text.replace(/[\t\r\u00a0]/g, ' ').replace(ROLE_PAIR, '$1+$2'), kit).scan()
 }

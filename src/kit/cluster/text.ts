@@ -3,7 +3,7 @@
 //
 // eu[n*3 + c1] -40ms- us[witness:server(at 80 35)]
 
-import { INSIDE_US } from '../../engine/distance.ts'
+import { INTRA_REGION_US } from '../../engine/distance.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
 import { type Grammar, tryParse } from '../topology/grammar.ts'
 import { isRegionName } from '../topology/regionText.ts'
@@ -46,7 +46,7 @@ export function readWithSpans(
   if (!extracted.ok) return readFreely()
   const { rest, phrases } = extracted.value
   const strict = readStrict(phrases.length === 0 ? line : rest.replace(/[\s,;]+$/, ''), kit, grammar)
-  if (strict.ok && !isLoose(strict.value.cluster, phrases, kit))
+  if (strict.ok && !looksFreeForm(strict.value.cluster, phrases, kit))
     return phrases.length === 0
       ? strict
       : { ok: true, value: { ...strict.value, cluster: { ...strict.value.cluster, settings: phrases } } }
@@ -61,7 +61,7 @@ export function readWithSpans(
  * True if text that parses as strict notation was probably meant as free form, such as a range, a primary without its
  * manager, or a role in parentheses.
  */
-function isLoose({ nodes }: Cluster, phrases: readonly string[], kit: ClusterKit): boolean {
+function looksFreeForm({ nodes }: Cluster, phrases: readonly string[], kit: ClusterKit): boolean {
   const isPrimary = ({ id }: ClusterNode) => kit.hasPrimary && meaningOf(id, kit)?.role === 'primary'
   const isLacking = kit.kinds.some(({ name, least }) => least > 0 && !nodes.some(({ kind }) => kind === name))
   const isPhrase = (option: string) =>
@@ -96,7 +96,7 @@ function readStrict(line: string, kit: ClusterKit, grammar: Grammar): TextReadin
   for (const [i, box] of boxes.entries()) {
     const node = readNode(box, mentions[i]!.options, kit, grammar)
     if (!node.ok) return node
-    for (const id of isCounted(box) ? numbered(box, taken) : [box.name]) {
+    for (const id of isCounted(box) ? generateNodeIds(box, taken) : [box.name]) {
       const problem = spans.has(id) || regions.includes(id) ? `The name ${id} is used twice` : nameProblem(id)
       if (problem !== null) return refusal(problem, box)
       if (nodes.length === MAX_IN_CLUSTER)
@@ -114,7 +114,7 @@ function readStrict(line: string, kit: ClusterKit, grammar: Grammar): TextReadin
 }
 
 /** Generates the ids of a counted group. `n*3` takes the first three unused ids among n1, n2 … */
-function numbered({ name, count }: Box, taken: Set<string>): readonly string[] {
+function generateNodeIds({ name, count }: Box, taken: Set<string>): readonly string[] {
   const ids: string[] = []
   for (let n = 1; ids.length < count; n++) if (!taken.has(name + n)) ids.push(name + n)
   for (const id of ids) taken.add(id)
@@ -213,7 +213,7 @@ export function clusterOfNodes(topology: readonly ScenarioNode[], kit: ClusterKi
     regions.slice(i + 1).map(
       (b): Distance => ({
         between: [a, b],
-        us: topology.find(({ region }) => region === a)?.distancesUs?.[b] ?? INSIDE_US,
+        us: topology.find(({ region }) => region === a)?.distancesUs?.[b] ?? INTRA_REGION_US,
       }),
     ),
   )

@@ -45,7 +45,7 @@ function patternOf(pattern: string): RegExp {
   return new RegExp(`(^|[\\s,;(])(${pattern.replace('#', '(\\d+)')})(?![\\w:*-])`, 'gi')
 }
 
-export interface Extracted {
+export interface ExtractedSettings {
   /** The text with the phrases replaced by spaces. */
   readonly rest: string
   readonly phrases: readonly string[]
@@ -53,7 +53,7 @@ export interface Extracted {
 }
 
 /** Finds phrases such as "W=2" or "semi-sync". */
-export function extractSettings(text: string, kit: ClusterKit): Extracted {
+export function extractSettings(text: string, kit: ClusterKit): ExtractedSettings {
   const phrases: string[] = []
   const settings: Record<string, Settings[string]> = {}
   let rest = text

@@ -7,7 +7,7 @@ import type { PictureView } from '../system/sim.ts'
 import { milliseconds } from '../system/words.ts'
 
 /** Describes why a node is not running, such as "has crashed" or "is paused"; null if it is running. */
-export function haltOf(view: PictureView, id: NodeId): string | null {
+export function haltText(view: PictureView, id: NodeId): string | null {
   const node = view.nodes.find((each) => each.id === id)
   if (node === undefined || (node.up && !node.paused)) return null
   if (node.up) return 'is paused'
@@ -27,11 +27,11 @@ export function isCut(view: Network, from: NodeId, to: NodeId): boolean {
 }
 
 /** True if the link is cut in either direction, so that a request and its reply cannot both get through. */
-export function isApart(view: Network, a: NodeId, b: NodeId): boolean {
+export function isDisconnected(view: Network, a: NodeId, b: NodeId): boolean {
   return isCut(view, a, b) || isCut(view, b, a)
 }
 
-export function isOnTheWay(
+export function isMessageInFlight(
   view: PictureView,
   from: NodeId,
   to: NodeId,
@@ -41,12 +41,12 @@ export function isOnTheWay(
 }
 
 /** Formats the time until a node's timer fires, such as "in 80 ms"; null if the timer is not running. */
-export function timerIn(view: PictureView, id: NodeId, name: string): string | null {
+export function timeUntilTimerText(view: PictureView, id: NodeId, name: string): string | null {
   const timer = view.nodes.find((node) => node.id === id)?.timers[name]
   return timer === undefined ? null : `in ${milliseconds(Math.max(0, timer.dueUs - view.nowUs))} ms`
 }
 
 /** Joins items as an English list: "n1, n2 and n3". */
-export function listed(ids: readonly string[]): string {
+export function joinWithAnd(ids: readonly string[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`
 }

@@ -3,7 +3,7 @@
 import type { Operation } from '../../engine/observer.ts'
 import type { Message } from '../../engine/process.ts'
 import type { PictureView, Sim } from '../system/sim.ts'
-import { haltOf, isApart, isOnTheWay, timerIn } from './obstacles.ts'
+import { haltText, isDisconnected, isMessageInFlight, timeUntilTimerText } from './obstacles.ts'
 import type { Fact, WhyNotQuestion } from './question.ts'
 import { noAnswerQuestions } from './question.ts'
 
@@ -20,29 +20,29 @@ function answerOf(
   const memory: { operation: number; n: number } | null =
     view.nodes.find((node) => node.id === client)?.memory ?? null
   if (memory === null || memory.operation !== id) {
-    const say = `${client} ${memory === null ? (haltOf(view, client) ?? 'is down') : 'has restarted'} and no longer waits`
+    const say = `${client} ${memory === null ? (haltText(view, client) ?? 'is down') : 'has restarted'} and no longer waits`
     return { say, facts: [{ holds: false, text: say }], rule: null }
   }
-  const { text, holds, rule } = finding(view, client, memory.n, serverProcess)
-  const again = timerIn(view, client, 'retry')
+  const { text, holds, rule } = diagnoseRequest(view, client, memory.n, serverProcess)
+  const again = timeUntilTimerText(view, client, 'retry')
   const retry = again === null ? [] : [{ holds: true, text: `It retries ${again}` }]
   return { say: text, facts: [{ holds, text }, ...retry], rule }
 }
 
 type Finding = Fact & { readonly rule: string | null }
-const going = (text: string, rule: string | null = null): Finding => ({ text, rule, holds: true })
-const stuck = (text: string): Finding => ({ text, rule: null, holds: false })
+const progressFinding = (text: string, rule: string | null = null): Finding => ({ text, rule, holds: true })
+const blockedFinding = (text: string): Finding => ({ text, rule: null, holds: false })
 
-function finding(view: PictureView, client: string, n: number, serverProcess: string): Finding {
+function diagnoseRequest(view: PictureView, client: string, n: number, serverProcess: string): Finding {
   const server = view.nodes.find(({ process }) => process === serverProcess)!
   const { id } = server
   const isIts = (message: Message) => 'n' in message && message.n === n
-  if (isOnTheWay(view, id, client, isIts)) return going(`The reply from ${id} is in flight`)
-  const halt = haltOf(view, id)
-  if (halt !== null) return stuck(`${id} ${halt}`)
-  if (isOnTheWay(view, client, id, isIts)) return going(`The request of ${client} is on the way to ${id}`)
-  if (isApart(view, client, id)) return stuck(`${client} is cut off from ${id}`)
+  if (isMessageInFlight(view, id, client, isIts)) return progressFinding(`The reply from ${id} is in flight`)
+  const halt = haltText(view, id)
+  if (halt !== null) return blockedFinding(`${id} ${halt}`)
+  if (isMessageInFlight(view, client, id, isIts)) return progressFinding(`The request of ${client} is on the way to ${id}`)
+  if (isDisconnected(view, client, id)) return blockedFinding(`${client} is cut off from ${id}`)
   if (server.unsyncedWrites > 0)
-    return going(`${id} answers when the write is on its disk`, 'write ahead, then answer')
-  return stuck('The request or the answer was lost on the way')
+    return progressFinding(`${id} answers when the write is on its disk`, 'write ahead, then answer')
+  return blockedFinding('The request or the answer was lost on the way')
 }

@@ -1,6 +1,6 @@
 // Back-of-the-envelope capacity estimation: from daily users to requests per second, storage and bandwidth.
 
-export interface Estimate {
+export interface EstimateInput {
   readonly usersADay: number
   /** Requests per user per day. */
   readonly requests: number
@@ -14,7 +14,7 @@ export interface Estimate {
   readonly years: number
 }
 
-export interface Estimated {
+export interface LoadEstimate {
   readonly perS: number
   readonly peakPerS: number
   readonly readsPerS: number
@@ -26,7 +26,7 @@ export interface Estimated {
 const SECONDS_A_DAY = 86_400
 const DAYS_A_YEAR = 365
 
-export function estimated({ usersADay, requests, bytes, writes, peak, years }: Estimate): Estimated {
+export function estimateLoad({ usersADay, requests, bytes, writes, peak, years }: EstimateInput): LoadEstimate {
   const aDay = usersADay * requests
   const perS = aDay / SECONDS_A_DAY
   const peakPerS = perS * peak
@@ -40,15 +40,15 @@ export function estimated({ usersADay, requests, bytes, writes, peak, years }: E
   }
 }
 
-const STEPS = ['', 'K', 'M', 'G', 'T', 'P', 'E'] as const
+const SI_PREFIXES = ['', 'K', 'M', 'G', 'T', 'P', 'E'] as const
 
 /** Formats a value with an SI prefix, such as "1.7 T". The caller appends the unit. */
-export function rounded(value: number): string {
+export function formatSiPrefix(value: number): string {
   let [amount, step] = [value, 0]
-  while (amount >= 999.5 && step < STEPS.length - 1) {
+  while (amount >= 999.5 && step < SI_PREFIXES.length - 1) {
     amount /= 1000
     step++
   }
   const digits = amount >= 99.5 || Number.isInteger(amount) ? 0 : amount >= 9.95 ? 1 : 2
-  return `${Number(amount.toFixed(digits))} ${STEPS[step]}`
+  return `${Number(amount.toFixed(digits))} ${SI_PREFIXES[step]}`
 }

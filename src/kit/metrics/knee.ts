@@ -62,7 +62,7 @@ export interface LoadPoint {
 }
 
 /** The hooks that a system provides for the capacity search. */
-export interface UnderLoad {
+export interface CapacityModel {
   /** Configured requests per second; 0 if there is no fixed rate. */
   readonly loadOf: (nodes: readonly ScenarioNode[]) => number
   /** The largest factor by which autoscaling can grow a component; 1 without autoscaling. */

@@ -1,7 +1,7 @@
 // The result of a capacity search as text, shared by the command line and the page.
 
 import { listNodes } from '../account/reach.ts'
-import { grouped } from '../util/result.ts'
+import { formatThousands } from '../util/result.ts'
 import { type ComponentLoad, type Knee, type LoadPoint, MAX_LOAD_PER_S } from './knee.ts'
 
 export const KNEE_COLUMNS = ['Load', 'Goodput', 'Errors', 'p99', 'Backlog', 'Tightest resource'] as const
@@ -128,5 +128,5 @@ function formatRate(perS: number): string {
 }
 
 function formatNumber(value: number): string {
-  return value >= 100 ? grouped(Math.round(value)) : String(Number(value.toPrecision(value < 10 ? 2 : 3)))
+  return value >= 100 ? formatThousands(Math.round(value)) : String(Number(value.toPrecision(value < 10 ? 2 : 3)))
 }

@@ -69,12 +69,12 @@ export function metricDifference(here: Metric, there: Metric | undefined): strin
 function amountText(amount: number, unit: Metric['unit']): string {
   if (unit === 'us') return `${milliseconds(amount)} ms`
   if (unit === 'rowUs') return `${milliseconds(amount)} row-ms`
-  if (unit === 'share') return `${rounded(amount * 100, 1)} %`
-  return rounded(amount, 2)
+  if (unit === 'share') return `${formatDecimal(amount * 100, 1)} %`
+  return formatDecimal(amount, 2)
 }
 
 /** Formats a number with thousands separators and at most `decimals` decimal places. */
-function rounded(value: number, decimals: number): string {
+function formatDecimal(value: number, decimals: number): string {
   const [whole = '0', rest] = String(Number(value.toFixed(decimals))).split('.')
   return whole.replace(/\B(?=(\d{3})+$)/g, ',') + (rest === undefined ? '' : `.${rest}`)
 }

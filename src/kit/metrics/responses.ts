@@ -6,14 +6,14 @@ import { errorFraction, groupByStatus, type IsAnswer } from '../outcome/requests
 import { count, duration, type Metric, share } from './metric.ts'
 
 /** The durations of a set of operations, grouped by outcome. Each list is in µs, in ascending order. */
-export interface Answers {
+export interface ResponseTimes {
   readonly tookUs: readonly number[]
   readonly waitingUs: readonly number[]
   /** Durations of the operations that failed. */
   readonly failedUs: readonly number[]
 }
 
-export function answersTo(operations: readonly Operation[], nowUs: number, isAnswer?: IsAnswer): Answers {
+export function responseTimesOf(operations: readonly Operation[], nowUs: number, isAnswer?: IsAnswer): ResponseTimes {
   const groups = groupByStatus(operations, isAnswer)
   const sortedWaitsUs = (group: readonly Operation[]) =>
     group.map(({ invokedUs, completedUs }) => (completedUs ?? nowUs) - invokedUs).sort((a, b) => a - b)
@@ -24,33 +24,33 @@ export function answersTo(operations: readonly Operation[], nowUs: number, isAns
   }
 }
 
-export function answered(title: string, { tookUs, waitingUs, failedUs }: Answers): Metric {
+export function answeredMetric(title: string, { tookUs, waitingUs, failedUs }: ResponseTimes): Metric {
   return count(title, tookUs.length, tookUs.length + waitingUs.length + failedUs.length)
 }
 
 /** The share of finished operations that failed. */
-export function errorRate({ tookUs, failedUs }: Answers): Metric {
+export function errorRate({ tookUs, failedUs }: ResponseTimes): Metric {
   return share('error rate', errorFraction(tookUs.length, failedUs.length))
 }
 
 /** The longest duration of any operation, whether answered, failed or still pending. */
-export function slowest(title: string, { tookUs, waitingUs, failedUs }: Answers): Metric {
+export function maxLatency(title: string, { tookUs, waitingUs, failedUs }: ResponseTimes): Metric {
   const overUs = Math.max(tookUs.at(-1) ?? -1, failedUs.at(-1) ?? -1)
   const openUs = waitingUs.at(-1) ?? -1
-  if (openUs > overUs) return soFar(title, openUs)
+  if (openUs > overUs) return pendingDuration(title, openUs)
   return duration(title, overUs < 0 ? null : overUs)
 }
 
-export function longestWait({ waitingUs }: Answers): Metric {
+export function longestWait({ waitingUs }: ResponseTimes): Metric {
   const us = waitingUs.at(-1)
-  return us === undefined ? { ...duration('waiting now', null), none: 'nobody' } : soFar('waiting now', us)
+  return us === undefined ? { ...duration('waiting now', null), none: 'nobody' } : pendingDuration('waiting now', us)
 }
 
 /**
  * The latency within which the share `at` of operations was answered (nearest rank). A pending operation counts only if
  * it has already waited longer than the candidate latency.
  */
-export function within(title: string, at: number, { tookUs, waitingUs, failedUs }: Answers): Metric {
+export function latencyPercentile(title: string, at: number, { tookUs, waitingUs, failedUs }: ResponseTimes): Metric {
   const over = tookUs.length + failedUs.length
   if (over + waitingUs.length === 0) return duration(title, null)
   let late = waitingUs.length
@@ -61,9 +61,9 @@ export function within(title: string, at: number, { tookUs, waitingUs, failedUs 
   const shortestUs = tookUs.at(-1) ?? failedUs[0] ?? -1
   const open = waitingUs.filter((us) => us > shortestUs)
   const openUs = open[Math.ceil(at * (over + open.length)) - tookUs.length - 1]
-  return openUs === undefined ? { ...duration(title, null), none: 'failed' } : soFar(title, openUs)
+  return openUs === undefined ? { ...duration(title, null), none: 'failed' } : pendingDuration(title, openUs)
 }
 
-function soFar(title: string, us: number): Metric {
+function pendingDuration(title: string, us: number): Metric {
   return { ...duration(title, us), isSoFar: true }
 }

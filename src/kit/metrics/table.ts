@@ -24,6 +24,6 @@ export interface Table {
   readonly rows: (effort: 'short' | 'full') => Iterable<TableRow>
 }
 
-export function isWithin({ measured, published, allowed }: TableRow): boolean {
+export function isWithinTolerance({ measured, published, allowed }: TableRow): boolean {
   return Math.abs(measured - published) <= allowed
 }

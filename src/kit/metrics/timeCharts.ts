@@ -54,7 +54,7 @@ export interface Levels<S extends SystemTypes = AnySystem> extends Pick<TimeChar
  * A recovery deadline: service must resume within `withinUs` after all faults are healed, or the guarantee `invariant`
  * is violated.
  */
-export interface Comeback {
+export interface RecoveryGoal {
   readonly invariant: string
   readonly withinUs: number
 }

@@ -2,7 +2,7 @@
 
 import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
-import { counted, grouped, milliseconds } from '../system/words.ts'
+import { pluralize, formatThousands, milliseconds } from '../system/words.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
@@ -80,19 +80,19 @@ function listHarms(
   })
   const stalled = incidentsAt(stalls.map(({ request }) => request))
   return [
-    toHarm('lostWrites', lostWrites, (n) => `${counted(n, 'acknowledged write')} lost`),
-    toHarm('duplicateWrites', duplicateWrites, (n) => `${counted(n, 'write')} applied more than once`),
-    toHarm('staleReads', staleReads, (n) => counted(n, 'stale read')),
-    toHarm('conflictingReads', conflictingReads, (n) => `${counted(n, 'read')} returned conflicting values`),
+    toHarm('lostWrites', lostWrites, (n) => `${pluralize(n, 'acknowledged write')} lost`),
+    toHarm('duplicateWrites', duplicateWrites, (n) => `${pluralize(n, 'write')} applied more than once`),
+    toHarm('staleReads', staleReads, (n) => pluralize(n, 'stale read')),
+    toHarm('conflictingReads', conflictingReads, (n) => `${pluralize(n, 'read')} returned conflicting values`),
     ...details.map(({ id, harm }) => toHarm(id, harm, () => harm!.text)),
-    toHarm('errors', explain(errors), (n) => `${grouped(n)} of ${counted(requests, 'request')} failed`),
-    toHarm('overdue', explain(overdue), (n) => `${counted(n, 'request')} unanswered past the client timeout`),
-    toHarm('slow', slow, (n) => `${counted(n, 'request')} delayed past the client timeout`),
+    toHarm('errors', explain(errors), (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} failed`),
+    toHarm('overdue', explain(overdue), (n) => `${pluralize(n, 'request')} unanswered past the client timeout`),
+    toHarm('slow', slow, (n) => `${pluralize(n, 'request')} delayed past the client timeout`),
     toHarm(
       'stalls',
       explain(stalled),
       (n) =>
-        `${counted(n, 'stall')} with no replies for ${n > 1 ? 'up to ' : ''}${milliseconds(longestUs(stalls))} ms`,
+        `${pluralize(n, 'stall')} with no replies for ${n > 1 ? 'up to ' : ''}${milliseconds(longestUs(stalls))} ms`,
     ),
   ].filter((harm) => harm !== null)
 }

@@ -1,7 +1,7 @@
 // Formats the outcome of a run as text. The page and the command line share these functions, so that they always agree.
 
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
-import { counted, grouped, milliseconds } from '../system/words.ts'
+import { pluralize, formatThousands, milliseconds } from '../system/words.ts'
 import type { MeasuredOutcome } from './measure.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 
@@ -15,10 +15,10 @@ export function describeHarm({ text, explanation }: Harm): string {
 /** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
 export function describeRequests({ requests, succeeded, failed, declined, pending }: RunOutcome): string {
   if (requests === 0) return 'No client requests'
-  if (succeeded === requests) return `${counted(requests, 'request')} succeeded`
+  if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`
   const others = Object.entries({ failed: failed - declined, declined, pending }).filter(([, n]) => n > 0)
-  const parts = [`${grouped(succeeded)} succeeded`, ...others.map(([label, n]) => `${grouped(n)} ${label}`)]
-  return `${counted(requests, 'request')}: ${parts.join(', ')}`
+  const parts = [`${formatThousands(succeeded)} succeeded`, ...others.map(([label, n]) => `${formatThousands(n)} ${label}`)]
+  return `${pluralize(requests, 'request')}: ${parts.join(', ')}`
 }
 
 /**

@@ -87,13 +87,13 @@ export function nodeValue(held: { readonly key: string; readonly text: string } 
 /** Describes a key's copies: "x differs: 7 at n1; 5 at n2 and n3, behind". */
 export function agreementText({ key, isApart, shows }: KeyPicture): string {
   const [only] = shows
-  if (only !== undefined && shows.length === 1) return `${key}: ${only.text} at ${listed(only.nodes)}`
+  if (only !== undefined && shows.length === 1) return `${key}: ${only.text} at ${joinNodeIds(only.nodes)}`
   const parts = shows.map(
-    ({ text, nodes, isBehind }) => `${text} at ${listed(nodes)}${isBehind ? ', behind' : ''}`,
+    ({ text, nodes, isBehind }) => `${text} at ${joinNodeIds(nodes)}${isBehind ? ', behind' : ''}`,
   )
   return `${key} ${isApart ? 'is in conflict' : 'differs'}: ${parts.join('; ')}`
 }
 
-function listed(nodes: readonly string[]): string {
+function joinNodeIds(nodes: readonly string[]): string {
   return nodes.length < 3 ? nodes.join(' and ') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`
 }

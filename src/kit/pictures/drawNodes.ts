@@ -8,7 +8,7 @@ import { milliseconds } from '../system/words.ts'
 import type { DrawnNode } from './picture.ts'
 
 /** Default fields for a node with no state to show. */
-export const PLAIN = {
+export const PLAIN_NODE = {
   hue: null,
   caption: '',
   detail: null,
@@ -16,13 +16,13 @@ export const PLAIN = {
 } as const
 
 /** The picture of a crashed client. Callers override the caption for a running client. */
-export const CLIENT: DrawnNode = { ...PLAIN, glyph: 'client', letter: 'c', caption: 'client, crashed' }
+export const CLIENT: DrawnNode = { ...PLAIN_NODE, glyph: 'client', letter: 'c', caption: 'client, crashed' }
 
 /**
  * Builds the caption of a waiting client, such as "x=7, waiting 12 ms, 2 more": the request, its wait so far, and the
  * number of requests queued behind it.
  */
-export function waiting(
+export function waitingCaption(
   what: string,
   operation: number,
   queued: number,
@@ -36,7 +36,7 @@ export function waiting(
  * Builds the caption of an idle client, such as "read x: 7, stale": its last finished operation, the reply, and what is
  * wrong with the reply, if anything.
  */
-export function told(
+export function lastResultCaption(
   finished: number | undefined,
   { history, truth }: PictureView,
   label: (operation: Operation) => string,
@@ -75,7 +75,7 @@ export function drawServers<S extends SystemTypes>(
   const nodes = view.nodes.map((node: NodeView): DrawnNode => {
     if (node.process === 'client') return drawClient(node.memory, view)
     const drawn = draw(node as Parameters<typeof draw>[0])
-    return { ...PLAIN, glyph: 'follower', hue: 1, ...drawn, ...(!node.up && { caption: 'crashed' }) }
+    return { ...PLAIN_NODE, glyph: 'follower', hue: 1, ...drawn, ...(!node.up && { caption: 'crashed' }) }
   })
   return { nodes, table: null, charts: [] }
 }
@@ -86,6 +86,6 @@ function drawClient(memory: RetryingMemory<unknown> | null, view: PictureView): 
   if (operation?.outcome !== 'pending') return { ...CLIENT, caption: 'client' }
   return {
     ...CLIENT,
-    caption: waiting(describeOperation(operation).label, operation.id, memory.queue.length, view),
+    caption: waitingCaption(describeOperation(operation).label, operation.id, memory.queue.length, view),
   }
 }

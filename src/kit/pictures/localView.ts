@@ -10,21 +10,21 @@ import type { Glyph, Hue, LanePicture, NodePicture, OperationPicture } from './p
 import type { TablePicture } from './tablePicture.ts'
 
 /** A message delivered to the node. `atUs` is the arrival time; the node does not know the send time. */
-export interface Heard {
+export interface ReceivedMessage {
   readonly from: NodeId
   readonly message: Message
   readonly atUs: number
 }
 
 /** A message that the node sent. The node does not know whether it arrived. */
-export interface Sent {
+export interface SentMessage {
   readonly to: NodeId
   readonly message: Message
   readonly atUs: number
 }
 
 /** A note that the node's process recorded. */
-export interface Noted {
+export interface LocalNote {
   readonly code: string
   readonly params: readonly Scalar[]
   readonly atUs: number
@@ -34,7 +34,7 @@ export interface Noted {
  * A node's own history. Messages and notes go back only to its last start, because a crash loses everything that is not
  * on disk.
  */
-export interface OwnPast<S extends SystemTypes = AnySystem> {
+export interface LocalHistory<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
   /** The node's current state. */
   readonly self: PictureView<S>['nodes'][number]
@@ -45,11 +45,11 @@ export interface OwnPast<S extends SystemTypes = AnySystem> {
   /** The time at which the node last started. */
   readonly startedUs: number
   /** The last message received from each of `nodes`; null where there has been none. */
-  readonly lastHeard: readonly (Heard | null)[]
+  readonly lastHeard: readonly (ReceivedMessage | null)[]
   /** The most recent received messages, sent messages and notes, each oldest first. */
-  readonly heard: readonly Heard[]
-  readonly sent: readonly Sent[]
-  readonly noted: readonly Noted[]
+  readonly heard: readonly ReceivedMessage[]
+  readonly sent: readonly SentMessage[]
+  readonly noted: readonly LocalNote[]
   /** For a client, its own operations. They are numbered from 0 and carry no trace rows. */
   readonly operations: readonly Operation[]
 }
@@ -68,13 +68,13 @@ export interface SenderClaim {
 }
 
 /** A system's hooks for drawing one node's local view. An omitted hook falls back to the generic drawing. */
-export interface Knowing<S extends SystemTypes = AnySystem> {
+export interface LocalViewRenderer<S extends SystemTypes = AnySystem> {
   /** Draws the node itself from its own state. Returns undefined for a node without a card. */
-  readonly self?: (past: OwnPast<S>) => KnownNode | undefined
+  readonly self?: (past: LocalHistory<S>) => KnownNode | undefined
   /** Infers the sender's state from a message. Returns null if the message reveals nothing about the sender's role. */
-  readonly claim?: (message: Message, from: NodeId, past: OwnPast<S>) => SenderClaim | null
+  readonly claim?: (message: Message, from: NodeId, past: LocalHistory<S>) => SenderClaim | null
   /** Draws the node's own data, and what it can infer about other nodes' data. */
-  readonly table?: (past: OwnPast<S>) => TablePicture | null
+  readonly table?: (past: LocalHistory<S>) => TablePicture | null
   /** Returns the client operations that the node has received requests for. */
-  readonly operations?: (past: OwnPast<S>) => readonly OperationPicture[]
+  readonly operations?: (past: LocalHistory<S>) => readonly OperationPicture[]
 }

@@ -289,7 +289,7 @@ export interface ChartPicture {
   }[]
 }
 
-export interface PromisePicture {
+export interface GuaranteePicture {
   readonly id: string
   /** Plain-language title: "One leader per term". */
   readonly title: string

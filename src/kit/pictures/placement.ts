@@ -4,7 +4,7 @@
 import type { PictureView } from '../system/sim.ts'
 import type { RingPicture } from './picture.ts'
 
-export interface PlacingAsk {
+export interface PlacementQuery {
   /** The id of one scheme. Schemes are queried one at a time, so that other requests are not blocked. */
   readonly scheme: string
   /** The number of nodes; null to use the run's current nodes. */
@@ -40,7 +40,7 @@ export interface PlacingPicture {
  * Answers a placement query. Returns null if nothing is placed yet, or if the query is about the latest change and the
  * run has none.
  */
-export type Placing = (view: PictureView, ask: PlacingAsk) => PlacingPicture | null
+export type PlacementSimulator = (view: PictureView, ask: PlacementQuery) => PlacingPicture | null
 
 /** Upper limits for a placement query. */
-export const MAX = { nodes: 200, tokens: 500, keys: 1_000_000 }
+export const MAX_PLACEMENT_QUERY = { nodes: 200, tokens: 500, keys: 1_000_000 }

@@ -10,9 +10,9 @@ import type { PictureView } from '../system/sim.ts'
  * Selects a request: a typical, the slowest or a refused one among those that ended recently, the most recently started
  * (`next`), or any request by its number.
  */
-export type WhichRequest = 'typical' | 'slowest' | 'refused' | 'next' | number
+export type RequestSelector = 'typical' | 'slowest' | 'refused' | 'next' | number
 
-export interface Stretch {
+export interface TimeInterval {
   readonly fromUs: number
   /** Null if the interval has not ended. */
   readonly untilUs: number | null
@@ -21,16 +21,16 @@ export interface Stretch {
 /** A request's visit to one node. */
 export interface RequestStop {
   readonly node: string
-  readonly way: Stretch
-  readonly waits: Stretch | null
-  readonly works: Stretch | null
+  readonly way: TimeInterval
+  readonly waits: TimeInterval | null
+  readonly works: TimeInterval | null
   /** The time at which the caller stopped waiting for this call; null if it has not given up. */
   readonly goneUs: number | null
   /** Why this node rejected the request, such as "the queue is full"; null if it did not. */
   readonly refusal: string | null
 }
 
-export interface RequestTry {
+export interface RequestAttempt {
   readonly number: number
   readonly sentUs: number
   /** The nodes that this attempt visited, in order of arrival. */
@@ -45,7 +45,7 @@ export interface RequestPicture {
   readonly endedUs: number | null
   /** Why the request failed, such as "there was no answer in time"; null if it succeeded or is pending. */
   readonly failure: string | null
-  readonly tries: readonly RequestTry[]
+  readonly tries: readonly RequestAttempt[]
 }
 
 /** One share of the total time that users waited. */
@@ -63,7 +63,7 @@ export interface RequestReport {
 }
 
 /** The run up to the playhead, as input for request queries. */
-export interface RequestLook<S extends SystemTypes = AnySystem> {
+export interface RequestQueryContext<S extends SystemTypes = AnySystem> {
   /** The trace may extend past `row`. Those later rows must not be read. */
   readonly trace: Trace
   readonly row: number
@@ -71,7 +71,7 @@ export interface RequestLook<S extends SystemTypes = AnySystem> {
 }
 
 export interface Requests<S extends SystemTypes = AnySystem> {
-  readonly report: (look: RequestLook<S>, which: WhichRequest) => RequestReport
+  readonly report: (look: RequestQueryContext<S>, which: RequestSelector) => RequestReport
   /** Explains the latency of the slowest request; null if no request was slow. */
-  readonly whySlow: (look: RequestLook<S>) => WhyNotQuestion | null
+  readonly whySlow: (look: RequestQueryContext<S>) => WhyNotQuestion | null
 }

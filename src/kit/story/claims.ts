@@ -4,7 +4,7 @@ import type { Scalar } from '../../engine/json.ts'
 import type { NodeView, Operation } from '../../engine/observer.ts'
 import type { AnySystem, GuaranteeId, SystemTypes } from '../../engine/systemTypes.ts'
 import { asProcess } from '../system/nodes.ts'
-import type { Claim, Row, Story, StoryNote, ToldMoment } from './scenario.ts'
+import type { Claim, Row, Story, StoryNote, NarratedMoment } from './scenario.ts'
 
 /**
  * Returns the node with this id from a story or view. Throws if it is missing, or if `process` is given and the node
@@ -39,7 +39,7 @@ export function by(node: string): (note: StoryNote) => boolean {
   return (note) => note.node === node
 }
 
-export const promisesHold: Claim = {
+export const guaranteesHold: Claim = {
   text: 'Every guarantee holds',
   holds: (story) => story.violations.length === 0,
 }
@@ -55,7 +55,7 @@ export function breaks<S extends SystemTypes = AnySystem>(
 }
 
 /** Adds computed values to a moment, so that a step's caption can refer to them. */
-export function withFields<Moment extends ToldMoment, Added extends Readonly<Record<string, Scalar>>>(
+export function withFields<Moment extends NarratedMoment, Added extends Readonly<Record<string, Scalar>>>(
   moment: Moment,
   added: Added,
 ): Moment & { readonly fields: Added } {

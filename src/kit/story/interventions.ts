@@ -9,7 +9,7 @@ import type { ScenarioNode } from './scenario.ts'
  * Settings for a nearly constant message latency of 10 ms, so that interventions can be timed between messages on any
  * seed.
  */
-export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
+export const STEADY_LATENCY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
 /** Part of a topology: n1, n2, n3 for the prefix "n". */
 export function numberedNodes(prefix: string, count: number, process: string): ScenarioNode[] {

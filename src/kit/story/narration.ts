@@ -2,7 +2,7 @@
 // The page, the run comparison and the command line all use it, so that they agree.
 
 import { fill } from '../system/words.ts'
-import type { Prediction, Row, Scenario, StepFigure, Story, ToldMoment } from './scenario.ts'
+import type { Prediction, Row, Scenario, StepFigure, Story, NarratedMoment } from './scenario.ts'
 
 export interface Sentence {
   readonly row: Row
@@ -11,7 +11,7 @@ export interface Sentence {
 }
 
 /** A prediction question with its text filled in for this run, and the correct answer. */
-export interface AskedPrediction {
+export interface ResolvedPrediction {
   readonly row: Row
   readonly question: string
   readonly options: readonly string[]
@@ -27,31 +27,31 @@ export function sentencesOf(scenario: Scenario, story: Story): Sentence[] {
       const moment = momentOf(at(story))
       if (moment === null) return []
       const node = scenario.topology.find(({ id }) => id === moment.node)?.label ?? moment.node ?? ''
-      return [{ row: moment.row, text: filled(say, { ...moment, node }), ...(show && { show }) }]
+      return [{ row: moment.row, text: fillCaption(say, { ...moment, node }), ...(show && { show }) }]
     })
     .sort((a, b) => a.row - b.row)
 }
 
-export function predictionOf(predict: Prediction | undefined, story: Story): AskedPrediction | null {
+export function predictionOf(predict: Prediction | undefined, story: Story): ResolvedPrediction | null {
   const moment = momentOf(predict?.at(story) ?? null)
   if (predict === undefined || moment === null) return null
   const answer = predict.answer(story)
   if (answer === null) return null
   return {
     row: moment.row,
-    question: filled(predict.question, moment),
-    options: predict.options.map(({ text }) => filled(text, moment)),
+    question: fillCaption(predict.question, moment),
+    options: predict.options.map(({ text }) => fillCaption(text, moment)),
     feedback: predict.options.map(({ feedback }) =>
-      filled(typeof feedback === 'string' ? feedback : feedback(story), moment),
+      fillCaption(typeof feedback === 'string' ? feedback : feedback(story), moment),
     ),
     answer,
   }
 }
 
-export function momentOf(at: ToldMoment | Row | null): ToldMoment | null {
+export function momentOf(at: NarratedMoment | Row | null): NarratedMoment | null {
   return typeof at === 'number' ? { row: at } : at
 }
 
-export function filled(template: string, { node = '', params = [], fields }: ToldMoment): string {
+export function fillCaption(template: string, { node = '', params = [], fields }: NarratedMoment): string {
   return fill(template, params, node, {}, fields)
 }

@@ -4,14 +4,14 @@
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
 import { MS } from '../util/time.ts'
-import type { Change, Row, Story, ToldMoment } from './scenario.ts'
+import type { Change, Row, Story, NarratedMoment } from './scenario.ts'
 
 /** One condition of a goal. Most goals have only one. */
 export interface GoalPart<S extends SystemTypes = AnySystem> {
   /** Text shown until the condition is met: "No acknowledged write is lost yet." */
   readonly missing: string
   /** Returns the moment at which the condition is met, or null if the run never meets it. */
-  readonly at: (story: Story<S>) => ToldMoment | Row | null
+  readonly at: (story: Story<S>) => NarratedMoment | Row | null
   /**
    * Text shown once the condition is met. Placeholders such as `{node}` and `{0}` are filled from the moment, as in a
    * story's captions.
@@ -55,7 +55,7 @@ export interface Practice<S extends SystemTypes = AnySystem> {
 }
 
 /** A goal that is met when the run violates the given guarantee. It uses the guarantee's violation text. */
-export function broken<G extends InvariantSpec<never>>(
+export function violationGoal<G extends InvariantSpec<never>>(
   promises: readonly G[],
   id: G['id'],
   missing: string,
@@ -70,7 +70,7 @@ export function broken<G extends InvariantSpec<never>>(
 }
 
 /** A goal about a whole period: it is met at time `ms` if the run has lasted that long and `holds` is true. */
-export function until<S extends SystemTypes = AnySystem>(
+export function holdsUntilGoal<S extends SystemTypes = AnySystem>(
   ms: number,
   missing: string,
   say: string,

@@ -106,7 +106,7 @@ export interface Story<S extends SystemTypes = AnySystem> {
  * The moment that a caption describes. `node` and `fields` fill the caption's placeholders. Any `StoryNote` can serve
  * as one.
  */
-export interface ToldMoment {
+export interface NarratedMoment {
   readonly row: Row
   readonly node?: string
   readonly fields?: Fields
@@ -123,7 +123,7 @@ export interface Beat<S extends SystemTypes = AnySystem> {
    * Locates the step by what happens in the run, not by a fixed time. Returns null if the step does not apply to this
    * run, or not yet; it is then omitted.
    */
-  readonly at: (story: Story<S>) => ToldMoment | Row | null
+  readonly at: (story: Story<S>) => NarratedMoment | Row | null
   /**
    * The caption template. Placeholders such as `{node}`, `{token}` and `{ttlUs:ms}` are filled from the moment, as in a
    * system's note templates.
@@ -147,7 +147,7 @@ export interface Prediction<S extends SystemTypes = AnySystem> {
    * The question appears when the playhead reaches this moment. Later events are hidden until it is answered or
    * skipped.
    */
-  readonly at: (story: Story<S>) => ToldMoment | Row | null
+  readonly at: (story: Story<S>) => NarratedMoment | Row | null
   readonly question: string
   readonly options: readonly PredictionOption<S>[]
   /**

@@ -18,7 +18,7 @@ export function storyOf(
   world: World,
   trace: Trace,
   endUs: number,
-  worldAt: (row: Row) => World = replaying(world.spec),
+  worldAt: (row: Row) => World = createReplayer(world.spec),
   rows = trace.rows,
 ): Story {
   const { fieldNames } = world.spec
@@ -36,7 +36,7 @@ export function storyOf(
     const notes = (index().notes.get(code) ?? []).map(noteAt)
     return where === undefined ? notes : notes.filter(where)
   }
-  const leftOut = rulesLeftOut(world)
+  const leftOut = disabledRulesOf(world)
   let all: readonly StoryNote[] | null = null
   return {
     nodes: world.nodes,
@@ -76,7 +76,7 @@ export function storyOf(
 }
 
 /** Returns a `worldAt` function for callers without checkpoints. It replays the run up to the requested row. */
-function replaying(spec: WorldSpec): (row: Row) => World {
+function createReplayer(spec: WorldSpec): (row: Row) => World {
   let world: World | null = null
   return (row) => {
     if (world === null || world.rows > row + 1) world = createWorld(spec)
@@ -86,7 +86,7 @@ function replaying(spec: WorldSpec): (row: Row) => World {
 }
 
 /** Returns the rules that were disabled at the start or at any point during the run. */
-function rulesLeftOut({ spec, interventions, nextIntervention }: World): ReadonlySet<string> {
+function disabledRulesOf({ spec, interventions, nextIntervention }: World): ReadonlySet<string> {
   const onTheWay = interventions
     .slice(0, nextIntervention)
     .flatMap(({ do: command }) => (command.kind === 'rule' && command.broken ? [command.rule] : []))

@@ -89,16 +89,16 @@ const COMMON = {
   },
 } as const
 
-interface Differing {
+interface SettingOverrides {
   readonly default?: number
   readonly min?: number
   readonly help?: string
 }
 
 /** Returns a shared setting with this system's overrides applied. */
-export function common<Key extends keyof typeof COMMON>(
+export function commonSetting<Key extends keyof typeof COMMON>(
   key: Key,
-  differing: Differing = {},
+  differing: SettingOverrides = {},
 ): NumberSpec<Key> {
   const spec: (typeof COMMON)[keyof typeof COMMON] = COMMON[key]
   return { key, ...spec, ...differing }
@@ -108,7 +108,7 @@ export function common<Key extends keyof typeof COMMON>(
  * A network whose latency is uniform between the minimum and maximum settings. Loss and duplication are 0 if the system
  * has no such settings.
  */
-export function evenNetwork(settings: Settings): {
+export function uniformNetwork(settings: Settings): {
   readonly latency: Distribution
   readonly loss: number
   readonly duplicate: number
@@ -122,7 +122,7 @@ export function evenNetwork(settings: Settings): {
 }
 
 /** A disk that takes the same time for every sync. */
-export function steadyDisk(settings: Settings): { readonly sync: Distribution } {
+export function constantLatencyDisk(settings: Settings): { readonly sync: Distribution } {
   return { sync: { kind: 'constant', us: numbersOf(settings).diskSyncUs! } }
 }
 
@@ -134,7 +134,7 @@ function numbersOf(settings: Settings): Readonly<Record<string, number>> {
  * Returns the settings with `latencyMaxUs` raised to include the distance between the two farthest nodes. Use it to
  * compute time bounds.
  */
-export function atFarthest<Values extends Settings>({
+export function withMaxLatency<Values extends Settings>({
   settings,
   farthestUs = 0,
 }: {

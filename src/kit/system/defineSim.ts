@@ -5,7 +5,7 @@ import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import { withWorkloadOrder } from '../client/workload.ts'
 import { describeOperation } from '../pictures/drawNodes.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
-import { evenNetwork, steadyDisk } from './commonSettings.ts'
+import { uniformNetwork, constantLatencyDisk } from './commonSettings.ts'
 import type {
   SimChaos,
   SimChecks,
@@ -22,8 +22,8 @@ import type { Sim } from './sim.ts'
 const DEFAULTS = {
   traffic: { workloadEveryUs: 60_000 },
   swarm: {},
-  network: evenNetwork,
-  disk: steadyDisk,
+  network: uniformNetwork,
+  disk: constantLatencyDisk,
   chaosOrders: [],
   actions: [],
   landmarks: {},
@@ -33,8 +33,8 @@ const DEFAULTS = {
   waits: [],
   operation: describeOperation,
   lane: () => null,
-  truth: truthNoted,
-  wrong: wrongIn,
+  truth: parseTruthNote,
+  wrong: wrongAnswersOf,
 } satisfies Partial<Sim>
 
 type WithDefaults<Group> = Omit<Group, keyof typeof DEFAULTS> & Partial<Group>
@@ -74,12 +74,12 @@ export function soleLeader(process: string): Sim['leader'] {
 }
 
 /** Default for `truth`: reads the observer's `truth` note, which holds a key and its current value. */
-function truthNoted(code: string, [key, value]: readonly Scalar[]): ReturnType<Sim['truth']> {
+function parseTruthNote(code: string, [key, value]: readonly Scalar[]): ReturnType<Sim['truth']> {
   return code === 'truth' ? { key: String(key), text: `${key}=${value}` } : null
 }
 
 /** Default for `wrong`: reads the observer's `wrong` list, if it has one, and indexes it by operation id. */
-function wrongIn(
+function wrongAnswersOf(
   truth: {
     readonly wrong?: readonly ({ readonly operation: number; readonly incident?: unknown } & WrongAnswer)[]
   } | null,

@@ -23,15 +23,15 @@ import type { Grader } from '../challenge/grader.ts'
 import type { FaultPlan } from '../chaos/faultPlan.ts'
 import type { RandomDesigns } from '../chaos/randomDesigns.ts'
 import type { ClusterKit } from '../cluster/cluster.ts'
-import type { UnderLoad } from '../metrics/knee.ts'
+import type { CapacityModel } from '../metrics/knee.ts'
 import type { Metric } from '../metrics/metric.ts'
-import type { Comeback, Levels, RequestGauges, Samples, TimeChart } from '../metrics/timeCharts.ts'
+import type { RecoveryGoal, Levels, RequestGauges, Samples, TimeChart } from '../metrics/timeCharts.ts'
 import type { Findings, OutcomeView } from '../outcome/findings.ts'
 import type { IsAnswer } from '../outcome/requests.ts'
 import type { ClockLabel } from '../pictures/clockPicture.ts'
 import type { DatabasePicture } from '../pictures/databasePicture.ts'
 import type { FlowPicture } from '../pictures/flowPicture.ts'
-import type { Knowing } from '../pictures/localView.ts'
+import type { LocalViewRenderer } from '../pictures/localView.ts'
 import type { Legend } from '../pictures/nodeParts.ts'
 import type {
   ChartPicture,
@@ -43,7 +43,7 @@ import type {
   RingPicture,
   WrongAnswer,
 } from '../pictures/picture.ts'
-import type { Placing } from '../pictures/placement.ts'
+import type { PlacementSimulator } from '../pictures/placement.ts'
 import type { Requests } from '../pictures/requestPicture.ts'
 import type { TablePicture } from '../pictures/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../pictures/transactionsPicture.ts'
@@ -57,8 +57,8 @@ import type {
   ActionSpec,
   Electorate,
   InvariantSpec,
-  Judged,
-  KeptNote,
+  HistoryCheckOptions,
+  RetainedNote,
   NodeAction,
   NodeActionsView,
   PictureView,
@@ -124,11 +124,11 @@ export interface SimChecks<S extends SystemTypes = AnySystem> {
   readonly invariants: readonly InvariantSpec<SettingsOf<S>>[]
   readonly observer: Observer<S['truth'], S>
   /** The deadline for service to recover after all faults are healed. If omitted, there is no deadline. */
-  readonly comeback?: (settings: SettingsOf<S>) => Comeback
+  readonly comeback?: (settings: SettingsOf<S>) => RecoveryGoal
   /** What clients experienced beyond the history: lost writes, stale reads and the system's own figures. */
   outcome?(view: OutcomeView<S['truth'], S>): Findings
   /** Context that the history checkers need besides the client operations. */
-  readonly judged?: Judged
+  readonly judged?: HistoryCheckOptions
   /**
    * Tests whether a finished operation counts as answered, for systems in which a refusal is a valid reply. Default:
    * its outcome is "ok".
@@ -263,9 +263,9 @@ export interface SimView<S extends SystemTypes = AnySystem> {
    * Draws a node's local view from that node's history alone. If omitted, a generic view is derived from its messages.
    * Loaded on demand.
    */
-  readonly knowing?: () => Promise<Knowing>
+  readonly knowing?: () => Promise<LocalViewRenderer>
   /** Answers what-if placement queries. Loaded on demand. */
-  readonly placing?: () => Promise<Placing>
+  readonly placing?: () => Promise<PlacementSimulator>
 }
 
 /** How events are described and explained. */
@@ -313,7 +313,7 @@ export type DecisionBasis =
 /** What is measured and charted. */
 export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   /** Hooks for the capacity search, for systems under load. */
-  readonly underLoad?: UnderLoad
+  readonly underLoad?: CapacityModel
   /**
    * Classifies each simulated future by its final moments, for systems where the leader is not the result of interest.
    */
@@ -357,5 +357,5 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
    */
   readonly levels?: Levels
   /** Returns system-specific metrics, in addition to those that every system has. */
-  readonly metrics?: (view: PictureView<S>, notes?: readonly KeptNote[]) => readonly Metric[]
+  readonly metrics?: (view: PictureView<S>, notes?: readonly RetainedNote[]) => readonly Metric[]
 }

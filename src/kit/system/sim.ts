@@ -114,7 +114,7 @@ export type NodeActionsView<S extends SystemTypes = AnySystem> = Pick<
 }
 
 /** A note whose code is among a system's `keptNotes`. */
-export interface KeptNote {
+export interface RetainedNote {
   readonly row: number
   readonly atUs: number
   readonly node: NodeId
@@ -129,7 +129,7 @@ export interface Electorate {
    * Returns the groups that each require a majority from this note on. An empty list means that the server is not a
    * member. Returns null if the note changes nothing.
    */
-  readonly after: (note: KeptNote) => readonly (readonly NodeId[])[] | null
+  readonly after: (note: RetainedNote) => readonly (readonly NodeId[])[] | null
 }
 
 /** The state from which a picture is built. */
@@ -179,17 +179,17 @@ export interface Sim<S extends SystemTypes = AnySystem>
     SimNarration<S>,
     SimMeasurement<S> {}
 
-export interface Judged {
+export interface HistoryCheckOptions {
   /** The initial value of a key that `before` does not list. Default: no value. */
   readonly initial?: Json
   /** Derives the initial state from the disks that a run starts with. If omitted, every key starts at `initial`. */
-  readonly before?: (disks: readonly Json[]) => Before
+  readonly before?: (disks: readonly Json[]) => InitialState
   /** Selects the operations to check. Default: all. */
   readonly meant?: (history: readonly Operation[]) => readonly Operation[]
 }
 
 /** The state left by operations that took place before the run began. */
-export interface Before {
+export interface InitialState {
   /** The initial value of each key. */
   readonly held: Readonly<Record<string, Json>>
   /** Operations with an unknown outcome. Each may still take effect, or may never do so. */

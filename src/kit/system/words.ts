@@ -38,31 +38,31 @@ export function fill(
   return chosen.replace(/\{(\w+)(?::(\w+))?\}/g, (whole, name: string, format?: string) => {
     const value = name === 'node' ? node : lookUp(name)
     if (value === undefined) return whole
-    return format === undefined ? String(value) : formatted(value, format, node, params, reasons)
+    return format === undefined ? String(value) : formatParam(value, format, node, params, reasons)
   })
 }
 
-function formatted(
+function formatParam(
   value: Scalar,
   format: string,
   node: string,
   params: readonly Scalar[],
   reasons: Words['reasons'],
 ): string {
-  if (format === 'number') return grouped(String(value))
+  if (format === 'number') return formatThousands(String(value))
   if (format === 'ms') return `${milliseconds(Number(value))} ms`
   if (format === 'reason') {
     const reason = reasons[String(value)]
     return reason === undefined ? String(value) : fill(reason, params, node, {})
   }
-  const things = COUNTED[format]
+  const things = PLURAL_FORMS[format]
   if (things !== undefined) return `${value} ${things[Number(value) === 1 ? 0 : 1]}`
   if (format === 'times') return Number(value) === 1 ? 'once' : `${value} times`
   return String(value)
 }
 
 /** The singular and plural noun for each count format, such as `{0:entries}`. */
-const COUNTED: Readonly<Record<string, readonly [one: string, several: string]>> = {
+const PLURAL_FORMS: Readonly<Record<string, readonly [one: string, several: string]>> = {
   charges: ['charge', 'charges'],
   entries: ['entry', 'entries'],
   events: ['event', 'events'],
@@ -80,8 +80,8 @@ const COUNTED: Readonly<Record<string, readonly [one: string, several: string]>>
 }
 
 /** Formats a count with its noun: "1 record", "3 records". */
-export function counted(n: number, thing: string): string {
-  return `${grouped(n)} ${thing}${n === 1 ? '' : 's'}`
+export function pluralize(n: number, thing: string): string {
+  return `${formatThousands(n)} ${thing}${n === 1 ? '' : 's'}`
 }
 
 /** Converts a share from 0 to 1 to a whole percentage. */
@@ -90,7 +90,7 @@ export function percent(share: number): number {
 }
 
 /** Adds thousands separators to an integer: "12,345". */
-export function grouped(digits: string | number): string {
+export function formatThousands(digits: string | number): string {
   return String(digits).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
@@ -103,6 +103,6 @@ export function milliseconds(us: number): string {
   const digits = ms >= 10 || ms === 0 ? 0 : ms >= 1 ? 1 : 2
   const [whole = '0', rest] = Math.abs(ms).toFixed(digits).split('.')
   return (
-    (us < 0 ? '\u2212' : '') + grouped(whole) + (rest === undefined || /^0+$/.test(rest) ? '' : `.${rest}`)
+    (us < 0 ? '\u2212' : '') + formatThousands(whole) + (rest === undefined || /^0+$/.test(rest) ? '' : `.${rest}`)
   )
 }

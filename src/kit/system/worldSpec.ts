@@ -5,7 +5,7 @@ import type { Intervention } from '../../engine/intervention.ts'
 import type { Settings } from '../../engine/process.ts'
 import type { WorldSpec } from '../../engine/world.ts'
 import type { Scenario } from '../story/scenario.ts'
-import { grouped, quoted, type Result } from '../util/result.ts'
+import { formatThousands, quoted, type Result } from '../util/result.ts'
 import type { RuleSwitch, SettingSpec, Sim } from './sim.ts'
 
 export type SettingValue = number | boolean | string
@@ -38,7 +38,7 @@ export function settingProblem(spec: SettingSpec, value: unknown): string | null
     case 'time':
     case 'count':
     case 'share': {
-      const range = `between ${grouped(spec.min)} and ${grouped(spec.max)}`
+      const range = `between ${formatThousands(spec.min)} and ${formatThousands(spec.max)}`
       const isNumber = typeof value === 'number' && value >= spec.min && value <= spec.max
       if (!isNumber) return `${is}: it must be ${range}`
       if (spec.type !== 'share' && !Number.isInteger(value))

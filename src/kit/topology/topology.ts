@@ -8,7 +8,7 @@
 
 import type { Settings } from '../../engine/process.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
-import { grouped, quoted } from '../util/result.ts'
+import { formatThousands, quoted } from '../util/result.ts'
 import type { Notice } from './grammar.ts'
 
 /** A range of character offsets in the source text. */
@@ -85,15 +85,15 @@ export const MAX_NODES = 200
 export const MAX_IN_CLUSTER = 30
 /** The maximum length of the design text in a link or run file. */
 export const MAX_LINE_LENGTH = 10_000
-export const LONGEST_NAME = 30
+export const MAX_NAME_LENGTH = 30
 
 export function nameProblem(name: string): string | null {
-  if (name.length > LONGEST_NAME) return `“${quoted(name)}” is longer than ${LONGEST_NAME} characters`
+  if (name.length > MAX_NAME_LENGTH) return `“${quoted(name)}” is longer than ${MAX_NAME_LENGTH} characters`
   // Protocols use node names as keys of plain objects, so a name must not clash with a key of `Object.prototype`.
   return name in Object.prototype ? `“${name}” is reserved: choose another name` : null
 }
 
-class Unreadable extends Error {
+class TopologyError extends Error {
   readonly span: Span
   constructor(message: string, span: Span) {
     super(message)
@@ -105,18 +105,18 @@ class Unreadable extends Error {
  * In 'boxes' mode, components call each other and can be mentioned repeatedly. In 'nodes' mode there are no calls, each
  * mention is a separate component, and the text may be empty.
  */
-type Parts = 'boxes' | 'nodes'
+type ReadMode = 'boxes' | 'nodes'
 
-export function readTopology(text: string, parts: Parts = 'boxes'): TopologyReading {
+export function readTopology(text: string, parts: ReadMode = 'boxes'): TopologyReading {
   if (text.length > MAX_LINE_LENGTH)
     return refusal(
-      `The line has ${grouped(text.length)} characters; the limit is ${grouped(MAX_LINE_LENGTH)}`,
+      `The line has ${formatThousands(text.length)} characters; the limit is ${formatThousands(MAX_LINE_LENGTH)}`,
       { from: MAX_LINE_LENGTH, to: text.length },
     )
   try {
     return { ok: true, value: new Reader(text, parts).topology() }
   } catch (problem) {
-    if (!(problem instanceof Unreadable)) throw problem
+    if (!(problem instanceof TopologyError)) throw problem
     return { ok: false, error: problem.message, ...problem.span }
   }
 }
@@ -137,7 +137,7 @@ const UNITS: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1_000, s: 1
 
 class Reader {
   private readonly text: string
-  private readonly parts: Parts
+  private readonly parts: ReadMode
   private token: Token
   private readonly boxes = new Map<string, Box>()
   private readonly mentions: Mention[] = []
@@ -147,7 +147,7 @@ class Reader {
   private readonly steps = new Map<string, number>()
   private at = 0
 
-  constructor(text: string, parts: Parts) {
+  constructor(text: string, parts: ReadMode) {
     this.parts = parts
     this.text = text
     this.token = this.next()
@@ -371,6 +371,6 @@ class Reader {
   }
 
   private failAt(sentence: string, { from, to }: Span): never {
-    throw new Unreadable(sentence, { from, to })
+    throw new TopologyError(sentence, { from, to })
   }
 }

@@ -6,7 +6,7 @@ export type Result<T> =
   | { readonly ok: false; readonly error: string }
 
 /** Summarizes several problems in one sentence: the first in full, and a count of the rest. */
-export function oneSentence(problems: readonly string[]): string {
+export function summarizeProblems(problems: readonly string[]): string {
   const [first = '', ...others] = problems
   return others.length === 0 ? first : `${first}; and ${others.length} more`
 }
@@ -21,7 +21,7 @@ export function quoted(value: unknown): string {
 }
 
 /** Adds thousands separators: 10000000 becomes "10,000,000". */
-export function grouped(value: number): string {
+export function formatThousands(value: number): string {
   const [whole = '', rest] = String(value).split('.')
   const commas = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   return rest === undefined ? commas : `${commas}.${rest}`

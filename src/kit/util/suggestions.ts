@@ -1,20 +1,20 @@
 // "Did you mean" suggestions: finds the names that are spelled most like the typed one.
 
 /** Only this many characters of the input are compared. No name is longer. */
-const LONGEST = 60
+const MAX_COMPARED_LENGTH = 60
 
 /** Returns up to `most` names, closest first by edit distance. Ties keep their original order. */
 export function nearest(typed: string, names: readonly string[], most: number): readonly string[] {
-  const wanted = typed.slice(0, LONGEST)
+  const wanted = typed.slice(0, MAX_COMPARED_LENGTH)
   return names
-    .map((name, place) => ({ name, place, distance: editsBetween(wanted, name) }))
+    .map((name, place) => ({ name, place, distance: editDistance(wanted, name) }))
     .sort((a, b) => a.distance - b.distance || a.place - b.place)
     .slice(0, most)
     .map(({ name }) => name)
 }
 
 /** Returns the Levenshtein distance: the number of insertions, deletions and substitutions that turn `a` into `b`. */
-export function editsBetween(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let row = 1; row <= a.length; row++) {
     const here = [row]

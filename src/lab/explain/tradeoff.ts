@@ -7,7 +7,7 @@ import { outcomeMetrics, SUCCEEDED_TITLE } from '../../kit/outcome/text.ts'
 import type { Story } from '../../kit/story/scenario.ts'
 import { storyOf } from '../../kit/story/story.ts'
 import type { Tradeoff, TradeoffRow, TradeoffSide } from '../../kit/story/tradeoff.ts'
-import { putContrast, withoutContrast } from '../run/document/contrast.ts'
+import { applyContrast, withoutContrast } from '../run/document/contrast.ts'
 import type { Frame } from '../run/frame.ts'
 import { Recording } from '../run/recording/recording.ts'
 import { isStock } from '../run/timeline/difference.ts'
@@ -48,7 +48,7 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
     sides: [{ name: 'Original' }, { name: 'Variant' }],
   }
   const base = withoutContrast(document, place.scenario)
-  const variant = produce(base, (draft) => putContrast(draft, contrast.change))
+  const variant = produce(base, (draft) => applyContrast(draft, contrast.change))
   // The author's conclusion is only known to be true of the unchanged lesson.
   const title = isStock(place, base)
     ? tradeoff.title

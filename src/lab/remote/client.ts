@@ -3,13 +3,13 @@
 // commands are discarded and pending queries wait for the next host.
 
 import type { RunInfo } from '../run/frame.ts'
-import { keptOf } from '../session/kept.ts'
+import { toStoredSession } from '../session/kept.ts'
 import type { LabState } from '../session/state.ts'
 import type { Search } from '../session/until/search.ts'
 import type { Wire } from '../tools/wire.ts'
 import { emptyState } from './emptyState.ts'
 import { forward, MOVES, QUERIES, UPDATES } from './forwarded.ts'
-import type { Answer, Call, Told, Verb, Verbs } from './host.ts'
+import type { Answer, Call, VerbResult, Verb, Verbs } from './host.ts'
 import type { Lab } from './lab.ts'
 import type { Reply, WireRequest } from './messages.ts'
 import { runUntil } from './runUntil.ts'
@@ -20,7 +20,7 @@ export type Carrier = (call: Call) => Promise<Answer>
 /** The host has stopped. The message gives the reason in one sentence. */
 export class Stopped extends Error {}
 
-interface Waiting {
+interface PendingCall {
   call: Call
   /** True for a command, false for a query. */
   readonly isMove: boolean
@@ -35,13 +35,13 @@ const SLOW_MS = 5_000
 export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   let state: LabState = emptyState()
   /** The call that the host is executing. */
-  let current: Waiting | null = null
+  let current: PendingCall | null = null
   /** The run for which `recordOn` was last sent, used to detect a lack of progress. */
   let partial: RunInfo | null = null
   let latest: Promise<unknown> = Promise.resolve()
   /** Arguments of the last `open`. A restart uses them if no session is open yet. */
   let opened: Extract<Call, { verb: 'open' }>['args'] = ['']
-  let queue: Waiting[] = []
+  let queue: PendingCall[] = []
   const listeners = new Set<() => void>()
 
   function show(next: LabState): void {
@@ -53,7 +53,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   function enqueue(call: Call, isMove: boolean): Promise<Answer> {
     const answered = new Promise<Answer>((settle, fail) => {
       const last = queue.at(-1)
-      if (last !== undefined && isInstead(call, last.call)) {
+      if (last !== undefined && supersedes(call, last.call)) {
         last.call = call
         last.settle.push(settle)
         last.fail.push(fail)
@@ -103,7 +103,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
    * Returns the call to make when the queue is empty: continue recording an incomplete run, as long as each call makes
    * progress.
    */
-  function rest(): Waiting | undefined {
+  function rest(): PendingCall | undefined {
     const { run } = state
     if (run.isWhole || run === partial) return
     partial = run
@@ -118,10 +118,10 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     moves++
     return set(verb, ...args)
   }
-  const ask = async <V extends Verb>(verb: V, ...args: Parameters<Verbs[V]>): Promise<Told<V>> => {
+  const ask = async <V extends Verb>(verb: V, ...args: Parameters<Verbs[V]>): Promise<VerbResult<V>> => {
     const { value, problem } = await enqueue({ verb, args } as Call, false)
     if (problem !== undefined) throw new Error(problem)
-    return value as Told<V>
+    return value as VerbResult<V>
   }
 
   /** Starts a new host and opens `args` in it. Queued queries then run against the newly opened run. */
@@ -151,7 +151,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
       return state.stopped === null ? move('open', ...opened) : beginAnew(opened)
     },
     startAgain() {
-      const kept = keptOf(state)
+      const kept = toStoredSession(state)
       return beginAnew(kept === null ? opened : [state.scenario.id, kept])
     },
     runUntil(until, options = {}) {
@@ -174,11 +174,11 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
 }
 
 /** True if `call` supersedes `last`: both are absolute seeks with the same `asksFirst`. */
-function isInstead(call: Call, last: Call): boolean {
-  return isPlaceSeek(call) && isPlaceSeek(last) && call.args[1] === last.args[1]
+function supersedes(call: Call, last: Call): boolean {
+  return isAbsoluteSeek(call) && isAbsoluteSeek(last) && call.args[1] === last.args[1]
 }
 
-function isPlaceSeek({ verb, args }: Call): boolean {
+function isAbsoluteSeek({ verb, args }: Call): boolean {
   return verb === 'seek' && !('by' in args[0])
 }
 
@@ -192,34 +192,34 @@ export function connectLab(begin: () => Wire): Lab {
     if (Object.keys(changed).length > 0) state = { ...state, ...changed }
     return state
   }
-  const onEnd = (ended: Line) => {
+  const onEnd = (ended: HostConnection) => {
     // There may be no call in flight, so make one to let the lab detect that the worker has stopped.
     if (ended === line) void lab.fingerprint()
   }
-  let line = lineOver(begin(), told, onEnd)
+  let line = connectOverWire(begin(), told, onEnd)
   const renew = () => {
     line.end()
-    line = lineOver(begin(), told, onEnd)
+    line = connectOverWire(begin(), told, onEnd)
   }
   const lab = createLab((call) => line.carry(call), renew)
   return lab
 }
 
-interface Line {
+interface HostConnection {
   readonly carry: Carrier
   readonly end: () => void
 }
 
 /** Multiplexes calls over one wire. All calls fail once the other end has stopped. */
-function lineOver(
+function connectOverWire(
   wire: Wire,
   told: (changed: Partial<LabState>) => LabState,
-  onEnd: (line: Line) => void,
-): Line {
+  onEnd: (line: HostConnection) => void,
+): HostConnection {
   const waiting = new Map<number, { settle: (answer: Answer) => void; fail: (error: Error) => void }>()
   let number = 0
   let stopped: Stopped | null = null
-  const line: Line = {
+  const line: HostConnection = {
     carry: (call) =>
       new Promise((settle, fail) => {
         if (stopped !== null) return fail(stopped)

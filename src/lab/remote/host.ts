@@ -2,22 +2,22 @@
 // a call fails, the reply still contains a usable state and an error message.
 
 import { defaultPlace, type RunDocument, readDocument, scenarioOf } from '../../document/document.ts'
-import { type LinkReading, readRun } from '../../document/links/link.ts'
+import { type LinkReadResult, readRun } from '../../document/links/link.ts'
 import type { Registry } from '../../document/registry.ts'
 import { isRunTooLarge } from '../../engine/stateSize.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import type { Trouble } from '../run/words/trouble.ts'
-import { troubleOf } from '../run/words/trouble.ts'
+import type { InputProblem } from '../run/words/trouble.ts'
+import { toInputProblem } from '../run/words/trouble.ts'
 import { scenarioCard, simCard } from '../session/cards.ts'
-import type { Kept } from '../session/kept.ts'
+import type { StoredSession } from '../session/kept.ts'
 import { Session } from '../session/session.ts'
-import { sessionWith } from '../session/sessionWith.ts'
+import { createDefaultSession } from '../session/sessionWith.ts'
 import type { GallerySection, LabState } from '../session/state.ts'
 
 /** Calls that the host handles itself, because they need more than the current session. */
 interface HostVerbs {
-  open(text: string, kept?: Kept | null, isApart?: boolean): void
+  open(text: string, kept?: StoredSession | null, isApart?: boolean): void
   practise(task: string): void
   fetchSystems(): void
   gallery(): readonly GallerySection[]
@@ -27,7 +27,7 @@ interface HostVerbs {
 export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'open'> & HostVerbs
 export type Verb = keyof Verbs
 /** The result type of a call. */
-export type Told<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
+export type VerbResult<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
 export type Call = { [V in Verb]: { readonly verb: V; readonly args: Parameters<Verbs[V]> } }[Verb]
 
 export interface Answer {
@@ -50,7 +50,7 @@ export class Host {
     if (call.verb === 'open') return this.open(...call.args)
     if (call.verb === 'fetchSystems') return this.fetchSystems()
     const session = await this.sessionNow()
-    if (isHeldBack(session, call))
+    if (isBlockedUntilAnswered(session, call))
       return this.recover(session, { sentence: ANSWER_FIRST, original: '', isKept: true })
     try {
       return { value: await this.act(session, call), state: await stateOf(session) }
@@ -60,18 +60,18 @@ export class Host {
         return { value: null, state: session.state, problem: error.message }
       const { verb, args } = call
       const reason = `${verb} cannot be computed: ${messageOf(error)}`
-      return this.recover(session, troubleOf(reason, JSON.stringify(args)))
+      return this.recover(session, toInputProblem(reason, JSON.stringify(args)))
     }
   }
 
-  private async open(text: string, kept: Kept | null = null, isApart = false): Promise<Answer> {
+  private async open(text: string, kept: StoredSession | null = null, isApart = false): Promise<Answer> {
     const before = this.session
     try {
       const sims = await this.registry.of(text)
       const reading = await readRun(text, sims)
       if (reading.isUnread && before !== null) return this.keep(before, reading.problem ?? '', text)
-      if (before !== null && !isApart && !this.isApart && canGoOn(before, reading)) before.open(reading, text)
-      else this.session = (await resumed(sims, reading, text, kept)) ?? new Session(sims, reading, text)
+      if (before !== null && !isApart && !this.isApart && canReuseSession(before, reading)) before.open(reading, text)
+      else this.session = (await restoreSession(sims, reading, text, kept)) ?? new Session(sims, reading, text)
       this.isApart = isApart
       return { value: null, state: await stateOf(this.session!) }
     } catch (error) {
@@ -83,7 +83,7 @@ export class Host {
   /** Reports a failed `open` and leaves the previous session open. */
   private keep(session: Session, reason: string, text: string): Promise<Answer> {
     this.session = session
-    return this.recover(session, { ...troubleOf(reason, text), isKept: true })
+    return this.recover(session, { ...toInputProblem(reason, text), isKept: true })
   }
 
   /**
@@ -99,7 +99,7 @@ export class Host {
   /** Creates a session for the default scenario. */
   private async begin(): Promise<Session> {
     const sims = await this.registry.of('')
-    return sessionWith(sims, defaultPlace(sims))
+    return createDefaultSession(sims, defaultPlace(sims))
   }
 
   private act(session: Session, call: Exclude<Call, { verb: 'open' | 'fetchSystems' }>): unknown {
@@ -110,7 +110,7 @@ export class Host {
   }
 
   private async practise(session: Session, task: string): Promise<void> {
-    const { readingOf } = await import('../session/practice/practice.ts')
+    const { readTaskAsLink: readingOf } = await import('../session/practice/practice.ts')
     const place = scenarioOf(await this.registry.of(session.document.scenario), session.document)
     session.open(await readingOf(place, task), task)
   }
@@ -137,7 +137,7 @@ export class Host {
    * Reports an error on the session, which the failed call left unchanged. If its state cannot be computed, falls back
    * to a new default session.
    */
-  private async recover(session: Session, trouble: Trouble): Promise<Answer> {
+  private async recover(session: Session, trouble: InputProblem): Promise<Answer> {
     try {
       session.report(trouble)
       return { value: null, state: session.state, problem: trouble.sentence }
@@ -159,7 +159,7 @@ async function stateOf(session: Session): Promise<LabState> {
  * True if the link can be opened in the existing session. A handout always gets its own session, so that undo and
  * branches cannot reach the author's run or another candidate's.
  */
-function canGoOn(session: Session, { document }: LinkReading): boolean {
+function canReuseSession(session: Session, { document }: LinkReadResult): boolean {
   const isHanded = session.state.isHanded || document.handout !== undefined
   return session.document.scenario === document.scenario && !isHanded
 }
@@ -170,7 +170,7 @@ const ANSWER_FIRST = 'Answer the question first: until then the run stays as it 
  * Calls that are refused until a handout's question is answered, because they would reveal later events or change the
  * run.
  */
-const AFTER_THE_ANSWER: readonly Verb[] = [
+const VERBS_BLOCKED_UNTIL_ANSWERED: readonly Verb[] = [
   'inject',
   'injectAll',
   'editInterventions',
@@ -189,18 +189,18 @@ const AFTER_THE_ANSWER: readonly Verb[] = [
   'tryLoad',
 ]
 
-function isHeldBack(session: Session, { verb, args }: Call): boolean {
-  if (session.curtain === null || !AFTER_THE_ANSWER.includes(verb)) return false
+function isBlockedUntilAnswered(session: Session, { verb, args }: Call): boolean {
+  if (session.curtain === null || !VERBS_BLOCKED_UNTIL_ANSWERED.includes(verb)) return false
   // Allow the action that the story itself prompts for, because it leads up to the question.
   return verb !== 'inject' || !isSameJson(args[0], session.state.press?.does)
 }
 
 /** Restores a stored session. Returns null if there is none for this scenario, or if another version stored it. */
-async function resumed(
+async function restoreSession(
   sims: readonly Sim[],
-  reading: LinkReading,
+  reading: LinkReadResult,
   text: string,
-  kept: Kept | null,
+  kept: StoredSession | null,
 ): Promise<Session | null> {
   try {
     const documents =

@@ -10,8 +10,8 @@ import type { Command, Intervention } from '../../kit/engineTypes.ts'
 import type { WhyNotQuestion } from '../../kit/explain/question.ts'
 import type { LoadPoint } from '../../kit/metrics/knee.ts'
 import type { RunOutcome } from '../../kit/outcome/outcome.ts'
-import type { PlacingAsk, PlacingPicture } from '../../kit/pictures/placement.ts'
-import type { RequestReport, WhichRequest } from '../../kit/pictures/requestPicture.ts'
+import type { PlacementQuery, PlacingPicture } from '../../kit/pictures/placement.ts'
+import type { RequestReport, RequestSelector } from '../../kit/pictures/requestPicture.ts'
 import type { TextReading } from '../../kit/topology/topology.ts'
 import type { Result } from '../../kit/util/result.ts'
 import type { Account } from '../explain/account/picture.ts'
@@ -19,21 +19,21 @@ import type { ExportedFile, Format } from '../explain/export/format.ts'
 import type { ImpactPicture } from '../explain/impact/picture.ts'
 import type { TradeoffPicture } from '../explain/tradeoff.ts'
 import type { Judgement } from '../explain/verdicts/judgement.ts'
-import type { Asked, Chain } from '../explain/why/why.ts'
+import type { WhyQuery, Chain } from '../explain/why/why.ts'
 import type { ChartsPicture } from '../run/charts/charts.ts'
-import type { DiagramPart, Have } from '../run/diagram/part.ts'
+import type { DiagramPart, LoadedRows } from '../run/diagram/part.ts'
 import type { InterventionEdit } from '../run/document/interventionEdits.ts'
 import type { FeedLine, MenuItem } from '../run/frame.ts'
 import type { Target } from '../run/timeline/seek.ts'
-import type { Against } from '../session/comparison.ts'
-import type { Kept } from '../session/kept.ts'
+import type { ComparisonTarget } from '../session/comparison.ts'
+import type { StoredSession } from '../session/kept.ts'
 import type { PracticePicture } from '../session/practice/picture.ts'
 import type { LinkOptions } from '../session/queries.ts'
 import type { SandboxEdit, SandboxPicture } from '../session/sandbox/picture.ts'
 import type { GallerySection, LabState, LineEdit, LineProblem } from '../session/state.ts'
 import type { ProbeResult, Script } from '../session/story/script.ts'
 import type { Until } from '../session/until/until.ts'
-import type { Reached, UntilOptions } from './runUntil.ts'
+import type { UntilResult, UntilOptions } from './runUntil.ts'
 
 export interface Lab {
   getState(): LabState
@@ -47,7 +47,7 @@ export interface Lab {
    * session of that scenario. With `isApart`, the run shares no branches or undo history with the runs opened before
    * and after it.
    */
-  open(text: string, kept?: Kept | null, isApart?: boolean): Promise<LabState>
+  open(text: string, kept?: StoredSession | null, isApart?: boolean): Promise<LabState>
   /** Replaces a stopped or unresponsive worker and restores the session in the new one. */
   startAgain(): Promise<LabState>
   /**
@@ -75,7 +75,7 @@ export interface Lab {
   /** Switches to another branch, even an evicted one, at its last playhead position. 'main' is the main line. */
   branch(id: string): Promise<LabState>
   /** Shows another run side by side with the current one. Null ends the comparison. */
-  compare(against: Against | null): Promise<LabState>
+  compare(against: ComparisonTarget | null): Promise<LabState>
   renameBranch(id: string, name: string): Promise<LabState>
   removeBranch(id: string): Promise<LabState>
   undo(): Promise<LabState>
@@ -110,7 +110,7 @@ export interface Lab {
   /** Returns the actions available at the playhead for a node, or the global actions if `node` is null. */
   menu(node: string | null): Promise<readonly MenuItem[]>
   /** The chain of causes behind an event, a message or a field of a node, as it was at the playhead. */
-  why(asked: Asked): Promise<Chain>
+  why(asked: WhyQuery): Promise<Chain>
   /** Returns explanations of why expected events have not happened: for one node, or the most relevant ones overall. */
   whyNot(node?: string | null): Promise<readonly WhyNotQuestion[]>
   /** Returns the story's practice tasks and the current run's progress on the active one. */
@@ -121,13 +121,13 @@ export interface Lab {
    * Computes key placement for a hypothetical cluster, scheme or change. Returns null if the system does not place
    * keys.
    */
-  placing(ask: PlacingAsk): Promise<PlacingPicture | null>
+  placing(ask: PlacementQuery): Promise<PlacingPicture | null>
   /**
    * Seeks to the next event (the previous one with `step: -1`) that matches any of the conditions: "commit", "n3
    * memory.role = leader". A forward search stops at an unanswered question. The run is extended as needed, by at most
    * one minute or 200,000 events. Any other move cancels the search.
    */
-  runUntil(wish: Until | string | readonly (Until | string)[], options?: UntilOptions): Promise<Reached>
+  runUntil(wish: Until | string | readonly (Until | string)[], options?: UntilOptions): Promise<UntilResult>
   /** Returns every operation up to the playhead, with the checkers' verdicts. */
   judge(): Promise<Judgement>
   /** State of one node, or of all, as plain JSON. */
@@ -152,7 +152,7 @@ export interface Lab {
    * Returns the run as columns for the space-time diagram: only the part beyond `have`, or everything if `have` is
    * null.
    */
-  diagram(have: Have | null): Promise<DiagramPart>
+  diagram(have: LoadedRows | null): Promise<DiagramPart>
   /** Returns time series of the metrics for the run and for the comparison run. */
   charts(): Promise<ChartsPicture>
   /**
@@ -160,7 +160,7 @@ export interface Lab {
    * for the request that has just begun, or the 'typical', 'slowest' or 'refused' request of the last second. Returns
    * null if the system does not support request tracing.
    */
-  request(which: WhichRequest): Promise<RequestReport | null>
+  request(which: RequestSelector): Promise<RequestReport | null>
   /** Validates a system's text. Returns null if `setLine` would accept it. */
   checkLine(line: string): Promise<LineProblem | null>
   /**

@@ -201,21 +201,21 @@ export function createPlayback(): Playback {
 }
 
 /** An observable boolean setting that can change during playback. */
-export interface Choice {
+export interface ObservableFlag {
   readonly get: () => boolean
   readonly subscribe: (listener: () => void) => () => void
 }
 
-const ALWAYS: Choice = { get: () => true, subscribe: () => () => {} }
+const ALWAYS: ObservableFlag = { get: () => true, subscribe: () => () => {} }
 
 /**
  * Keeps the machine and the lab in sync, and returns a function that disconnects them.
  * The first violation pauses playback unless `stopsAtViolation` is off.
  */
-export function drive(
+export function connectPlayback(
   playback: Playback,
   lab: Pick<Lab, 'getState' | 'subscribe' | 'seek'>,
-  stopsAtViolation: Choice = ALWAYS,
+  stopsAtViolation: ObservableFlag = ALWAYS,
 ): () => void {
   let target: Target | null = null
   let seen: LabState | null = null
@@ -235,7 +235,7 @@ export function drive(
     const asked = context.target
     target = asked
     void lab.seek(asked).then((state) => {
-      if (isPlaying(playback) && isBeyond(asked, state)) playback.send({ type: 'END' })
+      if (isPlaying(playback) && isPastRunEnd(asked, state)) playback.send({ type: 'END' })
     })
   }
   follow()
@@ -257,7 +257,7 @@ function isPlaying(playback: Playback): boolean {
  * True if the target is past the end of the run. The lab records up to any requested time, so falling short means that
  * the run has ended.
  */
-function isBeyond(asked: Target, { frame }: LabState): boolean {
+function isPastRunEnd(asked: Target, { frame }: LabState): boolean {
   return 'us' in asked && asked.us > frame.endUs
 }
 

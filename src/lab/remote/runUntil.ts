@@ -2,7 +2,7 @@
 
 import { asSentence } from '../run/words/trouble.ts'
 import type { LabState } from '../session/state.ts'
-import type { Looked, Search } from '../session/until/search.ts'
+import type { SliceResult, Search } from '../session/until/search.ts'
 
 export interface UntilOptions {
   /** 1 searches forward (the default), and -1 searches backward. */
@@ -16,14 +16,14 @@ export interface UntilOptions {
 }
 
 /** The result of a search, with a one-sentence message. Only 'found' moves the playhead. */
-export interface Reached {
+export interface UntilResult {
   readonly kind: 'found' | 'nothing' | 'problem' | 'stopped'
   readonly says: string
   readonly state: LabState
 }
 
 export interface Searcher {
-  readonly look: (search: Search) => Promise<Looked>
+  readonly look: (search: Search) => Promise<SliceResult>
   readonly goTo: (row: number) => Promise<LabState>
   readonly state: () => LabState
   /** True if another command has moved the playhead or changed the run since the search began. */
@@ -34,10 +34,10 @@ export async function runUntil(
   { look, goTo, state, isOvertaken }: Searcher,
   until: Search['until'],
   { step = 1, asksFirst = false, signal, onProgress }: UntilOptions,
-): Promise<Reached> {
+): Promise<UntilResult> {
   let begun: Search['begun'] = null
   for (;;) {
-    const looked: Looked = await look({ until, step, begun, asksFirst })
+    const looked: SliceResult = await look({ until, step, begun, asksFirst })
     const isOff = isOvertaken()
     if (isOff || signal?.aborted === true) {
       // Discard the extra recording only if no other command has run, because that command may depend on it.

@@ -3,7 +3,7 @@
 
 import type { Lab } from './lab.ts'
 
-export function unlessStopped<T>(lab: Lab, answer: Promise<T>): Promise<T> {
+export function rejectIfStopped<T>(lab: Lab, answer: Promise<T>): Promise<T> {
   return new Promise((settle, fail) => {
     const look = () => {
       const { stopped } = lab.getState()

@@ -15,7 +15,7 @@ import type {
   KeyPicture,
   LanePicture,
   OperationPicture,
-  PromisePicture,
+  GuaranteePicture,
   RingPicture,
   TrailPicture,
   TruthPicture,
@@ -143,7 +143,7 @@ export interface Frame {
   /** What clients experienced up to here; null when the page shows only what one node knows. */
   readonly clients: MeasuredOutcome | null
   readonly clientStatus: readonly ClientStatus[]
-  readonly promises: readonly PromisePicture[]
+  readonly promises: readonly GuaranteePicture[]
   readonly nodes: readonly InspectedNode[]
   readonly metrics: readonly Metric[]
   readonly settings: Readonly<Record<string, number | boolean | string>>

@@ -1,12 +1,12 @@
 // Seeks to the position that a link specifies, and detects whether the run there differs from the one that was
 // recorded.
 
-import type { Reading, RunDocument, SavedMoment } from '../../document/document.ts'
-import { partingWords } from '../../document/links/marks.ts'
+import type { DocumentReadResult, RunDocument, SavedMoment } from '../../document/document.ts'
+import { divergenceText } from '../../document/links/marks.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 
-interface Arrival {
+interface LinkPosition {
   readonly playhead: Playhead
   /** True if the playhead is past the story's question. */
   readonly isPastQuestion: boolean
@@ -14,15 +14,15 @@ interface Arrival {
   readonly reason: string | null
 }
 
-export function arrivalOf(recording: Recording, { document, problem }: Reading, from: Playhead): Arrival {
-  const playhead = arrivalAt(recording, document.at, from)
+export function resolveLinkPosition(recording: Recording, { document, problem }: DocumentReadResult, from: Playhead): LinkPosition {
+  const playhead = seekToSavedMoment(recording, document.at, from)
   const { predict } = recording.telling
   const isPastQuestion = predict !== null && playhead.row > predict.row
-  return { playhead, isPastQuestion, reason: problem ?? differenceFrom(document, recording, playhead) }
+  return { playhead, isPastQuestion, reason: problem ?? describeVersionMismatch(document, recording, playhead) }
 }
 
 /** Seeks to the saved position, or to the scenario's opening if `at` is null. */
-function arrivalAt(recording: Recording, at: SavedMoment | null, from: Playhead): Playhead {
+function seekToSavedMoment(recording: Recording, at: SavedMoment | null, from: Playhead): Playhead {
   if (at === null) return recording.seek({ to: 'opening' }, from)
   if (at.row === null) return recording.seek({ us: at.us }, from)
   recording.extendTo(at.us)
@@ -30,7 +30,7 @@ function arrivalAt(recording: Recording, at: SavedMoment | null, from: Playhead)
 }
 
 /** Describes where this run diverges from the run that the link was recorded from. Returns null if they match. */
-function differenceFrom(
+function describeVersionMismatch(
   { fingerprint, marks }: RunDocument,
   recording: Recording,
   playhead: Playhead,
@@ -40,6 +40,6 @@ function differenceFrom(
   const events = isChecked ? playhead.row + 1 : recording.timeline.rows
   if (isChecked && marks.length === 0)
     return `this run was recorded with another version and differs here, at or before event ${events}`
-  const words = partingWords(marks, recording.marks(events), isChecked ? events : null)
+  const words = divergenceText(marks, recording.marks(events), isChecked ? events : null)
   return words === null ? null : `this run was recorded with another version: ${words}`
 }

@@ -2,25 +2,25 @@
 // Opening a link merges its branches into the tree and reuses any that already exist.
 
 import { type RunDocument, withoutPlayhead } from '../../document/document.ts'
-import type { Beside, Family, Relative } from '../../document/links/family.ts'
-import type { LinkReading } from '../../document/links/link.ts'
+import type { LinkComparison, LinkBranchTree, LinkBranch } from '../../document/links/family.ts'
+import type { LinkReadResult } from '../../document/links/link.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import { Branches } from './branches.ts'
-import type { Against } from './comparison.ts'
-import { type Branch, seedling } from './tree.ts'
+import type { ComparisonTarget } from './comparison.ts'
+import { type Branch, createTree } from './tree.ts'
 
 const OPENED = 'opened'
 
 /** Collects the branches to put in a link. Returns null if there is only the main line and no comparison. */
-export function familyOf(branches: Branches, against: Against | null): Family | null {
+export function collectLinkedBranches(branches: Branches, against: ComparisonTarget | null): LinkBranchTree | null {
   const { current } = branches
   const other = against !== null && 'branch' in against ? branches.named(against.branch) : null
   // A link to a handout includes every branch that the candidate tried.
   const tried = branches.isHanded ? branches.pictures().map(({ id }) => branches.named(id)) : []
   const related = [...new Set([current, other, ...tried].flatMap((branch) => ancestry(branches, branch)))]
   if (related.length === 1 && against === null) return null
-  const relatives = related.map((branch): Relative => {
+  const relatives = related.map((branch): LinkBranch => {
     const { name, madeUs, document } = branch
     const parent = branches.parentOf(branch)
     return { name, parent: parent === null ? null : related.indexOf(parent), madeUs, document }
@@ -29,7 +29,7 @@ export function familyOf(branches: Branches, against: Against | null): Family | 
   return { branches: relatives, shown: related.indexOf(current), beside: besideOf(against, place) }
 }
 
-function besideOf(against: Against | null, place: number | null): Beside | null {
+function besideOf(against: ComparisonTarget | null, place: number | null): LinkComparison | null {
   if (against === null || 'branch' in against) return place
   return { name: against.name, settings: against.settings ?? {}, broken: against.broken ?? null }
 }
@@ -40,15 +40,15 @@ function ancestry(branches: Branches, branch: Branch | null): readonly Branch[] 
 }
 
 /** Creates the branch tree for a link: either its single run, or that run and its ancestors with the run selected. */
-export function treeOf({ document, family }: LinkReading, scenario: Scenario): Branches {
+export function createBranchesFromLink({ document, family }: LinkReadResult, scenario: Scenario): Branches {
   const main = family?.branches[0]?.document ?? withoutPlayhead(document)
-  const branches = new Branches(scenario, seedling(main, document.story, document.handout !== undefined))
-  if (family !== undefined) branches.go(plant(branches, family).shown)
+  const branches = new Branches(scenario, createTree(main, document.story, document.handout !== undefined))
+  if (family !== undefined) branches.go(mergeLinkedBranches(branches, family).shown)
   return branches
 }
 
 /** Merges a link's branches into the tree. Returns the id of the branch to show and the comparison target. */
-export function plant(branches: Branches, { branches: relatives, shown, beside }: Family) {
+export function mergeLinkedBranches(branches: Branches, { branches: relatives, shown, beside }: LinkBranchTree) {
   const planted: Branch[] = []
   for (const relative of relatives) {
     const parent = relative.parent === null ? null : planted[relative.parent]!
@@ -61,7 +61,7 @@ export function plant(branches: Branches, { branches: relatives, shown, beside }
  * Returns the existing branch with the same run, or adds a new one. A link's main line that differs from ours becomes a
  * child of ours.
  */
-function branchFor(branches: Branches, { name, madeUs, document }: Relative, parent: Branch | null): Branch {
+function branchFor(branches: Branches, { name, madeUs, document }: LinkBranch, parent: Branch | null): Branch {
   const isIt = (branch: Branch) =>
     isSameJson(runOf(branch.document), runOf(document)) &&
     (parent === null || (branch.parent === parent.id && branch.name === name))
@@ -83,7 +83,7 @@ function runOf({
   return { scenario, line, grammar: grammar ?? 1, seed, dice, settings, broken, planned, added, disabled }
 }
 
-function againstOf(beside: Beside | null, planted: readonly Branch[]): Against | null {
+function againstOf(beside: LinkComparison | null, planted: readonly Branch[]): ComparisonTarget | null {
   if (beside === null) return null
   if (typeof beside === 'number') return { branch: planted[beside]!.id }
   const { name, settings, broken } = beside

@@ -10,19 +10,19 @@ import type { Recipe } from '../run/document/recipes.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import {
-  asideIn,
+  evictedBranchIds,
   type Branch,
-  type EditOf,
-  grown,
+  type BranchEditKind,
+  withBranchAdded,
   MAIN,
-  replaced,
-  type Stand,
+  withBranchReplaced,
+  type BranchPosition,
   type Tree,
   type Version,
-  without,
+  withoutBranch,
 } from './tree.ts'
 
-const LONGEST_NAME = 60
+const MAX_BRANCH_NAME_LENGTH = 60
 /** Older actions can still be edited, but no longer undone. */
 const MAX_UNDO_ENTRIES = 500
 
@@ -40,19 +40,19 @@ export interface BranchPicture {
 }
 
 /** A branch that was evicted from the visible list. */
-export type AsidePicture = Pick<BranchPicture, 'id' | 'name'>
+export type EvictedBranchPicture = Pick<BranchPicture, 'id' | 'name'>
 
 export class Branches {
   private readonly scenario: Scenario
   private tree: Tree
   private asideIds: ReadonlySet<string>
   private listed: readonly BranchPicture[] = []
-  private setAside: readonly AsidePicture[] = []
+  private setAside: readonly EvictedBranchPicture[] = []
 
   constructor(scenario: Scenario, tree: Tree) {
     this.scenario = scenario
     this.tree = tree
-    this.asideIds = asideIn(tree)
+    this.asideIds = evictedBranchIds(tree)
   }
 
   /** The whole tree, for external storage. Its identity changes with every operation. */
@@ -108,7 +108,7 @@ export class Branches {
   }
 
   /** Lists the evicted branches, most recent first. Returns the same array until its contents change. */
-  aside(): readonly AsidePicture[] {
+  aside(): readonly EvictedBranchPicture[] {
     const now = this.all.filter(({ id }) => this.asideIds.has(id)).map(({ id, name }) => ({ id, name }))
     if (!isSameJson(now.reverse(), this.setAside)) this.setAside = now
     return this.setAside
@@ -134,7 +134,7 @@ export class Branches {
     const branch = this.newBranch(name, parent?.id ?? MAIN, madeUs, document)
     const { versions } = this.tree
     this.change({
-      versions: versions.map((one) => ({ ...one, branches: grown(one.branches, branch, this.asideIds) })),
+      versions: versions.map((one) => ({ ...one, branches: withBranchAdded(one.branches, branch, this.asideIds) })),
     })
     return branch
   }
@@ -149,14 +149,14 @@ export class Branches {
   /**
    * Applies a recipe to the current document, in place or in a new branch. Returns false if the recipe changed nothing.
    */
-  edit(title: string, playhead: Playhead, recipe: Recipe, of: EditOf = 'run'): boolean {
+  edit(title: string, playhead: Playhead, recipe: Recipe, of: BranchEditKind = 'run'): boolean {
     const { current } = this
     const document = produce(current.document, recipe)
     if (document === current.document) return false
     const wasSeen = playhead.us < this.tree.visits[current.id]!.seenUs
     if (current.id === MAIN || (of === 'list' ? !this.isListing : wasSeen))
       this.fork(this.newBranch(title, current.id, playhead.us, document), playhead, of)
-    else this.did(title, replaced(this.all, { ...current, document }), of, { branch: current.id, playhead })
+    else this.did(title, withBranchReplaced(this.all, { ...current, document }), of, { branch: current.id, playhead })
     return true
   }
 
@@ -214,9 +214,9 @@ export class Branches {
     const branch = this.named(id)
     if (branch === null) return noBranch(id)
     if (id === MAIN) return 'the main line keeps its name'
-    if (name === '' || name.length > LONGEST_NAME)
-      return `the name of a branch has 1 to ${LONGEST_NAME} characters`
-    this.did(`Rename ${branch.name}`, replaced(this.all, { ...branch, name, isNamed: true }))
+    if (name === '' || name.length > MAX_BRANCH_NAME_LENGTH)
+      return `the name of a branch has 1 to ${MAX_BRANCH_NAME_LENGTH} characters`
+    this.did(`Rename ${branch.name}`, withBranchReplaced(this.all, { ...branch, name, isNamed: true }))
     return null
   }
 
@@ -225,7 +225,7 @@ export class Branches {
     const branch = this.named(id)
     if (branch === null) return noBranch(id)
     if (id === MAIN) return 'the main line stays'
-    this.did(`Remove ${branch.name}`, without(this.all, branch))
+    this.did(`Remove ${branch.name}`, withoutBranch(this.all, branch))
     return null
   }
 
@@ -273,8 +273,8 @@ export class Branches {
     return { id, name, isNamed: false, parent, madeUs, document }
   }
 
-  private fork(branch: Branch, playhead: Playhead, of: EditOf): void {
-    this.did(branch.name, grown(this.all, branch, this.asideIds), of, { branch: branch.id, playhead })
+  private fork(branch: Branch, playhead: Playhead, of: BranchEditKind): void {
+    this.did(branch.name, withBranchAdded(this.all, branch, this.asideIds), of, { branch: branch.id, playhead })
   }
 
   /**
@@ -284,8 +284,8 @@ export class Branches {
   private did(
     title: string,
     branches: readonly Branch[],
-    of: EditOf | null = null,
-    after: Stand | null = null,
+    of: BranchEditKind | null = null,
+    after: BranchPosition | null = null,
   ): void {
     const { versions, at, current } = this.tree
     const isGone = !branches.some(({ id }) => id === current)
@@ -316,7 +316,7 @@ export class Branches {
 
   private change(changed: Partial<Tree>): void {
     this.tree = { ...this.tree, ...changed }
-    this.asideIds = asideIn(this.tree)
+    this.asideIds = evictedBranchIds(this.tree)
   }
 }
 

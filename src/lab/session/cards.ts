@@ -5,7 +5,7 @@ import type { ClusterKit } from '../../kit/cluster/cluster.ts'
 import { clusterOfNodes, writeCluster } from '../../kit/cluster/text.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import type { Sim } from '../../kit/system/sim.ts'
-import type { Against } from './comparison.ts'
+import type { ComparisonTarget } from './comparison.ts'
 import type { ScenarioCard, SimCard } from './state.ts'
 import { marksOf } from './until/marks.ts'
 
@@ -24,7 +24,7 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
     switches: switchesOf(scenario),
     ...(showsRule !== undefined && { showsRule }),
     design: scenario.design ?? null,
-    beside: besideOf(scenario),
+    beside: variantComparisonOf(scenario),
     line: null,
   }
 }
@@ -44,7 +44,7 @@ export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
  * Returns the scenario's variant as a side-by-side comparison, provided that it changes only initial settings and
  * rules, not interventions. Otherwise returns null.
  */
-function besideOf({ contrast, rules }: Scenario): Against | null {
+function variantComparisonOf({ contrast, rules }: Scenario): ComparisonTarget | null {
   if (contrast === undefined) return null
   const { settings = {}, rules: others = [], without, add } = contrast.change
   if (without !== undefined || add !== undefined) return null

@@ -7,7 +7,7 @@ import type { Intervention } from '../../kit/engineTypes.ts'
 import { metricDifference, metricText } from '../../kit/metrics/metric.ts'
 import { outcomeMetrics } from '../../kit/outcome/text.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
-import { becauseText, differencesOf } from '../explain/why/because.ts'
+import { divergenceCauseText, differencesOf } from '../explain/why/because.ts'
 import { problemWithStart } from '../run/document/checks.ts'
 import type { FeedLine, Frame } from '../run/frame.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -17,7 +17,7 @@ import type { Branches } from './branches.ts'
 import type { Recordings } from './recordings.ts'
 
 /** A comparison target: a branch id, or the current run with different settings or rules throughout. */
-export type Against =
+export type ComparisonTarget =
   | { readonly branch: string }
   | {
       readonly name: string
@@ -36,7 +36,7 @@ export interface Consequence {
 export interface ComparisonPicture {
   /** The name of the other run. */
   readonly name: string
-  readonly against: Against
+  readonly against: ComparisonTarget
   /** The other run at the same moment. */
   readonly frame: Frame
   /**
@@ -54,26 +54,26 @@ export interface ComparisonPicture {
   readonly consequences: readonly Consequence[]
 }
 
-interface Found {
+interface DivergenceScan {
   /** Number of rows compared so far. */
   readonly rows: number
   readonly row: number | null
 }
 
-const NOTHING_FOUND: Found = { rows: -1, row: null }
+const EMPTY_SCAN: DivergenceScan = { rows: -1, row: null }
 
 export class Comparison {
   readonly name: string
-  readonly against: Against
+  readonly against: ComparisonTarget
   private readonly recordings: Recordings
   private other: Recording
   /** The document that was current when the other run was computed. */
   private beside: RunDocument
-  private found = NOTHING_FOUND
+  private found = EMPTY_SCAN
 
   constructor(
     name: string,
-    against: Against,
+    against: ComparisonTarget,
     recordings: Recordings,
     document: RunDocument,
     beside: RunDocument,
@@ -102,7 +102,7 @@ export class Comparison {
       against: this.against,
       frame,
       parting: row === null ? null : this.parting(mine, row),
-      consequences: consequences(here, frame),
+      consequences: compareMetrics(here, frame),
     }
   }
 
@@ -117,7 +117,7 @@ export class Comparison {
   private keepUp(branches: Branches): void {
     if (branches.document === this.beside) return
     this.beside = branches.document
-    this.found = NOTHING_FOUND
+    this.found = EMPTY_SCAN
     const document = otherDocument(this.against, branches, this.other.place.scenario)
     if (document !== null) this.other = this.recordings.beside(document)
   }
@@ -128,7 +128,7 @@ export class Comparison {
     const { place, document } = mine
     const differences = differencesOf(place, document, this.other.document, this.name)
     const roots = [mine.rootOf(row), this.other.rootOf(row)]
-    return { row, atUs, here, there, because: becauseText(differences, roots) }
+    return { row, atUs, here, there, because: divergenceCauseText(differences, roots) }
   }
 
   /** Returns the first diverging row, or null. The result is cached, and only newly recorded rows are compared. */
@@ -150,8 +150,8 @@ export class Comparison {
 }
 
 /** Creates the requested comparison, or returns an error message. */
-export function comparisonWith(
-  against: Against,
+export function createComparison(
+  against: ComparisonTarget,
   branches: Branches,
   recordings: Recordings,
   place: Place,
@@ -169,7 +169,7 @@ export function comparisonWith(
 }
 
 /** Derives the other run's document from the current state. Returns null if the branch does not exist. */
-function otherDocument(against: Against, branches: Branches, scenario: Scenario): RunDocument | null {
+function otherDocument(against: ComparisonTarget, branches: Branches, scenario: Scenario): RunDocument | null {
   if ('branch' in against) return branches.named(against.branch)?.document ?? null
   const { document } = branches
   const { settings = {}, broken } = against
@@ -216,7 +216,7 @@ function isSameMessage(a: Trace, b: Trace, row: number): boolean {
  * Pairs up every metric that either run has. Outcome metrics come first; a system metric with the same title supplies
  * the value instead.
  */
-function consequences(here: Frame, there: Frame): Consequence[] {
+function compareMetrics(here: Frame, there: Frame): Consequence[] {
   const both = [here, there].map(({ clients, metrics }) => [
     ...(clients === null ? [] : outcomeMetrics(clients)),
     ...metrics,

@@ -6,10 +6,10 @@ import type { LocalView } from '../explain/localView/localView.ts'
 import { hasContrast } from '../run/document/contrast.ts'
 import { isSandbox } from '../run/document/sandboxMarker.ts'
 import type { Recording } from '../run/recording/recording.ts'
-import type { Telling } from '../run/timeline/runInfo.ts'
+import type { ResolvedStory } from '../run/timeline/runInfo.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import { NEXT } from '../run/words/next.ts'
-import type { Trouble } from '../run/words/trouble.ts'
+import type { InputProblem } from '../run/words/trouble.ts'
 import type { Branches } from './branches.ts'
 import type { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
@@ -24,14 +24,14 @@ export interface SessionParts {
   readonly playhead: Playhead
   readonly comparison: Comparison | null
   readonly prediction: PredictionChoice
-  readonly trouble: Trouble | null
+  readonly trouble: InputProblem | null
   readonly cards: ReturnType<typeof cardsOf>
   /** The selected node's local view, or null for the global view. */
   readonly localView: LocalView | null
   readonly isBrief: boolean
 }
 
-export function compose(parts: SessionParts): LabState {
+export function composeLabState(parts: SessionParts): LabState {
   const { recording, branches, playhead, comparison, localView } = parts
   const { document } = branches
   const { telling } = recording
@@ -63,7 +63,7 @@ export function compose(parts: SessionParts): LabState {
     press,
     isContrast: hasContrast(document, recording.place.scenario),
     beat: telling.beats.filter(({ row }) => row <= playhead.row).length,
-    say: sayAt(telling, playhead.row, press),
+    say: captionAtRow(telling, playhead.row, press),
     canUndo: branches.canUndo,
     canRedo: branches.canRedo,
     lastAction: branches.lastTitle,
@@ -86,7 +86,7 @@ function lineOf({ scenario: { line, isOwn } }: Place, document: RunDocument): La
  * Returns the caption for a row, or null. If the story opens before its first step, the opening gets a caption that
  * names the first action.
  */
-function sayAt({ beats, openingRow }: Telling, row: number, press: LabState['press']): string | null {
+function captionAtRow({ beats, openingRow }: ResolvedStory, row: number, press: LabState['press']): string | null {
   const beat = beats.find((each) => each.row === row)
   if (beat !== undefined) return beat.say
   const isBefore = row === openingRow && (beats[0]?.row ?? row) > row

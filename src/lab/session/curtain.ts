@@ -7,15 +7,15 @@ import type { Recording } from '../run/recording/recording.ts'
 import { faultSpans } from '../run/timeline/faultSpans.ts'
 import type { LabState } from './state.ts'
 
-type Curtain = NonNullable<RunInfo['predict']>
+type OpenQuestion = NonNullable<RunInfo['predict']>
 
 /** Caches redacted runs, because the page compares runs by identity. */
-const known = new WeakMap<RunInfo, RunInfo>()
+const redactedRuns = new WeakMap<RunInfo, RunInfo>()
 
-export function beforeCurtain(state: LabState, curtain: Curtain, recording: Recording): LabState {
+export function redactState(state: LabState, curtain: OpenQuestion, recording: Recording): LabState {
   const { frame } = state
-  const run = known.get(state.run) ?? runBefore(curtain, recording)
-  known.set(state.run, run)
+  const run = redactedRuns.get(state.run) ?? redactRunInfo(curtain, recording)
+  redactedRuns.set(state.run, run)
   const faults = frame.faults.map((fault) => ({
     ...fault,
     effect: fault.effect.replace('on this run', 'yet'),
@@ -27,12 +27,12 @@ export function beforeCurtain(state: LabState, curtain: Curtain, recording: Reco
   return { ...state, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }
 }
 
-export function chainBefore(curtain: Curtain, { lines, effect }: Chain): Chain {
+export function redactChain(curtain: OpenQuestion, { lines, effect }: Chain): Chain {
   if (lines.some(({ row }) => row > curtain.row)) return { lines: [], effect: null }
   return { lines, effect: effect !== null && effect <= curtain.row ? effect : null }
 }
 
-function runBefore({ row, atUs }: Curtain, recording: Recording): RunInfo {
+function redactRunInfo({ row, atUs }: OpenQuestion, recording: Recording): RunInfo {
   const { experiment: _future, ...run } = recording.info()
   const isPast = (one: { readonly row: number }) => one.row <= row
   const interventions = run.interventions.filter(

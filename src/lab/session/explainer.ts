@@ -9,7 +9,7 @@ import { explainEvent } from '../explain/account/attribute.ts'
 import type { Account, AccountLine } from '../explain/account/picture.ts'
 import type { System } from '../explain/account/requestWatch.ts'
 import { listSteps } from '../explain/account/text.ts'
-import { type Asked, type Chain, whyOf } from '../explain/why/why.ts'
+import { type WhyQuery, type Chain, whyOf } from '../explain/why/why.ts'
 import type { Experiment, OwnActions } from '../run/document/experiment.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import { type CausalRun, chainOf } from '../run/timeline/causes.ts'
@@ -40,7 +40,7 @@ export class Explainer {
     return this.builderFor(recording).build(playhead, limit)
   }
 
-  why(recording: Recording, asked: Asked, playhead: Playhead): Chain {
+  why(recording: Recording, asked: WhyQuery, playhead: Playhead): Chain {
     const { timeline } = recording
     const run = { ...recording.causal(), ...causalWords(this.system) }
     const explain = (row: number) => {

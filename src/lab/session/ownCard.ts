@@ -3,9 +3,9 @@
 import type { OwnStory } from '../../document/ownStory.ts'
 import type { ScenarioCard } from './state.ts'
 
-const STEPS_A_MINUTE = 3
+const STEPS_PER_MINUTE = 3
 
-export function ownCard(card: ScenarioCard, story: OwnStory | null, isCurtained: boolean): ScenarioCard {
+export function customStoryCard(card: ScenarioCard, story: OwnStory | null, isCurtained: boolean): ScenarioCard {
   if (story === null && !isCurtained) return card
   // Clear the fields that reveal how the scenario's own story ends.
   const silent = { ...card, blurb: '', contrast: null, beside: null, design: null }
@@ -15,7 +15,7 @@ export function ownCard(card: ScenarioCard, story: OwnStory | null, isCurtained:
     ...silent,
     title: story.title.trim() || opening(story) || 'Untitled story',
     question: question || 'What happens?',
-    minutes: 1 + Math.ceil(story.steps.length / STEPS_A_MINUTE),
+    minutes: 1 + Math.ceil(story.steps.length / STEPS_PER_MINUTE),
   }
 }
 

@@ -11,19 +11,19 @@ export interface PredictionChoice {
   readonly skipped: boolean
 }
 
-export const UNASKED: PredictionChoice = { chosen: null, skipped: false }
+export const UNANSWERED: PredictionChoice = { chosen: null, skipped: false }
 export const SKIPPED: PredictionChoice = { chosen: null, skipped: true }
 
 /** Converts the user's choice to a prediction. An invalid option counts as skipped. */
-export function chosen(choice: number | 'skip', { telling, place }: Recording): PredictionChoice {
+export function toPredictionChoice(choice: number | 'skip', { telling, place }: Recording): PredictionChoice {
   const predict = telling.predict ?? place.scenario.predict
   const isOption = choice !== 'skip' && predict?.options[choice] !== undefined
   return isOption ? { chosen: choice, skipped: false } : SKIPPED
 }
 
 /** Marks an unanswered question as skipped, as when a practice task starts. An existing answer is preserved. */
-export function settled(prediction: PredictionChoice): PredictionChoice {
-  return prediction === UNASKED ? SKIPPED : prediction
+export function skipIfUnanswered(prediction: PredictionChoice): PredictionChoice {
+  return prediction === UNANSWERED ? SKIPPED : prediction
 }
 
 /** Returns the prediction state for the page, or null if the run has no question. */
@@ -46,7 +46,7 @@ export function questionBetween(
   from: Playhead,
   to: Playhead,
 ): number | null {
-  if (predict === null || prediction !== UNASKED) return null
+  if (predict === null || prediction !== UNANSWERED) return null
   return from.row < predict.row && to.row > predict.row ? predict.row : null
 }
 

@@ -14,8 +14,8 @@ import type { WhyNotQuestion } from '../../kit/explain/question.ts'
 import type { LoadPoint } from '../../kit/metrics/knee.ts'
 import { measureOutcome } from '../../kit/outcome/measure.ts'
 import type { RunOutcome } from '../../kit/outcome/outcome.ts'
-import type { PlacingAsk, PlacingPicture } from '../../kit/pictures/placement.ts'
-import type { RequestLook, RequestReport, WhichRequest } from '../../kit/pictures/requestPicture.ts'
+import type { PlacementQuery, PlacingPicture } from '../../kit/pictures/placement.ts'
+import type { RequestQueryContext, RequestReport, RequestSelector } from '../../kit/pictures/requestPicture.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 import type { TextReading } from '../../kit/topology/topology.ts'
@@ -26,9 +26,9 @@ import type { ImpactPicture } from '../explain/impact/picture.ts'
 import type { LocalView } from '../explain/localView/localView.ts'
 import { measureTradeoff, type TradeoffPicture } from '../explain/tradeoff.ts'
 import type { Judgement } from '../explain/verdicts/judgement.ts'
-import type { Asked, Chain } from '../explain/why/why.ts'
+import type { WhyQuery, Chain } from '../explain/why/why.ts'
 import type { ChartsPicture } from '../run/charts/charts.ts'
-import type { DiagramPart, Have } from '../run/diagram/part.ts'
+import type { DiagramPart, LoadedRows } from '../run/diagram/part.ts'
 import { findOwnActions } from '../run/document/experiment.ts'
 import { isSandbox } from '../run/document/sandboxMarker.ts'
 import { stateOf } from '../run/frame/inspect.ts'
@@ -36,24 +36,24 @@ import { menuFor } from '../run/frame/menu.ts'
 import type { FeedLine, MenuItem, RunInfo } from '../run/frame.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
-import type { Trouble } from '../run/words/trouble.ts'
+import type { InputProblem } from '../run/words/trouble.ts'
 import type { Branches } from './branches.ts'
-import { familyOf } from './branchLinks.ts'
+import { collectLinkedBranches } from './branchLinks.ts'
 import { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
-import { compose } from './compose.ts'
-import { beforeCurtain, chainBefore } from './curtain.ts'
+import { composeLabState } from './compose.ts'
+import { redactState, redactChain } from './curtain.ts'
 import type { Explainer } from './explainer.ts'
 import type { PracticePicture } from './practice/picture.ts'
-import { horizonOf, UNASKED } from './prediction.ts'
+import { horizonOf, UNANSWERED } from './prediction.ts'
 import { Recordings } from './recordings.ts'
 import type { SandboxPicture } from './sandbox/picture.ts'
 import type { LabState, LineProblem } from './state.ts'
 import type { ProbeResult, Script } from './story/script.ts'
-import type { Looked, Search } from './until/search.ts'
+import type { SliceResult, Search } from './until/search.ts'
 
 /** Maximum number of "why not" questions returned when none is specific to the selected node. */
-const FIRST_QUESTIONS = 3
+const MAX_GENERAL_QUESTIONS = 3
 
 export interface LinkOptions {
   readonly at?: 'start' | 'playhead'
@@ -71,9 +71,9 @@ export class SessionQueries {
   /** The current run. */
   protected recording: Recording
   protected playhead: Playhead = { row: -1, us: 0 }
-  protected prediction = UNASKED
+  protected prediction = UNANSWERED
   protected comparison: Comparison | null = null
-  protected trouble: Trouble | null = null
+  protected trouble: InputProblem | null = null
   /** The selected node's local view, or null for the global view. */
   protected localView: LocalView | null = null
   protected isBrief = false
@@ -97,7 +97,7 @@ export class SessionQueries {
   get state(): LabState {
     if (this.shown !== null) return this.shown
     const { recording, branches, playhead, comparison, prediction, trouble, cards, localView, curtain } = this
-    const whole = compose({
+    const whole = composeLabState({
       recording,
       branches,
       playhead,
@@ -108,13 +108,13 @@ export class SessionQueries {
       localView,
       isBrief: this.isBrief,
     })
-    this.shown = curtain === null ? whole : beforeCurtain(whole, curtain, recording)
+    this.shown = curtain === null ? whole : redactState(whole, curtain, recording)
     return this.shown
   }
 
   /** The unanswered question of a handout, after which all events must stay hidden. Null otherwise. */
   get curtain(): RunInfo['predict'] {
-    return this.branches.isHanded && this.prediction === UNASKED ? this.recording.telling.predict : null
+    return this.branches.isHanded && this.prediction === UNANSWERED ? this.recording.telling.predict : null
   }
 
   async probe(question: OwnQuestion): Promise<ProbeResult | null> {
@@ -138,9 +138,9 @@ export class SessionQueries {
   }
 
   /** The chain of causes behind an event, a message or a field, as it was at the playhead. */
-  async why(asked: Asked): Promise<Chain> {
+  async why(asked: WhyQuery): Promise<Chain> {
     const chain = (await this.explainer()).why(this.recording, asked, this.playhead)
-    return this.curtain === null ? chain : chainBefore(this.curtain, chain)
+    return this.curtain === null ? chain : redactChain(this.curtain, chain)
   }
 
   /**
@@ -154,33 +154,33 @@ export class SessionQueries {
     const others = whyNot(this.recording.view(this.playhead))
     const questions = slow === null ? others : [slow, ...others]
     const ofNode = questions.filter(({ about }) => about.node === node)
-    return ofNode.length > 0 ? ofNode : questions.slice(0, FIRST_QUESTIONS)
+    return ofNode.length > 0 ? ofNode : questions.slice(0, MAX_GENERAL_QUESTIONS)
   }
 
   /**
    * Traces one request, with an overall latency breakdown. Returns null if the system does not support request tracing.
    */
-  async request(which: WhichRequest): Promise<RequestReport | null> {
+  async request(which: RequestSelector): Promise<RequestReport | null> {
     const requests = await this.recording.place.sim.requests?.()
     return requests?.report(this.requestLook(), which) ?? null
   }
 
   /** Computes key placement for a hypothetical cluster or scheme. Returns null if the system does not place keys. */
-  async placing(ask: PlacingAsk): Promise<PlacingPicture | null> {
+  async placing(ask: PlacementQuery): Promise<PlacingPicture | null> {
     const placing = await this.recording.place.sim.placing?.()
     return placing?.(this.recording.view(this.playhead), ask) ?? null
   }
 
   /** Runs one bounded slice of a run-until search, forward or backward. The playhead does not move. */
-  async look(search: Search): Promise<Looked> {
-    const { look } = await import('./until/search.ts')
+  async look(search: Search): Promise<SliceResult> {
+    const { searchSlice: look } = await import('./until/search.ts')
     const { recording, comparison, branches, prediction, playhead } = this
     if (this.curtain !== null && search.step === 1)
       return { kind: 'problem', says: 'answer the question first' }
     // The search may record more of the run, so invalidate the cached state.
     this.shown = null
     const partingRow = () => comparison?.partsAt(recording, branches)
-    return look(recording, { partingRow, isAsked: prediction === UNASKED }, search, playhead.row)
+    return look(recording, { partingRow, isAsked: prediction === UNANSWERED }, search, playhead.row)
   }
 
   /** Returns every operation up to the playhead, with the checkers' verdicts. */
@@ -300,7 +300,7 @@ export class SessionQueries {
     if (reader === 'audience') return writeLink(this.audienceDocument(at ?? 'start'), this.sims, { see })
     const { recording, branches } = this
     const atStart = { ...this.withWhatIsTold(), marks: recording.marks(recording.timeline.rows) }
-    const family = familyOf(branches, this.comparison?.against ?? null)
+    const family = collectLinkedBranches(branches, this.comparison?.against ?? null)
     return writeLink(at === 'start' ? atStart : this.moment(), this.sims, { family, see })
   }
 
@@ -330,7 +330,7 @@ export class SessionQueries {
    * Returns the run as columns for the space-time diagram, from the end of `have` up to the last event that may be
    * shown.
    */
-  async diagram(have: Have | null): Promise<DiagramPart> {
+  async diagram(have: LoadedRows | null): Promise<DiagramPart> {
     const { diagramPart } = await import('../run/diagram/diagramPart.ts')
     return diagramPart(this.known(), have)
   }
@@ -358,7 +358,7 @@ export class SessionQueries {
     return withStory(this.document, story, isHanded ? { choice } : null)
   }
 
-  private requestLook(): RequestLook {
+  private requestLook(): RequestQueryContext {
     const { recording, playhead } = this
     return { trace: recording.timeline.trace, row: playhead.row, view: recording.view(playhead) }
   }

@@ -8,7 +8,7 @@ import { firstDifferenceUs } from '../run/timeline/difference.ts'
 
 /** Approximate memory limit for all cached runs together. The current run is retained whatever its size. */
 const MAX_BYTES = 160_000_000
-const MAX_KEPT = 60
+const MAX_CACHED_RUNS = 60
 
 export class Recordings {
   private readonly place: Place
@@ -51,7 +51,7 @@ export class Recordings {
 
   /** Evicts the least recently shown runs until the cache is within its limits. */
   makeRoom(): void {
-    while (this.kept.length > MAX_KEPT || (this.kept.length > 1 && this.bytes > this.mostBytes))
+    while (this.kept.length > MAX_CACHED_RUNS || (this.kept.length > 1 && this.bytes > this.mostBytes))
       this.kept = this.kept.slice(1)
   }
 

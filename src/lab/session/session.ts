@@ -3,7 +3,7 @@
 
 import { interventionsOf, nodeProblem, stockPlaceOf, withoutPlayhead } from '../../document/document.ts'
 import { grammarForEdits, lineProblem } from '../../document/line.ts'
-import type { LinkReading } from '../../document/links/link.ts'
+import type { LinkReadResult } from '../../document/links/link.ts'
 import { type OwnStory, readStory } from '../../document/ownStory.ts'
 import type { Command, Intervention } from '../../kit/engineTypes.ts'
 import type { Sim } from '../../kit/system/sim.ts'
@@ -11,41 +11,41 @@ import { isSameJson } from '../../kit/util/sameJson.ts'
 import {
   interventionsHere,
   normalizeCommand,
-  problemWithAll,
+  interventionsProblem,
   problemWithStart,
   type StartChange,
 } from '../run/document/checks.ts'
 import { hasContrast } from '../run/document/contrast.ts'
 import type { InterventionEdit } from '../run/document/interventionEdits.ts'
 import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../run/document/recipes.ts'
-import { titleFor } from '../run/timeline/runInfo.ts'
+import { commandTitleOf } from '../run/timeline/runInfo.ts'
 import type { Playhead, Target } from '../run/timeline/seek.ts'
-import type { Trouble } from '../run/words/trouble.ts'
-import { troubleOf } from '../run/words/trouble.ts'
-import { arrivalOf } from './arrival.ts'
+import type { InputProblem } from '../run/words/trouble.ts'
+import { toInputProblem } from '../run/words/trouble.ts'
+import { resolveLinkPosition } from './arrival.ts'
 import { Branches } from './branches.ts'
-import { plant, treeOf } from './branchLinks.ts'
+import { mergeLinkedBranches, createBranchesFromLink } from './branchLinks.ts'
 import { cardsOf } from './cards.ts'
-import { type Against, comparisonWith } from './comparison.ts'
-import type { Kept } from './kept.ts'
-import { ownCard } from './ownCard.ts'
-import { chosen, questionBetween, SKIPPED, settled, UNASKED } from './prediction.ts'
+import { type ComparisonTarget, createComparison } from './comparison.ts'
+import type { StoredSession } from './kept.ts'
+import { customStoryCard } from './ownCard.ts'
+import { toPredictionChoice, questionBetween, SKIPPED, skipIfUnanswered, UNANSWERED } from './prediction.ts'
 import { SessionQueries } from './queries.ts'
 import type { SandboxEdit } from './sandbox/picture.ts'
 import type { LineEdit } from './state.ts'
-import { tellOwn } from './story/ownTelling.ts'
-import { withNames } from './story/renamed.ts'
-import { type EditOf, MAIN } from './tree.ts'
+import { resolveCustomStory } from './story/ownTelling.ts'
+import { applyRenamesToStory } from './story/renamed.ts'
+import { type BranchEditKind, MAIN } from './tree.ts'
 
 /** The page can call every public method by name. */
 export class Session extends SessionQueries {
   /** Restores an earlier session from `kept` if it is given. Otherwise starts with the link's run. */
-  constructor(sims: readonly Sim[], reading: LinkReading, original: string, kept: Kept | null = null) {
+  constructor(sims: readonly Sim[], reading: LinkReadResult, original: string, kept: StoredSession | null = null) {
     const place = stockPlaceOf(sims, reading.document)
     super(
       sims,
       place,
-      kept === null ? treeOf(reading, place.scenario) : new Branches(place.scenario, kept.tree),
+      kept === null ? createBranchesFromLink(reading, place.scenario) : new Branches(place.scenario, kept.tree),
     )
     this.retell()
     if (kept === null) this.arrive(reading, original)
@@ -102,7 +102,7 @@ export class Session extends SessionQueries {
       return this.refuse(interventions, commands.map((one) => JSON.stringify(one)).join('\n'))
     const last = interventions.at(-1)
     if (last === undefined) return
-    this.edit(title ?? titleFor(sim, last.do, interventionsOf(document, scenario)), (draft) => {
+    this.edit(title ?? commandTitleOf(sim, last.do, interventionsOf(document, scenario)), (draft) => {
       draft.added.push(...(structuredClone(interventions) as never[]))
     })
     this.standOn(last.id)
@@ -133,7 +133,7 @@ export class Session extends SessionQueries {
   setInterventions(given: readonly Intervention[], without: readonly string[] = []): void {
     const { place } = this.recording
     const list = given.map((each) => (each?.do ? { ...each, do: normalizeCommand(each.do) } : each))
-    const problem = problemWithAll(place, list)
+    const problem = interventionsProblem(place, list)
     if (problem !== null) return this.refuse(problem, JSON.stringify(list))
     this.edit('Edit the interventions', listRecipe(place, list, without))
   }
@@ -157,7 +157,7 @@ export class Session extends SessionQueries {
     const { branches, playhead } = this
     const isAtOpening = playhead.row === this.recording.telling.openingRow
     if (!branches.edit(title, playhead, lineRecipe(place, line, grammar, renamed), 'list')) return
-    if (branches.story !== null && !branches.isHanded) branches.tell(withNames(branches.story, renamed), null)
+    if (branches.story !== null && !branches.isHanded) branches.tell(applyRenamesToStory(branches.story, renamed), null)
     this.computeEdit()
     if (!isAtOpening) return
     this.seek({ to: 'opening' })
@@ -195,10 +195,10 @@ export class Session extends SessionQueries {
   }
 
   /** Shows another run side by side with the current one. Null ends the comparison. */
-  compare(against: Against | null): void {
+  compare(against: ComparisonTarget | null): void {
     this.shown = null
     const { branches, recordings, recording } = this
-    const found = against === null ? null : comparisonWith(against, branches, recordings, recording.place)
+    const found = against === null ? null : createComparison(against, branches, recordings, recording.place)
     this.comparison = typeof found === 'string' ? null : found
     if (typeof found === 'string') this.refuse(found, JSON.stringify(against))
   }
@@ -226,8 +226,8 @@ export class Session extends SessionQueries {
 
   predict(choice: number | 'skip'): void {
     // A candidate cannot change their answer, because answering revealed the rest of the run.
-    if (this.branches.isHanded && this.prediction !== UNASKED) return
-    this.prediction = chosen(choice, this.recording)
+    if (this.branches.isHanded && this.prediction !== UNANSWERED) return
+    this.prediction = toPredictionChoice(choice, this.recording)
     this.retell()
   }
 
@@ -253,12 +253,12 @@ export class Session extends SessionQueries {
   }
 
   rehearse(): void {
-    if (!this.branches.isHanded) this.prediction = UNASKED
+    if (!this.branches.isHanded) this.prediction = UNANSWERED
     this.seek({ to: 'opening' })
   }
 
   /** Sets the error to display until it is dismissed. Null clears it. */
-  report(trouble: Trouble | null): void {
+  report(trouble: InputProblem | null): void {
     this.trouble = trouble
     this.shown = null
   }
@@ -267,12 +267,12 @@ export class Session extends SessionQueries {
    * Opens another run of the same scenario, as an undoable edit. If the link carries branches, merges them and switches
    * to the linked one.
    */
-  open(reading: LinkReading, original: string): void {
+  open(reading: LinkReadResult, original: string): void {
     this.trouble = null
-    this.prediction = reading.task === undefined ? UNASKED : settled(this.prediction)
+    this.prediction = reading.task === undefined ? UNANSWERED : skipIfUnanswered(this.prediction)
     const document = withoutPlayhead(reading.document)
     const { versions } = this.branches.whole
-    if (reading.family !== undefined) this.branch(plant(this.branches, reading.family).shown)
+    if (reading.family !== undefined) this.branch(mergeLinkedBranches(this.branches, reading.family).shown)
     else if (reading.task !== undefined || !isSameJson(document, this.document)) {
       this.branches.startOver(this.playhead, document, reading.task)
       this.computeEdit()
@@ -287,7 +287,7 @@ export class Session extends SessionQueries {
 
   // Private helpers.
 
-  private edit(title: string, recipe: Recipe, of: EditOf = 'run'): void {
+  private edit(title: string, recipe: Recipe, of: BranchEditKind = 'run'): void {
     if (this.branches.edit(title, this.playhead, recipe, of)) this.computeEdit()
   }
 
@@ -330,8 +330,8 @@ export class Session extends SessionQueries {
     const { story, isHanded } = branches
     const given = isHanded ? branches.named(MAIN)!.document : this.document
     const original = () => (given === this.document ? recording : recordings.beside(given))
-    recording.retell(story && tellOwn(story, recording, original()), isHanded ? given.added : [])
-    const scenario = ownCard(cardsOf(stockPlaceOf(this.sims, given)).scenario, story, this.curtain !== null)
+    recording.retell(story && resolveCustomStory(story, recording, original()), isHanded ? given.added : [])
+    const scenario = customStoryCard(cardsOf(stockPlaceOf(this.sims, given)).scenario, story, this.curtain !== null)
     if (!isSameJson(scenario, this.cards.scenario)) this.cards = { ...this.cards, scenario }
     this.shown = null
   }
@@ -342,26 +342,26 @@ export class Session extends SessionQueries {
       this.playhead = { row: curtain.row, us: curtain.atUs }
   }
 
-  private arrive(reading: LinkReading, original: string): void {
-    const arrival = arrivalOf(this.recording, reading, this.playhead)
+  private arrive(reading: LinkReadResult, original: string): void {
+    const arrival = resolveLinkPosition(this.recording, reading, this.playhead)
     this.playhead = arrival.playhead
     // The branches are already merged, so this call only looks them up.
-    if (reading.family !== undefined) this.compare(plant(this.branches, reading.family).against)
+    if (reading.family !== undefined) this.compare(mergeLinkedBranches(this.branches, reading.family).against)
     this.shown = null
     const { handout } = reading.document
-    if (handout === undefined && arrival.isPastQuestion) this.prediction = settled(this.prediction)
+    if (handout === undefined && arrival.isPastQuestion) this.prediction = skipIfUnanswered(this.prediction)
     if (handout !== undefined && handout.choice !== null) this.predict(handout.choice)
     this.stayBeforeCurtain()
     if (arrival.reason !== null) this.refuse(arrival.reason, original)
   }
 
   /** Restores the playhead, prediction and comparison of a stored session. */
-  private goOn(kept: Kept, reading: LinkReading, original: string): void {
+  private goOn(kept: StoredSession, reading: LinkReadResult, original: string): void {
     const { playhead, seenUs, prediction, against } = kept
     // The link may predate the latest intervention. Check its fingerprint only if it describes the restored run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
-    const reason = isOfThis ? arrivalOf(this.recording, reading, playhead).reason : reading.problem
-    this.prediction = prediction ?? UNASKED
+    const reason = isOfThis ? resolveLinkPosition(this.recording, reading, playhead).reason : reading.problem
+    this.prediction = prediction ?? UNANSWERED
     this.recompute(playhead)
     this.branches.stood({ ...this.playhead, us: seenUs })
     this.compare(against)
@@ -369,6 +369,6 @@ export class Session extends SessionQueries {
   }
 
   private refuse(reason: string, original: string): void {
-    this.report(troubleOf(reason, original))
+    this.report(toInputProblem(reason, original))
   }
 }

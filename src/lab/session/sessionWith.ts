@@ -4,6 +4,6 @@ import { type Place, stockDocument } from '../../document/document.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { Session } from './session.ts'
 
-export function sessionWith(sims: readonly Sim[], place: Place): Session {
+export function createDefaultSession(sims: readonly Sim[], place: Place): Session {
   return new Session(sims, { document: stockDocument(place), problem: null }, '')
 }

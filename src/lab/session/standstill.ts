@@ -8,7 +8,7 @@ const STORY_END = 'The story ends here. Press → to step through further events
 const OPENING = 'This is where the story opens.'
 
 /** Returns the explanation, or null if the seek succeeded. `before` and `after` are the states around the seek. */
-export function standstill(target: Target, before: LabState, after: LabState): string | null {
+export function seekFailureText(target: Target, before: LabState, after: LabState): string | null {
   const { frame, run } = after
   const isAtLast = frame.nextUs === null
   const end = run.limit ?? `The run has ${frame.rows} events so far. Press → to continue.`

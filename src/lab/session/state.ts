@@ -10,9 +10,9 @@ import type { RuleSwitch, SettingSpec } from '../../kit/system/sim.ts'
 import type { Grammar } from '../../kit/topology/grammar.ts'
 import type { SeenPicture } from '../explain/localView/picture.ts'
 import type { Frame, RunInfo } from '../run/frame.ts'
-import type { Trouble } from '../run/words/trouble.ts'
-import type { AsidePicture, BranchPicture } from './branches.ts'
-import type { Against, ComparisonPicture } from './comparison.ts'
+import type { InputProblem } from '../run/words/trouble.ts'
+import type { EvictedBranchPicture, BranchPicture } from './branches.ts'
+import type { ComparisonTarget, ComparisonPicture } from './comparison.ts'
 import type { Tree } from './tree.ts'
 import type { MarkUntil } from './until/until.ts'
 
@@ -38,7 +38,7 @@ export interface ScenarioCard {
    * The variant as a comparison target for the default run. Null if the variant changes more than the initial
    * configuration.
    */
-  readonly beside: Against | null
+  readonly beside: ComparisonTarget | null
   /** The open scenario's cluster as editable text. Null in the gallery and for systems without a board. */
   readonly line: string | null
 }
@@ -96,7 +96,7 @@ export interface LabState {
   readonly frame: Frame
   /** One node's local view of this moment, or null while the global view is shown. */
   readonly seen: SeenPicture | null
-  readonly trouble: Trouble | null
+  readonly trouble: InputProblem | null
   /** The primary action at this point: its button label and its effect. */
   readonly press: { readonly label: string; readonly does: 'next' | Command } | null
   /** True if the run is the scenario's variant (`contrast`). */
@@ -112,7 +112,7 @@ export interface LabState {
   /** Every run of this session, the main line first. */
   readonly branches: readonly BranchPicture[]
   /** Branches evicted from `branches` to make room for newer ones, most recent first. */
-  readonly aside: readonly AsidePicture[]
+  readonly aside: readonly EvictedBranchPicture[]
   /** The session's branches and history, in the form stored outside the worker. Null until a run is open. */
   readonly tree: Tree | null
   /** Id of the practice task that the current run belongs to, or null outside practice. */

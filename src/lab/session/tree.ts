@@ -11,7 +11,7 @@ export const MAIN = 'main'
  * Limit on visible and evicted branches together. Beyond it, the oldest evicted branch that the user has not named is
  * deleted.
  */
-const MAX_KEPT = 200
+const MAX_STORED_BRANCHES = 200
 
 export interface Branch {
   readonly id: string
@@ -31,10 +31,10 @@ export interface Branch {
  * The kind of edit: 'run' acts at the playhead, and 'list' changes the intervention list, possibly in the past.
  * Consecutive list edits share the branch that the first one created.
  */
-export type EditOf = 'run' | 'list'
+export type BranchEditKind = 'run' | 'list'
 
 /** A branch and a playhead position in it. */
-export interface Stand {
+export interface BranchPosition {
   readonly branch: string
   readonly playhead: Playhead
 }
@@ -48,10 +48,10 @@ export interface Version {
   /** Title of the edit: "Crash n1". */
   readonly title: string
   /** Null if the edit changed no run, such as renaming a branch. */
-  readonly of: EditOf | null
+  readonly of: BranchEditKind | null
   /** The position that undo restores; `after` is the one that redo restores. Null if the position does not change. */
-  readonly before: Stand | null
-  readonly after: Stand | null
+  readonly before: BranchPosition | null
+  readonly after: BranchPosition | null
 }
 
 /** The viewing state of a branch. Undo does not affect it. */
@@ -79,7 +79,7 @@ export interface Tree {
 }
 
 /** Creates a tree that has only a main line. */
-export function seedling(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
+export function createTree(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
   const main = { id: MAIN, name: MAIN, isNamed: false, parent: null, madeUs: 0, document }
   const version = { branches: [main], story, title: '', of: null, before: null, after: null }
   const visits = { [MAIN]: { playhead: { row: -1, us: 0 }, seenUs: 0, turn: 0 } }
@@ -87,26 +87,26 @@ export function seedling(document: RunDocument, story: OwnStory | null = null, i
 }
 
 /** Replaces the branch that has the same id as `branch`. */
-export function replaced(branches: readonly Branch[], branch: Branch): readonly Branch[] {
+export function withBranchReplaced(branches: readonly Branch[], branch: Branch): readonly Branch[] {
   return branches.map((one) => (one.id === branch.id ? branch : one))
 }
 
 /** Removes a branch and attaches its children to its parent. */
-export function without(branches: readonly Branch[], { id, parent }: Branch): readonly Branch[] {
+export function withoutBranch(branches: readonly Branch[], { id, parent }: Branch): readonly Branch[] {
   return branches.filter((one) => one.id !== id).map((one) => (one.parent === id ? { ...one, parent } : one))
 }
 
-export function grown(branches: readonly Branch[], branch: Branch, aside: ReadonlySet<string>) {
-  const isFull = branches.length >= MAX_KEPT
+export function withBranchAdded(branches: readonly Branch[], branch: Branch, aside: ReadonlySet<string>) {
+  const isFull = branches.length >= MAX_STORED_BRANCHES
   const oldest = isFull ? branches.find(({ id, isNamed }) => aside.has(id) && !isNamed) : undefined
-  return [...(oldest === undefined ? branches : without(branches, oldest)), branch]
+  return [...(oldest === undefined ? branches : withoutBranch(branches, oldest)), branch]
 }
 
 /**
  * Returns the ids of the branches that do not fit in the visible list. Unnamed branches are evicted first, least
  * recently shown first.
  */
-export function asideIn({ versions, at, current, visits }: Tree): ReadonlySet<string> {
+export function evictedBranchIds({ versions, at, current, visits }: Tree): ReadonlySet<string> {
   const free = versions[at]!.branches.filter(({ id }) => id !== MAIN && id !== current)
   const listed = MAX_BRANCHES - (versions[at]!.branches.length - free.length)
   const byUse = free.sort(

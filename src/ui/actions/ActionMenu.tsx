@@ -2,7 +2,7 @@
 
 import type { RefObject } from 'react'
 import { Header, Menu, MenuItem, MenuSection, Popover } from 'react-aria-components'
-import { printed } from '../base/keys.ts'
+import { formatShortcut } from '../base/keys.ts'
 import type { Action } from './action.ts'
 
 export interface ActionMenuProps {
@@ -66,7 +66,7 @@ function Item({ action }: { action: Action }) {
     <MenuItem id={action.id} textValue={action.title} className="menu-item">
       <span>{action.title}</span>
       {beside !== undefined && <span className="quiet menu-scope">{beside}</span>}
-      {action.keys[0] !== undefined && <kbd>{printed(action.keys[0])}</kbd>}
+      {action.keys[0] !== undefined && <kbd>{formatShortcut(action.keys[0])}</kbd>}
     </MenuItem>
   )
 }

@@ -3,7 +3,7 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { MenuItem as Offer } from '../../lab/run/frame.ts'
-import { shownOf } from '../state/shown.ts'
+import { visibleStateOf } from '../state/shown.ts'
 import type { Selection } from '../state/view.ts'
 import { useLab, useView, useWorkspace, type Workspace } from '../state/workspace.ts'
 import { ActionMenu } from './ActionMenu.tsx'
@@ -13,7 +13,7 @@ import { flightOf, nodeOf } from './names.ts'
 import { holdPlayback } from './playback.ts'
 
 export function titleOf({ lab }: Workspace, target: Selection): string {
-  const { frame } = shownOf(lab.getState())
+  const { frame } = visibleStateOf(lab.getState())
   if (target.kind === 'node') return `${target.id}: ${nodeOf(frame, target.id)?.caption ?? 'gone'}`
   if (target.kind === 'link') return `Link ${target.a}–${target.b}`
   return flightOf(frame, target.id)?.line ?? 'A message that has arrived'

@@ -2,7 +2,7 @@
 
 import { ChevronDown } from 'lucide-react'
 import { Toolbar } from 'react-aria-components'
-import { printed } from '../base/keys.ts'
+import { formatShortcut } from '../base/keys.ts'
 import { usePlaying } from '../state/player.ts'
 import type { Selection } from '../state/view.ts'
 import { useLab, useOffers, useWorkspace } from '../state/workspace.ts'
@@ -35,7 +35,7 @@ export function SelectionToolbar({ selection }: { selection: Selection }) {
           title={action.why ?? action.scope}
           onClick={action.run}
         >
-          {action.title} {action.keys[0] !== undefined && <kbd>{printed(action.keys[0])}</kbd>}
+          {action.title} {action.keys[0] !== undefined && <kbd>{formatShortcut(action.keys[0])}</kbd>}
         </button>
       ))}
       {actions.length > shown.length && (

@@ -11,7 +11,7 @@ const THEMES: readonly (readonly [Theme, string])[] = [
   ['projector', 'Projector'],
 ]
 
-export function lookActions({ prefs }: Workspace): readonly Action[] {
+export function appearanceActions({ prefs }: Workspace): readonly Action[] {
   const { theme, isLarge } = prefs.get()
   return [
     ...THEMES.map(([id, title]) =>

@@ -37,7 +37,7 @@ export function branchKeys(workspace: Workspace): readonly Action[] {
     keys: isFree ? ['Escape'] : [],
     group: 'Playback',
     why: current === undefined || current.id === MAIN ? 'this is the main line' : null,
-    run: go(workspace, () => lab.branch(MAIN)),
+    run: pauseAndRun(workspace, () => lab.branch(MAIN)),
   })
   const side = action({
     id: 'compare.toggle',
@@ -65,7 +65,7 @@ function neighbours(workspace: Workspace): readonly Action[] {
       keys: [key],
       group: 'Playback',
       why: branches.length < 2 || next === undefined ? 'there is only one run' : null,
-      run: go(workspace, () => workspace.lab.branch(next?.id ?? MAIN)),
+      run: pauseAndRun(workspace, () => workspace.lab.branch(next?.id ?? MAIN)),
     })
   }
   return [make('previous', 'Previous branch', ',', -1), make('next', 'Next branch', '.', 1)]
@@ -78,7 +78,7 @@ function showAction(workspace: Workspace, { id, name, isCurrent, partsUs }: Bran
     full: `Show the branch: ${name}`,
     group: 'Playback',
     why: isCurrent ? 'on show' : null,
-    run: go(workspace, () => workspace.lab.branch(id)),
+    run: pauseAndRun(workspace, () => workspace.lab.branch(id)),
   })
 }
 
@@ -109,11 +109,11 @@ function removeAction(workspace: Workspace, { id, name }: BranchPicture): Action
     id: `branch.remove.${id}`,
     title: `Remove the branch: ${name}`,
     group: 'Heal and undo',
-    run: go(workspace, () => workspace.lab.removeBranch(id)),
+    run: pauseAndRun(workspace, () => workspace.lab.removeBranch(id)),
   })
 }
 
-function go({ player }: Workspace, verb: () => Promise<unknown>): () => void {
+function pauseAndRun({ player }: Workspace, verb: () => Promise<unknown>): () => void {
   return () => {
     player.pause()
     void verb()

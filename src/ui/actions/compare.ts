@@ -23,7 +23,7 @@ export function compareSetting(workspace: Workspace, spec: SettingSpec): readonl
   const now = frame.settings[spec.key] ?? spec.default
   return otherValues(spec, now).map(([value, says]) => {
     const name = `“${spec.title}” ${says}`
-    return beside(workspace, `${spec.key}.${value}`, name, { name, settings: { [spec.key]: value } })
+    return comparisonAction(workspace, `${spec.key}.${value}`, name, { name, settings: { [spec.key]: value } })
   })
 }
 
@@ -33,7 +33,7 @@ export function compareRule(workspace: Workspace, { id, title }: RuleSwitch): Ac
   const isBroken = brokenRules.includes(id)
   const broken = isBroken ? brokenRules.filter((each) => each !== id) : [...brokenRules, id]
   const name = isBroken ? `the rule back on: ${title}` : `a rule left out: ${title}`
-  return beside(workspace, `rule.${id}`, name, { name, broken })
+  return comparisonAction(workspace, `rule.${id}`, name, { name, broken })
 }
 
 function otherValues(spec: SettingSpec, now: Value): readonly (readonly [Value, string])[] {
@@ -49,10 +49,10 @@ function otherValues(spec: SettingSpec, now: Value): readonly (readonly [Value, 
 }
 
 function withBranch(workspace: Workspace, id: string, name: string): Action {
-  return beside(workspace, id, `the branch ${name}`, { branch: id })
+  return comparisonAction(workspace, id, `the branch ${name}`, { branch: id })
 }
 
-function beside(
+function comparisonAction(
   { lab, player }: Workspace,
   id: string,
   name: string,

@@ -22,7 +22,7 @@ export function contrastAction({ lab, player }: Workspace): Action | null {
  * Returns the action that shows the variant next to the original run. Null if that is unavailable or a comparison is
  * already shown.
  */
-export function besideAction({ lab }: Workspace): Action | null {
+export function sideBySideAction({ lab }: Workspace): Action | null {
   const { scenario, isContrast, compare, task } = lab.getState()
   const { beside, contrast } = scenario
   if (beside === null || contrast === null || isContrast || compare !== null || task !== null) return null

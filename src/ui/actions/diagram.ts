@@ -4,11 +4,11 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
 /** The image formats for export, with their MIME types. */
-export const FORMAT_OF = { svg: 'image/svg+xml', png: 'image/png' } as const
-export type PictureFormat = keyof typeof FORMAT_OF
+export const IMAGE_MIME_TYPES = { svg: 'image/svg+xml', png: 'image/png' } as const
+export type PictureFormat = keyof typeof IMAGE_MIME_TYPES
 
 export function diagramSaveActions(workspace: Workspace): readonly Action[] {
-  return (Object.keys(FORMAT_OF) as PictureFormat[]).map((format) =>
+  return (Object.keys(IMAGE_MIME_TYPES) as PictureFormat[]).map((format) =>
     action({
       id: `page.save.diagram.${format}`,
       title: `Diagram (${format.toUpperCase()})`,

@@ -2,56 +2,56 @@
 // image includes a link to the current moment.
 
 import { MARKS } from '../../lab/run/diagram/part.ts'
-import { clock, count } from '../base/format.ts'
+import { formatSimTime, formatGroupedInteger } from '../base/format.ts'
 import { modelOf } from '../figures/diagram/model.ts'
 import { wholeSpan } from '../figures/diagram/scale.ts'
-import { diagramSvg, drawSheet, SHEET, type Sheet, type SheetWords } from '../figures/diagram/sheet.ts'
-import { lightLook } from '../figures/shared/canvasTheme.ts'
+import { diagramSvg, drawSheet, SHEET, type Sheet, type SheetText } from '../figures/diagram/sheet.ts'
+import { lightCanvasTheme } from '../figures/shared/canvasTheme.ts'
 import { fetchSliceLabel } from '../state/hooks/useSliceLabel.ts'
 import { linkHere } from '../state/openLink.ts'
-import { fillColumns, keptColumns } from '../state/runColumns.ts'
+import { fillColumns, getCachedColumns } from '../state/runColumns.ts'
 import { findOpenTab } from '../state/tabs.ts'
 import type { Workspace } from '../state/workspace.ts'
 import type { PictureFormat } from './diagram.ts'
-import { FORMAT_OF } from './diagram.ts'
+import { IMAGE_MIME_TYPES } from './diagram.ts'
 import { download } from './files.ts'
-import { wholeLink } from './links.ts'
+import { toAbsoluteLink } from './links.ts'
 
 /** PNG pixels per unit of the diagram sheet. */
-const SHARPNESS = 2
+const PNG_SCALE = 2
 
 export async function saveDiagram(workspace: Workspace, format: PictureFormat): Promise<void> {
-  const sheet = await sheetNow(workspace)
+  const sheet = await buildSheet(workspace)
   const name = `${workspace.lab.getState().scenario.id.replaceAll('/', '-')}.diagram.${format}`
   const content = format === 'svg' ? svgOf(sheet) : await pngOf(sheet)
   download(workspace, name, content)
 }
 
 function svgOf(sheet: Sheet): Blob {
-  return new Blob([diagramSvg(sheet)], { type: FORMAT_OF.svg })
+  return new Blob([diagramSvg(sheet)], { type: IMAGE_MIME_TYPES.svg })
 }
 
 async function pngOf(sheet: Sheet): Promise<Blob> {
   // Canvas text does not wait for fonts to load.
   await document.fonts.ready
   const canvas = document.createElement('canvas')
-  canvas.width = SHEET.width * SHARPNESS
-  canvas.height = SHEET.height * SHARPNESS
+  canvas.width = SHEET.width * PNG_SCALE
+  canvas.height = SHEET.height * PNG_SCALE
   const pen = canvas.getContext('2d')
   if (pen === null) throw new Error('this browser gives no canvas to draw on')
-  pen.scale(SHARPNESS, SHARPNESS)
+  pen.scale(PNG_SCALE, PNG_SCALE)
   drawSheet(pen, sheet)
   return new Promise((resolve, reject) => {
     const take = (blob: Blob | null) =>
       blob === null ? reject(new Error('this browser made no picture of the canvas')) : resolve(blob)
-    canvas.toBlob(take, FORMAT_OF.png)
+    canvas.toBlob(take, IMAGE_MIME_TYPES.png)
   })
 }
 
-async function sheetNow(workspace: Workspace): Promise<Sheet> {
+async function buildSheet(workspace: Workspace): Promise<Sheet> {
   const { lab, view } = workspace
   const { scenario, run, frame } = lab.getState()
-  const columns = keptColumns(scenario)
+  const columns = getCachedColumns(scenario)
   await fillColumns(lab, columns)
   const { mode, span, hiddenMarks, hiddenNodes, isCollapsed } = view.get().diagram
   const model = modelOf(columns, run.landmarks, {
@@ -66,20 +66,20 @@ async function sheetNow(workspace: Workspace): Promise<Sheet> {
       (findOpenTab(view.get(), lab.getState()) === 'messages' ? span : null) ??
       wholeSpan(columns, model.slots, mode),
     playhead: { row: Math.min(frame.row, columns.rowCount - 1), atUs: frame.atUs },
-    look: lightLook(),
-    words: await wordsNow(workspace, columns.rowCount),
+    look: lightCanvasTheme(),
+    words: await buildSheetText(workspace, columns.rowCount),
   }
 }
 
-async function wordsNow(workspace: Workspace, rows: number): Promise<SheetWords> {
+async function buildSheetText(workspace: Workspace, rows: number): Promise<SheetText> {
   const { scenario, seed, sim, frame, story } = workspace.lab.getState()
   const broken = sim.rules.filter(({ id }) => frame.brokenRules.includes(id)).map(({ title }) => title)
   const system = (await fetchSliceLabel(workspace.lab)) ?? sim.title
   return {
     title: scenario.title,
-    about: `${system} · seed ${seed} · ${count(rows)} events · at ${clock(frame.atUs)}`,
+    about: `${system} · seed ${seed} · ${formatGroupedInteger(rows)} events · at ${formatSimTime(frame.atUs)}`,
     unsafe: broken.length === 0 ? null : `unsafe variant: ${broken.join(', ')}`,
     // An image is meant to be shared, so its link omits the author's notes.
-    link: wholeLink(await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' }))),
+    link: toAbsoluteLink(await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' }))),
   }
 }

@@ -4,19 +4,19 @@
 import type { Command, Link, MessageAct } from '../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../kit/pictures/picture.ts'
 import type { MenuItem } from '../../lab/run/frame.ts'
-import { type LinkThing, listLinks } from '../base/selectable.ts'
+import { type StageLink, listLinks } from '../base/selectable.ts'
 import type { FaultForm, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { cutShapes } from './cuts.ts'
-import { seeAction } from './localView.ts'
+import { seeAsNodeAction } from './localView.ts'
 import {
   areCut,
   describeLinks,
   flightName,
   flightOf,
   linksBetween,
-  linksInWords,
+  formatLinks,
   nodeOf,
   servers,
 } from './names.ts'
@@ -95,7 +95,7 @@ export function nodeActions(workspace: Workspace, id: string, items: readonly Me
           scope: 'Stops; its clock keeps running',
         }),
     isolateAction(workspace, id),
-    ...tellActions(workspace, items, id),
+    ...systemActions(workspace, items, id),
     make('wipe', 'Crash and lose the disk', put({ kind: 'crash', node: id, loseDisk: true }), {
       full: `Crash ${id} and lose its disk`,
       why: downWhy,
@@ -117,7 +117,7 @@ export function nodeActions(workspace: Workspace, id: string, items: readonly Me
     make('slowDisk', 'Slow its disk…', form(workspace, { kind: 'slowDisk', node: id }), {
       full: `Slow the disk of ${id}…`,
     }),
-    seeAction(workspace, id),
+    seeAsNodeAction(workspace, id),
     make('lyingDisk', 'Make its disk ignore fsync', put({ kind: 'lyingDisk', node: id }), {
       full: `Make the disk of ${id} ignore fsync`,
       why: node.badges.includes('ignores fsync') ? 'its disk already ignores fsync' : null,
@@ -165,7 +165,7 @@ function isolateAction(workspace: Workspace, id: string): Action {
 }
 
 /** Lists the system-specific actions: a write, a read, an early timeout, a changed option. */
-export function tellActions(
+export function systemActions(
   workspace: Workspace,
   items: readonly MenuItem[],
   id: string | null,
@@ -179,18 +179,18 @@ export function tellActions(
         full: id === null || item.title.includes(id) ? item.title : `${item.title} (${id})`,
         keys: item.key === null ? [] : [item.key.toLowerCase()],
         group: item.command.kind === 'degrade' ? 'Break' : 'Explore',
-        run: () => give(workspace, item),
+        run: () => runMenuItem(workspace, item),
       }),
     )
 }
 
-function give(workspace: Workspace, item: MenuItem): void {
+function runMenuItem(workspace: Workspace, item: MenuItem): void {
   if (item.choice === undefined) return inject(workspace, item.command)
   workspace.player.pause()
   workspace.view.set({ dialog: { kind: 'choice', item } })
 }
 
-export function linkActions(workspace: Workspace, target: LinkThing): readonly Action[] {
+export function linkActions(workspace: Workspace, target: StageLink): readonly Action[] {
   const { a, b } = target
   const { forth, back, both } = listLinks(target)
   const { frame } = workspace.lab.getState()
@@ -253,7 +253,7 @@ export function worldActions(workspace: Workspace): readonly Action[] {
         title: shape.title,
         full: `Cut: ${shape.title}`,
         group: 'Break',
-        scope: `cuts ${linksInWords(shape.links)}`,
+        scope: `cuts ${formatLinks(shape.links)}`,
         why: areCut(workspace.lab.getState().frame, shape.links) ? ALREADY_CUT : null,
         run: () => inject(workspace, { kind: 'cut', name: shape.name, links: shape.links }),
       }),

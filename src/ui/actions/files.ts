@@ -15,7 +15,7 @@ import { type Action, action } from './action.ts'
 const MAX_BYTES = 2_000_000
 const MAX_SHELF_BYTES = 20_000_000
 /** Delay before a download URL is revoked. Some browsers start reading it only after the click has returned. */
-const LONG_ENOUGH_MS = 10_000
+const REVOKE_DELAY_MS = 10_000
 const SHELF = /"format":\s*"netsplit-shelf"/
 
 export function saveActions(workspace: Workspace): readonly Action[] {
@@ -35,7 +35,7 @@ export function saveActions(workspace: Workspace): readonly Action[] {
     title: 'Entry in My runs',
     full: 'Save this run to My runs',
     group: 'Page',
-    run: () => void import('../state/shelf/autosave.ts').then(({ keepRun }) => keepRun(workspace)),
+    run: () => void import('../state/shelf/autosave.ts').then(({ saveRunToShelf: keepRun }) => keepRun(workspace)),
   })
   return [onShelf, ...asFiles]
 }
@@ -61,7 +61,7 @@ export function download({ view }: Workspace, name: string, content: Blob): void
   anchor.href = url
   anchor.download = name
   anchor.click()
-  setTimeout(() => URL.revokeObjectURL(url), LONG_ENOUGH_MS)
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_DELAY_MS)
   view.set({ notice: `Saved as ${name}` })
 }
 
@@ -86,12 +86,12 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   if (text.trim() === '') view.set({ notice: `${file.name} is empty` })
   else if (SHELF.test(text))
     view.set({ notice: (await import('../state/shelf/storage.ts')).importShelf(file.name, text) })
-  else if (await isProgress(text)) view.set({ notice: `Progress loaded from ${file.name}` })
+  else if (await tryImportProgress(text)) view.set({ notice: `Progress loaded from ${file.name}` })
   else await openText(workspace, text)
 }
 
 /** Imports the text if it is a progress file, and returns whether it was. */
-async function isProgress(text: string): Promise<boolean> {
+async function tryImportProgress(text: string): Promise<boolean> {
   if (!text.includes('progress')) return false
   const { importProgress } = await import('../state/progress/storage.ts')
   return importProgress(text)

@@ -4,7 +4,7 @@
 import type { Offers } from '../state/offers.ts'
 import type { Action } from './action.ts'
 
-export interface KeyDesk {
+export interface KeyQueueHost {
   /** True if no call is pending and the available actions are up to date. */
   readonly isSettled: () => boolean
   /** True if a lesson step is queued but has not reached the lab, so that even a playhead move would overtake it. */
@@ -17,12 +17,12 @@ export interface KeyDesk {
 }
 
 /** Playhead moves need not wait, because the lab executes them in order anyway. */
-function isAtOnce({ id, why }: Action): boolean {
+function canRunImmediately({ id, why }: Action): boolean {
   return id.startsWith('move.') && why === null
 }
 
 /** Creates the queue. `press` returns whether the key is bound to an action. */
-export function createKeyQueue(desk: KeyDesk): { readonly press: (name: string) => boolean } {
+export function createKeyQueue(desk: KeyQueueHost): { readonly press: (name: string) => boolean } {
   const waiting: string[] = []
 
   async function work(): Promise<void> {
@@ -41,7 +41,7 @@ export function createKeyQueue(desk: KeyDesk): { readonly press: (name: string) 
       if (action === null) return false
       // The palette never waits, or the text typed after it would be read as shortcuts.
       if (action.id === 'page.palette') desk.run(action)
-      else if (waiting.length === 0 && !desk.isStepping() && (isAtOnce(action) || desk.isSettled()))
+      else if (waiting.length === 0 && !desk.isStepping() && (canRunImmediately(action) || desk.isSettled()))
         desk.run(action)
       else if (waiting.push(name) === 1) void work()
       return true

@@ -4,14 +4,14 @@
  * Prefixes a fragment link with the page's URL. An inline (`about:`) page has no URL, so its links stay fragments,
  * which any Netsplit page can open.
  */
-export function wholeLink(link: string): string {
+export function toAbsoluteLink(link: string): string {
   return link.startsWith('#') && location.protocol !== 'about:'
     ? `${location.href.split(/[?#]/)[0]}${link}`
     : link
 }
 
 /** Returns the iframe markup that embeds a run in another page, with the reduced embed UI. */
-export function frameOf(link: string): string {
+export function embedCodeOf(link: string): string {
   const address = link.replace('#', '?embed#').replaceAll('&', '&amp;').replaceAll('"', '&quot;')
   return `<iframe src="${address}" width="960" height="540" title="Netsplit"></iframe>`
 }

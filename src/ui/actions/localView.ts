@@ -4,7 +4,7 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
 /** Shift+V toggles the local view. While it is shown, Escape leaves it before doing anything else. */
-export function seenActions(workspace: Workspace): readonly Action[] {
+export function localViewActions(workspace: Workspace): readonly Action[] {
   const { lab, view } = workspace
   const { seen, frame } = lab.getState()
   if (seen !== null)
@@ -20,11 +20,11 @@ export function seenActions(workspace: Workspace): readonly Action[] {
   const { selection } = view.get()
   const first = frame.cluster.nodes.find(({ glyph }) => glyph !== 'client')?.id
   const node = selection?.kind === 'node' ? selection.id : first
-  return node === undefined ? [] : [seeAction(workspace, node, ['Shift+v'])]
+  return node === undefined ? [] : [seeAsNodeAction(workspace, node, ['Shift+v'])]
 }
 
 /** Returns the action that shows one node's local view. */
-export function seeAction({ lab, player }: Workspace, node: string, keys: readonly string[] = []): Action {
+export function seeAsNodeAction({ lab, player }: Workspace, node: string, keys: readonly string[] = []): Action {
   return action({
     id: `seen.${node}`,
     title: `See as ${node}`,
@@ -39,6 +39,6 @@ export function seeAction({ lab, player }: Workspace, node: string, keys: readon
 }
 
 /** Lists the local view action of every node, for the palette. */
-export function seenByAll(workspace: Workspace): readonly Action[] {
-  return workspace.lab.getState().frame.cluster.nodes.map(({ id }) => seeAction(workspace, id))
+export function allLocalViewActions(workspace: Workspace): readonly Action[] {
+  return workspace.lab.getState().frame.cluster.nodes.map(({ id }) => seeAsNodeAction(workspace, id))
 }

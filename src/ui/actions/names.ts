@@ -25,7 +25,7 @@ export function flightName(flight: FlightPicture): string {
 }
 
 /** Formats up to six links: "n1↔n3, n1↔n4, n2→n5". */
-export function linksInWords(links: readonly Link[]): string {
+export function formatLinks(links: readonly Link[]): string {
   const keys = new Set(links.map(([from, to]) => `${from} ${to}`))
   const words: string[] = []
   for (const [from, to] of links) {
@@ -43,7 +43,7 @@ export function linksInWords(links: readonly Link[]): string {
  */
 export function describeLinks(frame: Frame, links: readonly Link[]): string {
   const inUse = links.filter((link) => link.every((id) => !nodeOf(frame, id)?.isOutside))
-  return linksInWords(inUse.length > 0 ? inUse : links)
+  return formatLinks(inUse.length > 0 ? inUse : links)
 }
 
 /** Lists every link between the chosen nodes and all others, including clients. Client-to-client links are excluded. */
@@ -71,6 +71,6 @@ export function areCut({ cluster }: Frame, links: readonly Link[]): boolean {
 }
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */
-export function list(names: readonly string[]): string {
+export function formatNameList(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`
 }

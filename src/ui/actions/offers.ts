@@ -13,25 +13,25 @@ function targets({ lab, view }: Workspace): { readonly node: string | null; read
 }
 
 /** Returns the cache key for fetched actions, which depend on the playhead and the selection. */
-export function offersOf(workspace: Workspace): string {
+export function offersKeyOf(workspace: Workspace): string {
   const { row, fingerprint } = workspace.lab.getState().frame
   const { node, client } = targets(workspace)
   return [row, fingerprint, node, client].join(' ')
 }
 
 /** Caches the latest request, because several components need the same actions. */
-const asked = new WeakMap<Workspace, { readonly of: string; readonly offers: Promise<Offers> }>()
+const offersCache = new WeakMap<Workspace, { readonly of: string; readonly offers: Promise<Offers> }>()
 
-export function askOffers(workspace: Workspace): Promise<Offers> {
-  const of = offersOf(workspace)
-  const latest = asked.get(workspace)
+export function fetchOffers(workspace: Workspace): Promise<Offers> {
+  const of = offersKeyOf(workspace)
+  const latest = offersCache.get(workspace)
   if (latest?.of === of) return latest.offers
-  const offers = ask(workspace, of)
-  asked.set(workspace, { of, offers })
+  const offers = fetchMenus(workspace, of)
+  offersCache.set(workspace, { of, offers })
   return offers
 }
 
-async function ask(workspace: Workspace, of: string): Promise<Offers> {
+async function fetchMenus(workspace: Workspace, of: string): Promise<Offers> {
   const { lab } = workspace
   const { node, client } = targets(workspace)
   const menuOf = (id: string | null) => (id === null ? Promise.resolve([]) : lab.menu(id))

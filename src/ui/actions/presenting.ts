@@ -1,7 +1,7 @@
 // Presentation modes: an enlarged layout, or a speaker window with a second window for the audience.
 
 import { routeOf } from '../state/hooks/useRoute.ts'
-import { endTalk, present, speaking } from '../state/presentation/talk.ts'
+import { endTalk, present, presentationStore } from '../state/presentation/talk.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
@@ -22,7 +22,7 @@ export function enlargeAction({ view, prefs }: Workspace): Action {
 }
 
 export function presentAction(workspace: Workspace): Action {
-  const isOn = speaking.get().talk !== null
+  const isOn = presentationStore.get().talk !== null
   const isRun = !['gallery', 'glossary'].includes(routeOf(globalThis.location?.hash ?? '').page)
   const handed = workspace.lab.getState().isHanded ? 'this is a candidate’s version' : null
   return action({

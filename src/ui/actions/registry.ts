@@ -4,20 +4,20 @@
 import { glossaryLink } from '../base/glossaryLink.ts'
 import { goTo } from '../state/hooks/useRoute.ts'
 import type { Offers } from '../state/offers.ts'
-import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../state/view.ts'
+import { MAX_LANE_SPAN_US, MIN_LANE_SPAN_US } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
-import { lookActions } from './appearance.ts'
+import { appearanceActions } from './appearance.ts'
 import { authorActions } from './authoring.ts'
 import { branchKeys } from './branches.ts'
 import { lineActions } from './build.ts'
 import { clusterActions } from './cluster.ts'
-import { besideAction, contrastAction } from './contrast.ts'
+import { sideBySideAction, contrastAction } from './contrast.ts'
 import { diagramSaveActions } from './diagram.ts'
-import { actionsOn, inject, tellActions, worldActions } from './faults.ts'
+import { actionsOn, inject, systemActions, worldActions } from './faults.ts'
 import { openFileAction, saveActions } from './files.ts'
 import { inspectActions } from './inspect.ts'
-import { seenActions } from './localView.ts'
+import { localViewActions } from './localView.ts'
 import { modeCommands } from './modeCommands.ts'
 import { servers } from './names.ts'
 import { playingActions } from './playing.ts'
@@ -26,7 +26,7 @@ import { stopSearchActions, untilAction } from './search.ts'
 import { whyActions } from './why.ts'
 
 /** Lists all current actions in display order. If several share a key, the first one wins. */
-export function actionsNow(workspace: Workspace, offers: Offers): readonly Action[] {
+export function listCurrentActions(workspace: Workspace, offers: Offers): readonly Action[] {
   const ofMode = modeCommands.get(workspace)?.()
   const common = commonActions(workspace, offers)
   if (ofMode === undefined) return common
@@ -40,17 +40,17 @@ export function actionsNow(workspace: Workspace, offers: Offers): readonly Actio
 
 function commonActions(workspace: Workspace, offers: Offers): readonly Action[] {
   const { selection } = workspace.view.get()
-  const changed = [contrastAction(workspace), besideAction(workspace)].filter((each) => each !== null)
+  const changed = [contrastAction(workspace), sideBySideAction(workspace)].filter((each) => each !== null)
   return [
     ...stopSearchActions(workspace),
     ...clusterActions(workspace),
-    ...seenActions(workspace),
+    ...localViewActions(workspace),
     ...playingActions(workspace),
     untilAction(workspace),
     ...whyActions(workspace),
     ...(selection === null ? [] : actionsOn(workspace, selection, offers.onSelection)),
-    ...(offers.onClient === null ? [] : tellActions(workspace, offers.onClient.items, offers.onClient.id)),
-    ...tellActions(workspace, offers.onAnything, null),
+    ...(offers.onClient === null ? [] : systemActions(workspace, offers.onClient.items, offers.onClient.id)),
+    ...systemActions(workspace, offers.onAnything, null),
     ...healActions(workspace),
     ...inspectActions(workspace),
     ...branchKeys(workspace),
@@ -139,17 +139,17 @@ function pageActions(workspace: Workspace): readonly Action[] {
     make('odds', 'Was it luck? Run 200 futures', ['u'], open('odds')),
     make('keys', 'Show keyboard shortcuts', ['?'], open('keys')),
     make('closer', 'Show less time, closer', ['+', '='], () =>
-      view.set({ spanUs: Math.max(SHORTEST_SPAN_US, view.get().spanUs / 2) }),
+      view.set({ spanUs: Math.max(MIN_LANE_SPAN_US, view.get().spanUs / 2) }),
     ),
     make('wider', 'Show more time', ['-'], () =>
-      view.set({ spanUs: Math.min(LONGEST_SPAN_US, view.get().spanUs * 2) }),
+      view.set({ spanUs: Math.min(MAX_LANE_SPAN_US, view.get().spanUs * 2) }),
     ),
     make('gallery', 'All scenarios', [], () => goTo('#/gallery')),
     make('glossary', 'Glossary: what a word means', ['b'], () => goTo(glossaryLink())),
     openFileAction(workspace),
     ...saveActions(workspace),
     ...diagramSaveActions(workspace),
-    ...lookActions(workspace),
+    ...appearanceActions(workspace),
     ...authorActions(workspace),
     enlargeAction(workspace),
     presentAction(workspace),

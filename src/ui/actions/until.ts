@@ -1,9 +1,9 @@
 // Runs forward or backward to the next event that matches a condition. Escape stops the search.
 
-import type { Reached } from '../../lab/remote/runUntil.ts'
+import type { UntilResult } from '../../lab/remote/runUntil.ts'
 import type { MarkUntil, Until } from '../../lab/session/until/until.ts'
-import { clock, count } from '../base/format.ts'
-import { isAsked } from '../state/player.ts'
+import { formatSimTime, formatGroupedInteger } from '../base/format.ts'
+import { isQuestionOpen } from '../state/player.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
@@ -22,9 +22,9 @@ export async function runUntil(
   wish: Until,
   step: 1 | -1 = 1,
   say = (notice: string) => workspace.view.set({ notice }),
-): Promise<Reached['kind']> {
+): Promise<UntilResult['kind']> {
   const { lab, player, view, prefs } = workspace
-  if (step === 1 && isAsked(lab.getState())) {
+  if (step === 1 && isQuestionOpen(lab.getState())) {
     say('What do you expect? Choose first, or step on twice to skip')
     return 'problem'
   }
@@ -34,11 +34,11 @@ export async function runUntil(
   view.set({ search })
   const isHeeded = step === 1 && prefs.get().stopsAtViolation && wish.kind !== 'violation'
   const onProgress = ({ events, us }: { readonly events: number; readonly us: number }) =>
-    say(`Looking: ${count(events)} events, ${clock(us)}. Esc stops`)
+    say(`Looking: ${formatGroupedInteger(events)} events, ${formatSimTime(us)}. Esc stops`)
   const options = { step, signal: search.signal, onProgress, asksFirst: true }
   try {
     const reached = await lab.runUntil(isHeeded ? [wish, { kind: 'violation' }] : [wish], options)
-    const isAskedFirst = reached.kind === 'found' && isAsked(reached.state)
+    const isAskedFirst = reached.kind === 'found' && isQuestionOpen(reached.state)
     if (view.get().search === search) say(isAskedFirst ? 'A question comes first' : reached.says)
     return reached.kind
   } finally {

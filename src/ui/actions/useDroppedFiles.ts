@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import type { Workspace } from '../state/workspace.ts'
 import { openFile } from './files.ts'
 
-const ASKS = 'Drop to open the saved run'
+const DROP_PROMPT = 'Drop to open the saved run'
 
 export function useDroppedFiles(workspace: Workspace): void {
   useEffect(() => {
@@ -12,10 +12,10 @@ export function useDroppedFiles(workspace: Workspace): void {
     const onOver = (event: DragEvent) => {
       if (!hasFiles(event)) return
       event.preventDefault()
-      view.set({ notice: ASKS })
+      view.set({ notice: DROP_PROMPT })
     }
     const onLeave = (event: DragEvent) => {
-      if (event.relatedTarget === null && view.get().notice === ASKS) view.set({ notice: '' })
+      if (event.relatedTarget === null && view.get().notice === DROP_PROMPT) view.set({ notice: '' })
     }
     const onDrop = (event: DragEvent) => {
       if (!hasFiles(event)) return

@@ -7,22 +7,22 @@ import { finishMoves, hasPendingMoves } from '../state/moveQueue.ts'
 import type { Workspace } from '../state/workspace.ts'
 import type { Action } from './action.ts'
 import { createKeyQueue } from './keyQueue.ts'
-import { askOffers, offersOf } from './offers.ts'
-import { actionFor, actionsNow } from './registry.ts'
+import { fetchOffers, offersKeyOf } from './offers.ts'
+import { actionFor, listCurrentActions } from './registry.ts'
 
 export function useKeys(workspace: Workspace): void {
   useEffect(() => {
     const keys = createKeyQueue({
       isSettled: () =>
         isStopped(workspace) ||
-        (!workspace.lab.isBusy() && workspace.offers.get().of === offersOf(workspace)),
+        (!workspace.lab.isBusy() && workspace.offers.get().of === offersKeyOf(workspace)),
       isStepping: () => hasPendingMoves() && !isStopped(workspace),
       async settle() {
         await finishMoves()
         await workspace.lab.settled()
-        return askOffers(workspace)
+        return fetchOffers(workspace)
       },
-      find: (name, offers) => actionFor(name, actionsNow(workspace, offers ?? workspace.offers.get())),
+      find: (name, offers) => actionFor(name, listCurrentActions(workspace, offers ?? workspace.offers.get())),
       run: (action) => run(workspace, action),
     })
     const onKey = (event: KeyboardEvent) => {
@@ -37,7 +37,7 @@ export function useKeys(workspace: Workspace): void {
 
 function run(workspace: Workspace, { id, title, why, run }: Action): void {
   // The palette skips the queue, so keys that are still queued were pressed before it opened.
-  if (isFloating(workspace) && workspace.view.get().dialog?.kind !== 'palette') return
+  if (isOverlayOpen(workspace) && workspace.view.get().dialog?.kind !== 'palette') return
   if (isStopped(workspace)) return workspace.view.set({ notice: `${title}: start the lab again first` })
   if (why === null || id.startsWith('need.')) run()
   else workspace.view.set({ notice: `${title}: ${why}` })
@@ -49,14 +49,14 @@ function isStopped({ lab }: Workspace): boolean {
 }
 
 function mayAct(workspace: Workspace, name: string, target: EventTarget | null): boolean {
-  if (isFloating(workspace)) return false
+  if (isOverlayOpen(workspace)) return false
   if (target instanceof Element && target.closest('[role=dialog],[role=menu]') !== null) return false
   if (isTyping(target) || belongsToWidget(name, target)) return false
   return isChord(name) || workspace.prefs.get().keysOn
 }
 
 /** True if an open dialog or menu is handling the keyboard. */
-function isFloating({ view }: Workspace): boolean {
+function isOverlayOpen({ view }: Workspace): boolean {
   const { dialog, menu } = view.get()
   return dialog !== null || menu !== null
 }

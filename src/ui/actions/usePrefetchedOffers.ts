@@ -4,20 +4,20 @@
 import { useEffect } from 'react'
 import { usePlaying } from '../state/player.ts'
 import { useLab, useView, useWorkspace } from '../state/workspace.ts'
-import { askOffers, offersOf } from './offers.ts'
+import { fetchOffers, offersKeyOf } from './offers.ts'
 
-export function useOffersKept(): void {
+export function usePrefetchedOffers(): void {
   const workspace = useWorkspace()
   const { status } = useLab()
   useView()
   const { isPlaying } = usePlaying(workspace.player)
-  const of = offersOf(workspace)
+  const of = offersKeyOf(workspace)
 
   // `of` is a deliberate extra dependency: the actions must be refetched when the playhead or selection changes.
   useEffect(() => {
     if (isPlaying || status === 'loading') return
     let isStale = false
-    void askOffers(workspace).then((found) => {
+    void fetchOffers(workspace).then((found) => {
       if (!isStale) workspace.offers.set(found)
     })
     return () => {

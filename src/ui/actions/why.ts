@@ -1,14 +1,14 @@
 // "Why?" commands for an event, a message, a field or the selection, and navigation along a causal chain.
 
-import type { Asked } from '../../lab/explain/why/why.ts'
-import { isAlong, pastOf } from '../state/hooks/useChain.ts'
-import type { AskedChain, Selection } from '../state/view.ts'
+import type { WhyQuery } from '../../lab/explain/why/why.ts'
+import { isPlayheadOnChain, interventionsKeyOf } from '../state/hooks/useChain.ts'
+import type { RequestedChain, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { flightName, flightOf } from './names.ts'
 
 /** Shows the causal chain for a query in the Events tab, without moving the playhead. */
-export async function ask(workspace: Workspace, asked: Asked, title: string | null): Promise<void> {
+export async function showCausalChain(workspace: Workspace, asked: WhyQuery, title: string | null): Promise<void> {
   const { lab, player, view } = workspace
   player.pause()
   const { lines } = await lab.why(asked)
@@ -29,23 +29,23 @@ export function whyActions(workspace: Workspace): readonly Action[] {
     action({ id: `move.${id}`, title, keys: [key], run, why, group: 'Playback' })
   return [
     ...(selection === null || selection.kind === 'link' ? [] : [whyAction(workspace, selection)]),
-    make('why', 'Why this event?', 'e', () => ask(workspace, { row: frame.row }, null), nothingYet),
-    make('cause', 'Go to the cause', '[', () => walkBack(workspace), nothingYet ?? noCause(workspace)),
-    make('effect', 'Go to the effect', ']', () => walkOn(workspace), nothingYet),
+    make('why', 'Why this event?', 'e', () => showCausalChain(workspace, { row: frame.row }, null), nothingYet),
+    make('cause', 'Go to the cause', '[', () => goToCause(workspace), nothingYet ?? noCause(workspace)),
+    make('effect', 'Go to the effect', ']', () => goToEffect(workspace), nothingYet),
   ]
 }
 
 /** Returns the "Why?" action for the menu of a node or a message. */
 export function whyAction(workspace: Workspace, target: Exclude<Selection, { kind: 'link' }>): Action {
   const { frame } = workspace.lab.getState()
-  const make = (full: string, asked: Asked, title: string) =>
+  const make = (full: string, asked: WhyQuery, title: string) =>
     action({
       id: `why.${target.kind}.${target.id}`,
       title: 'Why?',
       full,
       keys: ['e'],
       group: 'Explore',
-      run: () => ask(workspace, asked, title),
+      run: () => showCausalChain(workspace, asked, title),
     })
   if (target.kind === 'node')
     return make(
@@ -58,15 +58,15 @@ export function whyAction(workspace: Workspace, target: Exclude<Selection, { kin
   return make(`Why ${name}?`, { message: target.id }, name)
 }
 
-function chainFrom({ lab }: Workspace, lines: AskedChain['lines'], title: string | null): AskedChain {
+function chainFrom({ lab }: Workspace, lines: RequestedChain['lines'], title: string | null): RequestedChain {
   const { frame, run } = lab.getState()
-  return { title, lines, fromRow: frame.row, past: pastOf(run) }
+  return { title, lines, fromRow: frame.row, past: interventionsKeyOf(run) }
 }
 
 /** Returns the displayed causal chain if it still applies to the current position, otherwise null. */
-function current({ lab, view }: Workspace): AskedChain | null {
+function current({ lab, view }: Workspace): RequestedChain | null {
   const { asked } = view.get()
-  return asked !== null && isAlong(asked, lab.getState()) ? asked : null
+  return asked !== null && isPlayheadOnChain(asked, lab.getState()) ? asked : null
 }
 
 function noCause(workspace: Workspace): string | null {
@@ -76,7 +76,7 @@ function noCause(workspace: Workspace): string | null {
   return isRoot ? 'this event has no earlier cause' : null
 }
 
-async function walkBack(workspace: Workspace): Promise<void> {
+async function goToCause(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace
   const { row } = lab.getState().frame
   const chain = current(workspace) ?? chainFrom(workspace, (await lab.why({ row })).lines, null)
@@ -86,7 +86,7 @@ async function walkBack(workspace: Workspace): Promise<void> {
 }
 
 /** Steps toward the queried event along the displayed chain. At that event, continues to its first effect. */
-async function walkOn(workspace: Workspace): Promise<void> {
+async function goToEffect(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace
   const { row } = lab.getState().frame
   const lines = current(workspace)?.lines ?? []

@@ -4,12 +4,12 @@ import type { Json } from '../../kit/engineTypes.ts'
 import { milliseconds } from '../../kit/system/words.ts'
 
 /** "1,412 ms" */
-export function clock(us: number): string {
+export function formatSimTime(us: number): string {
   return `${milliseconds(us)} ms`
 }
 
 /** Formats an integer with thousands separators: "12,345". */
-export function count(n: number): string {
+export function formatGroupedInteger(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
@@ -26,23 +26,23 @@ export function fieldName(path: string): string {
 /** Formats a field's value. Fields whose names end in `Us` are times, for which −1 means "none". */
 export function fieldValue(path: string, json: Json): string {
   if (path.endsWith('Us') && json === -1) return 'none'
-  return path.endsWith('Us') && typeof json === 'number' ? clock(json) : value(json, 28)
+  return path.endsWith('Us') && typeof json === 'number' ? formatSimTime(json) : formatJsonValue(json, 28)
 }
 
 /** Formats a value compactly: long lists by their length, objects as `term=3 op=write`, and null as "none". */
-export function value(json: Json | undefined, limit = 40): string {
+export function formatJsonValue(json: Json | undefined, limit = 40): string {
   if (json === undefined || json === null) return 'none'
   if (json === '') return '(empty)'
   if (typeof json !== 'object') return String(json)
-  if (Array.isArray(json)) return listed(json, limit)
-  const pairs = Object.entries(json).map(([key, each]) => `${key}=${value(each, 12)}`)
+  if (Array.isArray(json)) return formatItems(json, limit)
+  const pairs = Object.entries(json).map(([key, each]) => `${key}=${formatJsonValue(each, 12)}`)
   return pairs.length === 0 ? 'none' : short(pairs.join(' '), limit)
 }
 
-function listed(items: readonly Json[], limit: number): string {
+function formatItems(items: readonly Json[], limit: number): string {
   if (items.length === 0) return 'none'
   const isPlain = items.every((item) => item === null || typeof item !== 'object')
-  const text = items.map((item) => value(item, limit)).join(', ')
+  const text = items.map((item) => formatJsonValue(item, limit)).join(', ')
   if (isPlain && text.length <= limit) return text
   return items.length === 1 ? short(text, limit) : `${items.length} items`
 }

@@ -14,7 +14,7 @@ export function keyName(
     .join('')
 }
 
-const PRINTED: Readonly<Record<string, string>> = {
+const KEY_LABELS: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   ArrowLeft: '←',
   PageDown: 'PgDn',
@@ -23,13 +23,13 @@ const PRINTED: Readonly<Record<string, string>> = {
 }
 
 /** Formats a key name for display: "⌘K" or "Ctrl K", "Shift →". */
-export function printed(name: string): string {
+export function formatShortcut(name: string): string {
   return name
     .split(/\+(?=.)/)
     .map((part) => {
       if (part === 'Mod') return isApple ? '⌘' : 'Ctrl '
       if (part === 'Shift') return isApple ? '⇧' : 'Shift '
-      return PRINTED[part] ?? (part.length === 1 ? part.toUpperCase() : part)
+      return KEY_LABELS[part] ?? (part.length === 1 ? part.toUpperCase() : part)
     })
     .join('')
 }

@@ -1,11 +1,11 @@
 // The items that the user can select on the stage: nodes, links and messages.
 
-export type Thing =
+export type StageItem =
   | { readonly kind: 'node'; readonly id: string }
-  | LinkThing
+  | StageLink
   | { readonly kind: 'message'; readonly id: number }
 
-export interface LinkThing {
+export interface StageLink {
   readonly kind: 'link'
   readonly a: string
   readonly b: string
@@ -14,7 +14,7 @@ export interface LinkThing {
 }
 
 /** Lists every link that a drawn line represents, in each direction. */
-export function listLinks({ a, b, ends: [from, to] = [[a], [b]] }: LinkThing) {
+export function listLinks({ a, b, ends: [from, to] = [[a], [b]] }: StageLink) {
   const forth = from.flatMap((one) => to.map((other) => [one, other] as const))
   const back = forth.map(([one, other]) => [other, one] as const)
   return { forth, back, both: [...forth, ...back] }
@@ -26,11 +26,11 @@ export interface MenuPlace {
   readonly y: number
 }
 
-export function thingKey(thing: Thing): string {
+export function stageItemKey(thing: StageItem): string {
   if (thing.kind === 'link') return `link ${[thing.a, thing.b].sort().join(' ')}`
   return `${thing.kind} ${thing.id}`
 }
 
-export function isSame(a: Thing | null, b: Thing | null): boolean {
-  return a !== null && b !== null && thingKey(a) === thingKey(b)
+export function isSameStageItem(a: StageItem | null, b: StageItem | null): boolean {
+  return a !== null && b !== null && stageItemKey(a) === stageItemKey(b)
 }

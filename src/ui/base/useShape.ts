@@ -2,7 +2,7 @@
 
 import { useSyncExternalStore } from 'react'
 
-export type Shape = 'wide' | 'narrow' | 'phone'
+export type PageLayout = 'wide' | 'narrow' | 'phone'
 
 // The queries match only screens, so printing always uses the wide layout.
 const narrow = matchMedia('screen and (max-width: 1099px)')
@@ -17,6 +17,6 @@ function subscribe(listener: () => void): () => void {
   }
 }
 
-export function useShape(): Shape {
+export function usePageLayout(): PageLayout {
   return useSyncExternalStore(subscribe, () => (phone.matches ? 'phone' : narrow.matches ? 'narrow' : 'wide'))
 }

@@ -6,7 +6,7 @@ import { ThingMenu } from '../actions/Menus.tsx'
 import { useFadingNotice } from '../actions/Notice.tsx'
 import { useDroppedFiles } from '../actions/useDroppedFiles.ts'
 import { useKeys } from '../actions/useKeys.ts'
-import { useOffersKept } from '../actions/usePrefetchedOffers.ts'
+import { usePrefetchedOffers } from '../actions/usePrefetchedOffers.ts'
 import { Boundary } from '../base/Boundary.tsx'
 import { lazyView, prefetchWhenIdle, useHasIdled } from '../base/lazy.ts'
 import { useStore } from '../base/store.ts'
@@ -16,8 +16,8 @@ import { fetchCatalogue } from '../state/hooks/useCatalogue.ts'
 import { type Route, useAddress, useRoute } from '../state/hooks/useRoute.ts'
 import { homePage } from '../state/openLink.ts'
 import { usePlaying } from '../state/player.ts'
-import { speaking } from '../state/presentation/talk.ts'
-import { isWorthSaving, Keeper } from '../state/shelf/autosave.ts'
+import { presentationStore } from '../state/presentation/talk.ts'
+import { isWorthSaving, Autosaver } from '../state/shelf/autosave.ts'
 import { useLabPart, useWorkspace, type Workspace, WorkspaceContext } from '../state/workspace.ts'
 import { LabPage } from './LabPage.tsx'
 import { Loading } from './Loading.tsx'
@@ -52,7 +52,7 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
 function Routed({ home }: { home: string }) {
   const route = useRoute(useWorkspace(), home)
   const title = useLabPart((state) => state.scenario.title)
-  const isSpeaker = useStore(speaking).talk !== null
+  const isSpeaker = useStore(presentationStore).talk !== null
   const isHome = useStore(homePage).isShown && route.page === 'lab'
   useEffect(() => {
     // Distinct titles let a presenter pick the right window for screen sharing.
@@ -98,20 +98,20 @@ function Page({ route, isHome }: { route: Route; isHome: boolean }) {
       <ThingMenu />
       <Dialogs />
       {isLab && <Printed />}
-      <Kept isLab={isLab} />
+      <BackgroundEffects isLab={isLab} />
     </>
   )
 }
 
 /** Runs the hooks that react to every step. It is a separate component so that they do not re-render the page. */
-function Kept({ isLab }: { isLab: boolean }) {
+function BackgroundEffects({ isLab }: { isLab: boolean }) {
   const workspace = useWorkspace()
   useAddress(workspace, isLab)
-  useOffersKept()
+  usePrefetchedOffers()
   usePrefetch(workspace)
-  useNoticeOfAside(workspace)
+  useSetAsideNotice(workspace)
   useFadingNotice()
-  return useLabPart(isWorthSaving) && <Keeper />
+  return useLabPart(isWorthSaving) && <Autosaver />
 }
 
 /** Prefetching must not compete with the first run for bandwidth, or with playback for CPU. */
@@ -123,7 +123,7 @@ function usePrefetch(workspace: Workspace): void {
 }
 
 /** Shows a notice when a branch is set aside to make room for a new one. */
-function useNoticeOfAside({ view }: Workspace): void {
+function useSetAsideNotice({ view }: Workspace): void {
   const scenario = useLabPart((state) => state.scenario)
   const aside = useLabPart((state) => state.aside)
   const known = useRef({ scenario, aside })

@@ -4,7 +4,7 @@ import { useIsWriting } from '../actions/authoring.ts'
 import { Notice } from '../actions/Notice.tsx'
 import { lazyView } from '../base/lazy.ts'
 import { useStore } from '../base/store.ts'
-import { speaking } from '../state/presentation/talk.ts'
+import { presentationStore } from '../state/presentation/talk.ts'
 import { isDesigning, isStory } from '../state/view.ts'
 import { useLabPart, useViewPart } from '../state/workspace.ts'
 import { Loading } from './Loading.tsx'
@@ -23,7 +23,7 @@ export function LabPage() {
   const isEditingCluster = useViewPart((view) => view.isEditingCluster)
   const isDesign = useLabPart((state) => isDesigning({ designView }, state))
   const isHanded = useLabPart((state) => state.isHanded)
-  const speaker = useStore(speaking)
+  const speaker = useStore(presentationStore)
   const talk = isHanded ? null : speaker.talk
   // An author needs the sandbox's tools and timeline to create the story's run.
   const isWriting = useIsWriting()

@@ -14,7 +14,7 @@ export function Printed() {
   useEffect(() => {
     let undress = () => {}
     const before = () => {
-      undress = dressed()
+      undress = applyPrintStyles()
       flushSync(() => setLink(location.href))
     }
     const after = () => {
@@ -32,7 +32,7 @@ export function Printed() {
 }
 
 /** Applies the light theme and the stage size for printing. Returns a function that restores the previous styles. */
-function dressed(): () => void {
+function applyPrintStyles(): () => void {
   const { dataset, style } = document.documentElement
   const { theme } = dataset
   const { cssText } = style

@@ -4,7 +4,7 @@
 
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { LabState } from '../../lab/session/state.ts'
-import { DIAGRAM, type DiagramSettings } from './view.ts'
+import { DEFAULT_DIAGRAM_SETTINGS, type DiagramSettings } from './view.ts'
 
 const MARKS: readonly Mark[] = [
   'request',
@@ -21,12 +21,12 @@ const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 
 /** Null for the default settings. */
-export function spelledDiagram(diagram: DiagramSettings): string | null {
-  return spelled(diagram) === spelled(DIAGRAM) ? null : spelled(diagram)
+export function formatDiagramSettings(diagram: DiagramSettings): string | null {
+  return serializeSettings(diagram) === serializeSettings(DEFAULT_DIAGRAM_SETTINGS) ? null : serializeSettings(diagram)
 }
 
-function spelled({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }: DiagramSettings): string {
-  const short = (value: number) => String(whole(value / UNIT[mode]))
+function serializeSettings({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }: DiagramSettings): string {
+  const short = (value: number) => String(roundToThousandths(value / UNIT[mode]))
   return [
     mode,
     ...(span === null ? [] : [`${short(span.from)}..${short(span.to)}${SUFFIX[mode]}`]),
@@ -38,23 +38,23 @@ function spelled({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }:
 }
 
 /** Parses the settings, or returns the first unrecognized token. */
-export function diagramSpelled(
+export function parseDiagramSettings(
   text: string,
   { frame }: LabState,
 ): DiagramSettings | { readonly unknown: string } {
   const [mode, ...words] = text.split(',')
   if (mode !== 'time' && mode !== 'event') return { unknown: mode ?? '' }
   const isNode = (id: string) => frame.cluster.nodes.some((node) => node.id === id)
-  let settings: DiagramSettings = { ...DIAGRAM, mode }
+  let settings: DiagramSettings = { ...DEFAULT_DIAGRAM_SETTINGS, mode }
   for (const word of words) {
-    const change = read(word, settings, isNode)
+    const change = parseToken(word, settings, isNode)
     if (change === null) return { unknown: word }
     settings = { ...settings, ...change }
   }
   return settings
 }
 
-function read(
+function parseToken(
   word: string,
   { mode, hiddenMarks, hiddenNodes }: DiagramSettings,
   isNode: (id: string) => boolean,
@@ -64,7 +64,7 @@ function read(
   const [, start, end, suffix] = /^(-?\d+(?:\.\d+)?)\.\.(-?\d+(?:\.\d+)?)(ms|)$/.exec(word) ?? []
   const [from, to] = [Number(start), Number(end)]
   if (suffix === SUFFIX[mode])
-    return from < to ? { span: { from: whole(from * UNIT[mode]), to: whole(to * UNIT[mode]) } } : null
+    return from < to ? { span: { from: roundToThousandths(from * UNIT[mode]), to: roundToThousandths(to * UNIT[mode]) } } : null
   const left = word.slice(1)
   if (!word.startsWith('-')) return null
   const mark = MARKS.find((known) => known === left)
@@ -73,6 +73,6 @@ function read(
 }
 
 /** Rounds to three decimals, the precision used in links. */
-function whole(value: number): number {
+function roundToThousandths(value: number): number {
   return Math.round(value * 1000) / 1000
 }

@@ -1,9 +1,9 @@
 // Opens a link, a scenario name or a saved run. The lab opens the run, and the page applies the link's view options.
 // Invalid options are reported in a notice and otherwise ignored.
 
-import { seenIn } from '../../document/links/see.ts'
-import { oneSentence } from '../../kit/util/result.ts'
-import type { Kept } from '../../lab/session/kept.ts'
+import { readViewParameters } from '../../document/links/see.ts'
+import { summarizeProblems } from '../../kit/util/result.ts'
+import type { StoredSession } from '../../lab/session/kept.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import { createStore } from '../base/store.ts'
 import { setSandboxSpeed } from './sandbox.ts'
@@ -15,7 +15,7 @@ import type { Workspace } from './workspace.ts'
 let latest = 0
 
 /** Matches the link of a custom cluster that has not been edited yet. */
-const UNBUILT = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
+const UNEDITED_CLUSTER_LINK = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
 
 const SANDBOX = /^#\/\w+\/sandbox/
 
@@ -41,7 +41,7 @@ export function openHome(workspace: Workspace, scenario: string): Promise<LabSta
 export async function openLink(
   { lab, view, player, prefs }: Workspace,
   text: string,
-  kept: Kept | null = null,
+  kept: StoredSession | null = null,
   { isHome = false, isApart = false } = {},
 ): Promise<LabState> {
   const mine = ++latest
@@ -57,13 +57,13 @@ export async function openLink(
     view.set(before)
     return state
   }
-  const { seen, problems } = readView(seenIn(text), state)
+  const { seen, problems } = readView(readViewParameters(text), state)
   view.set({
     // Keep the Inspect drawer closed for a design, because the canvas needs the space.
     isInspecting: prefs.get().isInspecting && !isDesigning({ designView: seen.designView ?? null }, state),
-    isEditingCluster: UNBUILT.test(text) && canEditCluster(state),
+    isEditingCluster: UNEDITED_CLUSTER_LINK.test(text) && canEditCluster(state),
     ...seen,
-    ...(problems.length > 0 && { notice: `In the link, ${oneSentence(problems)}` }),
+    ...(problems.length > 0 && { notice: `In the link, ${summarizeProblems(problems)}` }),
   })
   if (state.isSandbox) setSandboxSpeed({ lab, player })
   const isLive = SANDBOX.test(text) || isDesigning(view.get(), state)

@@ -3,9 +3,9 @@
 
 import { useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
-import { type Choice, createPlayback, drive, RATES } from '../../lab/remote/playback.ts'
+import { type ObservableFlag, createPlayback, connectPlayback, RATES } from '../../lab/remote/playback.ts'
 import type { Target } from '../../lab/run/timeline/seek.ts'
-import { standstill } from '../../lab/session/standstill.ts'
+import { seekFailureText } from '../../lab/session/standstill.ts'
 import type { LabState } from '../../lab/session/state.ts'
 
 export { RATES }
@@ -43,12 +43,12 @@ export interface Player {
 /**
  * Duration of the animation to the next story step: long enough to follow, short enough not to keep the user waiting.
  */
-const JOURNEY_MS = 1_200
+const STEP_ANIMATION_MS = 1_200
 
-const HELD = 'What do you expect? Choose, or step again to skip'
+const PREDICTION_PENDING_NOTICE = 'What do you expect? Choose, or step again to skip'
 
 /** `say` displays a notice that explains why a move had no effect. An empty string clears the notice. */
-export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtViolation: Choice): Player {
+export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtViolation: ObservableFlag): Player {
   const playback = createPlayback()
   const stillness = matchMedia('(prefers-reduced-motion: reduce)')
   const modeListeners = new Set<() => void>()
@@ -73,7 +73,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
     const { isPlaying } = playing
     if (isPlaying && 'us' in target && !isCrossed(state, target.us)) return state
     const there = await lab.seek(target, true)
-    const why = isPlaying ? null : standstill(target, state, there)
+    const why = isPlaying ? null : seekFailureText(target, state, there)
     if (why !== null) say(why)
     return there
   }
@@ -86,7 +86,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
    */
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
-    if (!isAsked(state) || (target !== null && !isAhead(state, target))) return false
+    if (!isQuestionOpen(state) || (target !== null && !isAhead(state, target))) return false
     // A candidate must skip explicitly, so stepping twice does not count.
     const isStep = target !== null && 'by' in target && !state.isHanded
     if (isStep && heldAt === state.run) {
@@ -95,7 +95,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
       return false
     }
     if (isStep) heldAt = state.run
-    say(state.isHanded ? 'What do you expect? Answer to go on' : HELD)
+    say(state.isHanded ? 'What do you expect? Answer to go on' : PREDICTION_PENDING_NOTICE)
     return true
   }
   const sendUnlessHeld = (type: 'PLAY' | 'TOGGLE' | 'FASTER') => {
@@ -117,7 +117,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
   playback.subscribe(() => {
     const before = playing
     const now = read()
-    if (isSameWay(now, before)) return
+    if (isSamePlayback(now, before)) return
     playing = now
     for (const listener of modeListeners) listener()
     if (!now.isPlaying && before.isPlaying) settle()
@@ -132,7 +132,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
     subscribe: (each: () => void) => lab.subscribe(each),
     seek: seekAsEventsAreCrossed,
   }
-  drive(playback, driven, stopsAtViolation)
+  connectPlayback(playback, driven, stopsAtViolation)
   lab.subscribe(moved)
 
   return {
@@ -166,7 +166,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
       const isInstant = playing.isPlaying || stillness.matches || atUs <= lab.getState().frame.atUs
       playback.send({ type: 'PAUSE' })
       playback.send(
-        isInstant ? { type: 'SEEK', target: { row } } : { type: 'TRAVEL', row, us: atUs, inMs: JOURNEY_MS },
+        isInstant ? { type: 'SEEK', target: { row } } : { type: 'TRAVEL', row, us: atUs, inMs: STEP_ANIMATION_MS },
       )
     },
     seek: (target) => {
@@ -174,15 +174,15 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
       const isUnderWay = playback.getSnapshot().context.journey !== null
       playback.send({ type: 'PAUSE' })
       if (isHeld(target)) return
-      const goal = isUnderWay || stillness.matches ? null : nextSentence(lab.getState(), target)
-      if (goal !== null) return playback.send({ type: 'TRAVEL', ...goal, inMs: JOURNEY_MS })
+      const goal = isUnderWay || stillness.matches ? null : findNextStoryStop(lab.getState(), target)
+      if (goal !== null) return playback.send({ type: 'TRAVEL', ...goal, inMs: STEP_ANIMATION_MS })
       if ('by' in target) playback.send({ type: 'STEP', by: target.by, step: target.step })
       else playback.send({ type: 'SEEK', target })
     },
   }
 }
 
-function isSameWay(a: Playing, b: Playing): boolean {
+function isSamePlayback(a: Playing, b: Playing): boolean {
   const isSameSpeed = a.rate === b.rate && a.usPerSecond === b.usPerSecond
   return (
     isSameSpeed &&
@@ -193,7 +193,7 @@ function isSameWay(a: Playing, b: Playing): boolean {
 }
 
 /** The next story step to animate to. Null if the target is not the next step, or that step is not later in time. */
-function nextSentence({ run, frame }: LabState, target: Target): { row: number; us: number } | null {
+function findNextStoryStop({ run, frame }: LabState, target: Target): { row: number; us: number } | null {
   if (!('by' in target) || target.by !== 'beat' || target.step !== 1) return null
   const next = run.stops.find(({ row }) => row > frame.row)
   return next === undefined || next.atUs <= frame.atUs ? null : { row: next.row, us: next.atUs }
@@ -214,13 +214,13 @@ function isAhead({ run, frame }: LabState, target: Target): boolean {
 }
 
 /** Whether the playhead has reached the story's prediction question, and it has been neither answered nor skipped. */
-export function isAsked({ run: { predict }, frame, prediction }: LabState): boolean {
+export function isQuestionOpen({ run: { predict }, frame, prediction }: LabState): boolean {
   if (predict === null || frame.row < predict.row) return false
   return prediction === null || (prediction.chosen === null && !prediction.skipped)
 }
 
 /** Whether a candidate still has to answer the question, regardless of the playhead position. */
-export function isCurtained({ isHanded, prediction }: LabState): boolean {
+export function isAwaitingCandidateAnswer({ isHanded, prediction }: LabState): boolean {
   return isHanded && prediction !== null && prediction.chosen === null && !prediction.skipped
 }
 
@@ -234,8 +234,8 @@ export function useMoment(player: Player): number {
 }
 
 /** The maximum number of characters of a question and its options that fit the default layout. */
-const SHORT_QUESTION = 260
+const MAX_SHORT_QUESTION_CHARS = 260
 
 export function isQuestionLong({ run: { predict } }: LabState): boolean {
-  return predict !== null && [predict.question, ...predict.options].join('').length > SHORT_QUESTION
+  return predict !== null && [predict.question, ...predict.options].join('').length > MAX_SHORT_QUESTION_CHARS
 }

@@ -34,23 +34,23 @@ const KEY = 'netsplit.prefs'
 const VERSION = 2
 
 /** The notice shown when preferences cannot be saved. */
-export const NOT_KEPT = 'This browser stores nothing for this page: your choices last until you close it'
+export const PREFS_NOT_SAVED_NOTICE = 'This browser stores nothing for this page: your choices last until you close it'
 
 export function createPrefs(say: (notice: string) => void = () => {}): Store<Prefs> {
-  const store = createStore<Prefs>({ ...DEFAULTS, ...stored(), ...fromAddress() })
-  const apply = () => dress(store.get())
+  const store = createStore<Prefs>({ ...DEFAULTS, ...loadPrefs(), ...fromAddress() })
+  const apply = () => applyAppearance(store.get())
   store.subscribe(apply)
   let isSaid = false
   store.subscribe(() => {
-    if (keep(store.get()) || isSaid) return
+    if (savePrefs(store.get()) || isSaid) return
     isSaid = true
-    say(NOT_KEPT)
+    say(PREFS_NOT_SAVED_NOTICE)
   })
   apply()
   return store
 }
 
-function dress({ theme, isLarge }: Prefs): void {
+function applyAppearance({ theme, isLarge }: Prefs): void {
   const root = document.documentElement
   // The browser is force-darkening the page, so a light theme would not stay light.
   if (root.dataset.darkened !== undefined) root.dataset.theme = 'dark'
@@ -70,7 +70,7 @@ function fromAddress(): Partial<Prefs> {
   return isTheme(theme) ? { theme } : {}
 }
 
-function stored(): Partial<Prefs> {
+function loadPrefs(): Partial<Prefs> {
   try {
     return parsePrefs(JSON.parse(localStorage.getItem(KEY) ?? '{}'))
   } catch {
@@ -94,7 +94,7 @@ export function parsePrefs(read: Readonly<Record<string, unknown>>): Partial<Pre
 }
 
 /** Returns false if storage is blocked. */
-function keep(prefs: Prefs): boolean {
+function savePrefs(prefs: Prefs): boolean {
   try {
     localStorage.setItem(KEY, JSON.stringify({ version: VERSION, ...prefs }))
     return true

@@ -5,11 +5,11 @@ import type { Lab } from '../../lab/remote/lab.ts'
 import { RunColumns } from '../../lab/run/diagram/columns.ts'
 
 /** Keyed by the scenario card, which is a new object for every opened run. */
-const kept = new WeakMap<object, RunColumns>()
+const columnsCache = new WeakMap<object, RunColumns>()
 
-export function keptColumns(scenario: object): RunColumns {
-  const columns = kept.get(scenario) ?? new RunColumns()
-  kept.set(scenario, columns)
+export function getCachedColumns(scenario: object): RunColumns {
+  const columns = columnsCache.get(scenario) ?? new RunColumns()
+  columnsCache.set(scenario, columns)
   return columns
 }
 

@@ -5,7 +5,7 @@ import type { LabState } from '../../lab/session/state.ts'
 
 const shown = new WeakMap<LabState, LabState>()
 
-export function shownOf(state: LabState): LabState {
+export function visibleStateOf(state: LabState): LabState {
   if (state.seen === null) return state
   const known = shown.get(state) ?? withLocalView(state, state.seen)
   shown.set(state, known)

@@ -16,6 +16,6 @@ export function isOver({ press, beat, run, frame, task }: LabState): boolean {
 }
 
 /** Whether the story's takeaway is on screen. */
-export function isSummedUp(state: LabState, { summedUp }: Pick<View, 'summedUp'>): boolean {
+export function isTakeawayShown(state: LabState, { summedUp }: Pick<View, 'summedUp'>): boolean {
   return summedUp === state.frame.fingerprint && isOver(state) && state.compare === null
 }

@@ -4,14 +4,14 @@ import { isSandboxId } from '../../document/links/stockLink.ts'
 import type { Link } from '../../kit/engineTypes.ts'
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { FeedLine, MenuItem } from '../../lab/run/frame.ts'
-import type { Kept } from '../../lab/session/kept.ts'
+import type { StoredSession } from '../../lab/session/kept.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import type { DrillResult } from '../../lab/tools/grade/drillAccount.ts'
-import type { Thing } from '../base/selectable.ts'
+import type { StageItem } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
 
 /** Anything that can be pointed at on the stage can be selected. */
-export type Selection = Thing
+export type Selection = StageItem
 
 export type InspectTab =
   | 'messages'
@@ -52,7 +52,7 @@ export type OpenDialog =
   | { readonly kind: 'sheet'; readonly target: Selection }
 
 /** A causal chain that the user requested. It stays visible while the playhead moves along it. */
-export interface AskedChain {
+export interface RequestedChain {
   /** The subject of the chain, such as "n2 voted for: n1". Null if the subject is an event. */
   readonly title: string | null
   readonly lines: readonly FeedLine[]
@@ -67,7 +67,7 @@ export interface WatchedDrill extends DrillResult {
   /** Identifies the run as it was graded. */
   readonly runKey: string
   /** The design's session, saved so that it can be restored. */
-  readonly design: { readonly link: string; readonly kept: Kept | null }
+  readonly design: { readonly link: string; readonly kept: StoredSession | null }
 }
 
 /** Display settings for the message diagram of the whole run. */
@@ -110,7 +110,7 @@ export interface View {
   readonly isFolded: boolean
   /** The time range that the lanes show. */
   readonly spanUs: number
-  readonly asked: AskedChain | null
+  readonly asked: RequestedChain | null
   /** The events filter takes the focus once it is mounted, and resets this. */
   readonly wantsFilterFocus: boolean
   /** Cancels the search in progress. */
@@ -130,7 +130,7 @@ export interface View {
   readonly watched: WatchedDrill | null
 }
 
-export const DIAGRAM: DiagramSettings = {
+export const DEFAULT_DIAGRAM_SETTINGS: DiagramSettings = {
   mode: 'time',
   span: null,
   hiddenMarks: [],
@@ -167,8 +167,8 @@ export function isDesigning({ designView }: Pick<View, 'designView'>, state: Lab
 }
 
 /** The minimum and maximum time range of the lanes. */
-export const SHORTEST_SPAN_US = 25_000
-export const LONGEST_SPAN_US = 12_800_000
+export const MIN_LANE_SPAN_US = 25_000
+export const MAX_LANE_SPAN_US = 12_800_000
 
 /** The view state of a newly opened run. */
 export const OPENING_VIEW = {
@@ -176,7 +176,7 @@ export const OPENING_VIEW = {
   dialog: null,
   menu: null,
   spanUs: 400_000,
-  diagram: DIAGRAM,
+  diagram: DEFAULT_DIAGRAM_SETTINGS,
   placement: null,
   key: null,
   bars: 'keys',

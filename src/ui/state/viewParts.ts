@@ -3,17 +3,17 @@
 
 import { quoted, type Result } from '../../kit/util/result.ts'
 import type { LabState } from '../../lab/session/state.ts'
-import type { Thing } from '../base/selectable.ts'
-import { diagramSpelled, spelledDiagram } from './diagramLink.ts'
+import type { StageItem } from '../base/selectable.ts'
+import { parseDiagramSettings, formatDiagramSettings } from './diagramLink.ts'
 import { BARS, findOpenTab, PLACEMENT_VIEWS, TAB_TITLES } from './tabs.ts'
 import {
   canEditCluster,
   defaultDesignView,
   hasCanvas,
   type InspectTab,
-  LONGEST_SPAN_US,
+  MAX_LANE_SPAN_US,
   OPENING_VIEW,
-  SHORTEST_SPAN_US,
+  MIN_LANE_SPAN_US,
   type View,
 } from './view.ts'
 
@@ -57,10 +57,10 @@ const VIEW_PARTS: readonly ViewPart[] = [
   {
     name: 'select',
     write: ({ selection }, state) =>
-      selection === null || !isThere(selection, state) ? null : spelled(selection),
+      selection === null || !existsInFrame(selection, state) ? null : formatSelection(selection),
     read: (text, state) => {
-      const selection = thingSpelled(text)
-      return selection !== null && isThere(selection, state)
+      const selection = parseSelection(text)
+      return selection !== null && existsInFrame(selection, state)
         ? good({ selection })
         : bad(`select is ${quoted(text)}: it does not exist at this moment`)
     },
@@ -82,20 +82,20 @@ const VIEW_PARTS: readonly ViewPart[] = [
     write: ({ spanUs }) => (spanUs === OPENING_VIEW.spanUs ? null : `${spanUs / 1000}ms`),
     read: (text) => {
       const spanUs = /^\d{1,6}(\.\d{1,3})?ms$/.test(text) ? Math.round(Number.parseFloat(text) * 1000) : 0
-      return spanUs >= SHORTEST_SPAN_US && spanUs <= LONGEST_SPAN_US
+      return spanUs >= MIN_LANE_SPAN_US && spanUs <= MAX_LANE_SPAN_US
         ? good({ spanUs })
         : bad(
-            `span is ${quoted(text)}: it must be between ${SHORTEST_SPAN_US / 1000}ms and ${LONGEST_SPAN_US / 1000}ms`,
+            `span is ${quoted(text)}: it must be between ${MIN_LANE_SPAN_US / 1000}ms and ${MAX_LANE_SPAN_US / 1000}ms`,
           )
     },
   },
   { name: 'time', write: () => null, read: (text) => oneOf('time', text, { charts: inTab('charts') }) },
   {
     name: 'diagram',
-    write: (view, state) => (findOpenTab(view, state) === 'messages' ? spelledDiagram(view.diagram) : null),
+    write: (view, state) => (findOpenTab(view, state) === 'messages' ? formatDiagramSettings(view.diagram) : null),
     read: (text, state, earlier) => {
       if (text === 'closed') return good(earlier.inspectTab === 'messages' ? inTab('events') : {})
-      const diagram = diagramSpelled(text, state)
+      const diagram = parseDiagramSettings(text, state)
       return 'unknown' in diagram
         ? bad(`diagram is ${quoted(text)}: ${quoted(diagram.unknown)} means nothing here`)
         : good({ ...inTab('messages'), diagram })
@@ -112,9 +112,9 @@ const VIEW_PARTS: readonly ViewPart[] = [
   },
   {
     name: 'key',
-    write: ({ key }, state) => (isKeyThere(key, state) ? key : null),
+    write: ({ key }, state) => (hasPlacementKey(key, state) ? key : null),
     read: (key, state) =>
-      isKeyThere(key, state) ? good({ key }) : bad(`key is ${quoted(key)}: there is no such key`),
+      hasPlacementKey(key, state) ? good({ key }) : bad(`key is ${quoted(key)}: there is no such key`),
   },
   {
     name: 'bars',
@@ -176,11 +176,11 @@ function unknownPart(name: string): string {
 }
 
 /** "node:n3", "link:n1:n4", "message:17". */
-function spelled(thing: Thing): string {
+function formatSelection(thing: StageItem): string {
   return thing.kind === 'link' ? `link:${thing.a}:${thing.b}` : `${thing.kind}:${thing.id}`
 }
 
-function thingSpelled(text: string): Thing | null {
+function parseSelection(text: string): StageItem | null {
   const [kind, a = '', b = '', ...more] = text.split(':')
   if (more.length > 0) return null
   if (kind === 'link') return { kind, a, b }
@@ -189,7 +189,7 @@ function thingSpelled(text: string): Thing | null {
   return kind === 'message' && /^\d{1,9}$/.test(a) ? { kind, id: Number(a) } : null
 }
 
-function isThere(thing: Thing, { frame: { cluster } }: LabState): boolean {
+function existsInFrame(thing: StageItem, { frame: { cluster } }: LabState): boolean {
   switch (thing.kind) {
     case 'node':
       return cluster.nodes.some(({ id }) => id === thing.id)
@@ -202,7 +202,7 @@ function isThere(thing: Thing, { frame: { cluster } }: LabState): boolean {
   }
 }
 
-function isKeyThere(key: string | null, { frame: { ring } }: LabState): boolean {
+function hasPlacementKey(key: string | null, { frame: { ring } }: LabState): boolean {
   return ring?.keys.some((each) => each.key === key) ?? false
 }
 

@@ -8,7 +8,7 @@ import { createStore, type Store, useStore } from '../base/store.ts'
 import { NO_OFFERS, type Offers } from './offers.ts'
 import { createPlayer, type Player } from './player.ts'
 import { createPrefs, type Prefs } from './prefs.ts'
-import { shownOf } from './shown.ts'
+import { visibleStateOf } from './shown.ts'
 import { createView, type View } from './view.ts'
 
 export interface Workspace {
@@ -67,7 +67,7 @@ export function useWorkspace(): Workspace {
 /** The lab state to display. While a node's local view is on, it contains only that view. */
 export function useLab(): LabState {
   const { lab } = useWorkspace()
-  return shownOf(useSyncExternalStore(lab.subscribe, lab.getState))
+  return visibleStateOf(useSyncExternalStore(lab.subscribe, lab.getState))
 }
 
 /**
@@ -76,7 +76,7 @@ export function useLab(): LabState {
  */
 export function useLabPart<T>(part: (state: LabState) => T): T {
   const { lab } = useWorkspace()
-  return useSyncExternalStore(lab.subscribe, () => part(shownOf(lab.getState())))
+  return useSyncExternalStore(lab.subscribe, () => part(visibleStateOf(lab.getState())))
 }
 
 export function useView(): View {

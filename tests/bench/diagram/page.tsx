@@ -4,7 +4,7 @@
 import { createRoot } from 'react-dom/client'
 import { sim } from '../../../sims/raft/sim.ts'
 import { stockDocument } from '../../../src/document/document.ts'
-import { LONGEST_US } from '../../../src/document/schema.ts'
+import { MAX_RUN_TIME_US } from '../../../src/document/schema.ts'
 import type { Intervention } from '../../../src/kit/engineTypes.ts'
 import { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
 import { diagramPart } from '../../../src/lab/run/diagram/diagramPart.ts'
@@ -68,7 +68,7 @@ function record(events: number): Recording {
   }
   const run = recording ?? new Recording(place, { ...stock, settings, added: [...faults()] })
   recording = run
-  for (let us = run.timeline.endUs; run.timeline.rows < events && us < LONGEST_US; us += 10_000_000)
+  for (let us = run.timeline.endUs; run.timeline.rows < events && us < MAX_RUN_TIME_US; us += 10_000_000)
     run.extendTo(us)
   if (run.timeline.rows < events) throw new Error(`the longest run has ${run.timeline.rows} events`)
   return run

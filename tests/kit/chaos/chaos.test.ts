@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { readDocument, stockDocument } from '../../../src/document/document.ts'
 import { writeLink } from '../../../src/document/links/link.ts'
-import { handId } from '../../../src/document/links/pack.ts'
+import { userInterventionId } from '../../../src/document/links/pack.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { chaos } from '../../../src/kit/chaos/chaos.ts'
 import { place } from '../../document/documents.ts'
@@ -61,10 +61,10 @@ test.each(
 test('a hundred of its interventions fit into a link of 2,000 characters', async () => {
   for (let seed = 1; seed <= 30; seed++) {
     const list = chaosOf(String(seed), 60_000_000).slice(0, 100)
-    const names = new Map(list.map(({ id }, i) => [id, handId(i + 1)]))
+    const names = new Map(list.map(({ id }, i) => [id, userInterventionId(i + 1)]))
     const added = list.map((one, i) => ({
       ...one,
-      id: handId(i + 1),
+      id: userInterventionId(i + 1),
       do:
         one.do.kind === 'heal' && one.do.fault !== undefined
           ? { ...one.do, fault: names.get(one.do.fault)! }

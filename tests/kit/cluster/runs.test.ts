@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { allKeys } from '../../../sims/hashing/protocol/keys.ts'
 import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import { SIMS } from '../../../src/app/registry.ts'
-import { need } from '../../../src/cli/badInput.ts'
+import { unwrapInput } from '../../../src/cli/badInput.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { Settings } from '../../../src/engine/process.ts'
@@ -90,7 +90,7 @@ describe.each(EVERY_SIM.filter(({ kit }) => kit !== undefined))('$id', (sim) => 
   const { scenario } = findPlace([sim], `${sim.id}/own`)!
 
   test.each(kit.presets)('$title: works over three continents, under any names', async (preset) => {
-    const cluster = spreadOver(need(readCluster(preset.line, kit)), REGION_SETS.at(-1)!)
+    const cluster = spreadOver(unwrapInput(readCluster(preset.line, kit)), REGION_SETS.at(-1)!)
     const nodes = cluster.nodes.map((node, i) => ({ ...node, id: `Zoë-${'zyxwvutsrqponm'[i]}` }))
     const line = writeCluster({ ...cluster, nodes }, kit)
     const { violations, history } = ran(sim.id, line)

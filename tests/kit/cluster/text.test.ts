@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { sim as raft } from '../../../sims/raft/sim.ts'
-import { need } from '../../../src/cli/badInput.ts'
+import { unwrapInput } from '../../../src/cli/badInput.ts'
 import { findPlace, type RunDocument, stockDocument } from '../../../src/document/document.ts'
 import { readRun, writeLink } from '../../../src/document/links/link.ts'
 import { unpackInterventions } from '../../../src/document/links/pack.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
-import { cutRegion, deaf, isolate } from '../../../src/kit/chaos/partitions.ts'
-import { type Dice, diceFrom } from '../../../src/kit/chaos/random.ts'
+import { cutRegion, cutInboundLinks, isolate } from '../../../src/kit/chaos/partitions.ts'
+import { type RandomSource, createRandomSource } from '../../../src/kit/chaos/random.ts'
 import type { Cluster } from '../../../src/kit/cluster/cluster.ts'
 import { clusterOfNodes, readCluster, writeCluster } from '../../../src/kit/cluster/text.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
@@ -19,7 +19,7 @@ const place = findPlace([raft], 'raft/own')!
 const documentOf = (line: string): RunDocument => ({ ...stockDocument(place), v: 3, line })
 
 function drawCluster(
-  dice: Dice,
+  dice: RandomSource,
   length: number,
   regionCount: number,
   stems = ['n', 'c', 'zürich-', '_', '東京', 'client'],
@@ -44,11 +44,11 @@ function factsOf({ nodes, regions, distances }: Cluster): string {
 }
 
 test('1,000 random clusters go from text to data to a link and back', async () => {
-  const dice = diceFrom('1', 'clusters')
+  const dice = createRandomSource('1', 'clusters')
   for (let i = 0; i < 1000; i++) {
     const drawn = drawCluster(dice, dice.integer(1, 30), dice.integer(0, 5))
     const line = writeCluster(drawn, kit)
-    const cluster = need(readCluster(line, kit))
+    const cluster = unwrapInput(readCluster(line, kit))
     expect(factsOf(cluster)).toBe(factsOf(drawn))
     const { document, problem } = await readRun(
       await writeLink(documentOf(writeCluster(cluster, kit)), [raft]),
@@ -64,14 +64,14 @@ test.each([
   ['eu[]; us[c1]; n1(at 0 100)'],
   ['eu[n*2] -1s- us[n*1 + n2 + witness:server + c*1]', 'eu[n1 + n3] -1000ms- us[n4 + n2 + witness + c1]'],
 ])('“%s” is read and written', (...[line, written = line]: string[]) => {
-  expect(writeCluster(need(readCluster(line!, kit)), kit)).toBe(written)
+  expect(writeCluster(unwrapInput(readCluster(line!, kit)), kit)).toBe(written)
 })
 
 test('1,000 broken texts get a sentence and leave the run as it was', async () => {
   const lab = createLocalLab([raft])
   await lab.open('raft/own')
   const before = [await lab.link(), await lab.fingerprint()]
-  const dice = diceFrom('1', 'broken')
+  const dice = createRandomSource('1', 'broken')
   for (let i = 0; i < 1000; i++) {
     const good = writeCluster(drawCluster(dice, dice.integer(1, 9), dice.integer(0, 4)), kit)
     const at = dice.integer(0, good.length)
@@ -129,7 +129,7 @@ test('the cluster of every story can be built on', () => {
   for (const { kit, nodesOf, scenarios } of EVERY_SIM) {
     if (kit === undefined) continue
     for (const { topology } of scenarios) {
-      const built = need(nodesOf!(writeCluster(clusterOfNodes(topology, kit), kit)))
+      const built = unwrapInput(nodesOf!(writeCluster(clusterOfNodes(topology, kit), kit)))
       const [now, before] = [built, topology].map((nodes) =>
         nodes.map(({ id, process }) => `${id} ${process}`).sort(),
       )
@@ -141,10 +141,10 @@ test('the cluster of every story can be built on', () => {
 test.each(['1', '2', '3', '4', '5'])(
   'a link with 30 nodes and 50 faults has under 2,000 characters: seed %s',
   async (seed) => {
-    const dice = diceFrom(seed, 'faults')
+    const dice = createRandomSource(seed, 'faults')
     const cluster = drawCluster(dice, 30, 3, ['n'])
     const line = writeCluster(cluster, kit)
-    const nodes = need(raft.nodesOf!(line))
+    const nodes = unwrapInput(raft.nodesOf!(line))
     const ids = nodes.map(({ id }) => id)
     const added = Array.from({ length: 50 }, (_, i) => ({
       id: `h${i + 1}`,
@@ -152,7 +152,7 @@ test.each(['1', '2', '3', '4', '5'])(
       do: dice.pick<Command>([
         { kind: 'cut', ...cutRegion(dice.pick(cluster.regions), nodes) },
         { kind: 'cut', ...isolate(dice.pick(ids), ids) },
-        { kind: 'cut', ...deaf(dice.pick(ids), ids) },
+        { kind: 'cut', ...cutInboundLinks(dice.pick(ids), ids) },
         { kind: 'crash', node: dice.pick(ids) },
       ]),
     }))

@@ -1,10 +1,10 @@
 // From users a day to requests a second, storage and bandwidth.
 
 import { expect, test } from 'vitest'
-import { estimated, rounded } from '../../../src/kit/metrics/estimate.ts'
+import { estimateLoad, formatSiPrefix } from '../../../src/kit/metrics/estimate.ts'
 
 test('a hundred million users who write one short link in a hundred requests', () => {
-  const found = estimated({ usersADay: 100e6, requests: 10, bytes: 500, writes: 0.01, peak: 2, years: 5 })
+  const found = estimateLoad({ usersADay: 100e6, requests: 10, bytes: 500, writes: 0.01, peak: 2, years: 5 })
   expect(found.perS).toBeCloseTo(11_574, 0)
   expect(found.peakPerS).toBeCloseTo(23_148, 0)
   expect(found.writesPerS).toBeCloseTo(231, 0)
@@ -20,4 +20,4 @@ test.each([
   [11_574, '11.6 K'],
   [999_900, '1 M'],
   [9.125e12, '9.13 T'],
-])('%s is %s', (value, text) => expect(rounded(value)).toBe(text))
+])('%s is %s', (value, text) => expect(formatSiPrefix(value)).toBe(text))

@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest'
 import type { Operation } from '../../../src/engine/observer.ts'
 import { type Metric, metricText } from '../../../src/kit/metrics/metric.ts'
 import {
-  answered,
-  answersTo,
+  answeredMetric,
+  responseTimesOf,
   errorRate,
   longestWait,
-  slowest,
-  within,
+  maxLatency,
+  latencyPercentile,
 } from '../../../src/kit/metrics/responses.ts'
 
 const NOW_US = 2_000_000
@@ -28,7 +28,7 @@ function historyOf(told: readonly Told[]): readonly Operation[] {
   }))
 }
 
-const answersOf = (told: readonly Told[]) => answersTo(historyOf(told), NOW_US)
+const answersOf = (told: readonly Told[]) => responseTimesOf(historyOf(told), NOW_US)
 
 describe.each<readonly [string, readonly Told[], Readonly<Record<string, string>>]>([
   [
@@ -90,10 +90,10 @@ describe.each<readonly [string, readonly Told[], Readonly<Record<string, string>
   test('reads as counted by hand', () => {
     const answers = answersOf(told)
     const all = {
-      all: answered('', answers),
-      p50: within('', 0.5, answers),
-      p99: within('', 0.99, answers),
-      most: slowest('', answers),
+      all: answeredMetric('', answers),
+      p50: latencyPercentile('', 0.5, answers),
+      p99: latencyPercentile('', 0.99, answers),
+      most: maxLatency('', answers),
       errors: errorRate(answers),
       waiting: longestWait(answers),
     }
@@ -110,7 +110,7 @@ describe('whatever clients are told', () => {
   })
   const numbers = (told: readonly Told[]) => {
     const answers = answersOf(told)
-    return [within('', 0.5, answers), within('', 0.99, answers), slowest('', answers), errorRate(answers)]
+    return [latencyPercentile('', 0.5, answers), latencyPercentile('', 0.99, answers), maxLatency('', answers), errorRate(answers)]
   }
   /** What failed is worse than any time, and what still grows may become so. */
   const worth = ({ amount, none, isSoFar }: Metric) =>

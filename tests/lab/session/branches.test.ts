@@ -7,14 +7,14 @@ import { SIMS } from '../../../src/app/registry.ts'
 import { findPlace, stockDocument } from '../../../src/document/document.ts'
 import { Branches } from '../../../src/lab/session/branches.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
-import { MAIN, seedling, type Tree } from '../../../src/lab/session/tree.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { MAIN, createTree, type Tree } from '../../../src/lab/session/tree.ts'
 
 const END_US = 2_000_000
 const PLACE = findPlace(SIMS, 'raft/two-leaders')!
 
 function aSession(scenario = 'raft/two-leaders'): Session {
-  return sessionWith(SIMS, findPlace(SIMS, scenario)!)
+  return createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
 }
 
 function endPrint(session: Session): string {
@@ -216,7 +216,7 @@ test('what cannot be called or removed says why', () => {
 })
 
 /** A tree alone: what is done to it costs no run. */
-function aTree(tree: Tree = seedling(stockDocument(PLACE))) {
+function aTree(tree: Tree = createTree(stockDocument(PLACE))) {
   const branches = new Branches(PLACE.scenario, tree)
   const crash = (us: number) =>
     branches.edit(`Crash at ${us}`, { row: 0, us }, (draft) => {

@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { findPlace } from '../../../src/document/document.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 
 const CRASH_US = 1_000_000
 
 function broken() {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   session.seek({ us: CRASH_US })
   session.inject({ kind: 'crash', node: 'n4' })
   return session
@@ -44,7 +44,7 @@ test('the run beside itself never parts', () => {
 })
 
 test('a setting is compared by its consequences, with both numbers and the difference', () => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   session.compare({ name: 'local reads', settings: { reads: 'local' } })
   session.seek({ us: 2_900_000 })
   const stale = session.state.compare?.consequences.find(({ title }) => title === 'stale reads')
@@ -77,7 +77,7 @@ test('of several differences, the one that the first other event goes back to is
 })
 
 test('a setting compared holds all through the other run, also where this one sets it in its middle', () => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   session.seek({ us: 500_000 })
   session.inject({ kind: 'set', key: 'preVote', value: true })
   session.inject({ kind: 'rule', rule: 'doubleVote', broken: true })

@@ -5,11 +5,11 @@ import { interventionsOf } from '../../../src/document/document.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import type { Command } from '../../../src/kit/engineTypes.ts'
 import { startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 import { ping, pingSim } from '../pingSim.ts'
 
 const place = { sim: pingSim, scenario: ping }
-const open = () => sessionWith([pingSim], place)
+const open = () => createDefaultSession([pingSim], place)
 
 /** A fresh run of the same document, stopped after `row`. */
 function freshFingerprint(document: ReturnType<typeof open>['document'], row: number): string {

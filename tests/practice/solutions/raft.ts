@@ -1,12 +1,12 @@
 // One way to solve each task on Raft's stories.
 
-import { alone } from '../../../src/kit/chaos/partitions.ts'
+import { isolateFromServers } from '../../../src/kit/chaos/partitions.ts'
 import { crash, restart, tell } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
 import { MS } from '../../../src/kit/util/time.ts'
 
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']
-const cutN1 = { id: 'u1', atUs: 300 * MS, do: { kind: 'cut', ...alone('n1', SERVERS) } } as const
+const cutN1 = { id: 'u1', atUs: 300 * MS, do: { kind: 'cut', ...isolateFromServers('n1', SERVERS) } } as const
 const timeout = (node: string, atMs: number) => tell(`u-${node}`, atMs, node, { name: 'timeout' })
 const operate = (name: string, server: string, atMs: number) =>
   tell(`u-${server}`, atMs, 'c1', { name, server })

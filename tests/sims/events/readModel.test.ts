@@ -3,11 +3,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  addedTo,
+  rangesAppliedSince,
   EMPTY,
   flawsOf,
-  type Stretch,
-  timesIn,
+  type EventRange,
+  countApplications,
   withEvents,
 } from '../../../sims/events/protocol/readModel.ts'
 
@@ -15,16 +15,16 @@ const MAX = 12
 
 const stretch = fc
   .tuple(fc.integer({ min: 1, max: MAX }), fc.integer({ min: 0, max: 4 }))
-  .map(([from, more]): Stretch => [from, Math.min(MAX, from + more)])
+  .map(([from, more]): EventRange => [from, Math.min(MAX, from + more)])
 const stretches = fc.array(stretch, { maxLength: 5 })
 const numbers = Array.from({ length: MAX }, (_, i) => i + 1)
 
-const eventsOf = ([from, to]: Stretch) =>
+const eventsOf = ([from, to]: EventRange) =>
   numbers
     .filter((n) => n >= from && n <= to)
     .map((n) => ({ n, kind: 'deposited' as const, key: 'x', amount: n, client: 'c1', request: n, atUs: 0 }))
 
-const modelOf = (applied: readonly Stretch[]) =>
+const modelOf = (applied: readonly EventRange[]) =>
   applied.reduce((model, each) => withEvents(model, eventsOf(each)), EMPTY)
 
 test('what is missing and what is there too often is what counting finds', () => {
@@ -32,7 +32,7 @@ test('what is missing and what is there too often is what counting finds', () =>
     fc.property(stretches, fc.integer({ min: 0, max: MAX }), (applied, upTo) => {
       const { made } = modelOf(applied)
       const times = numbers.map((n) => applied.filter(([from, to]) => from <= n && n <= to).length)
-      expect(numbers.map((n) => timesIn({ made }, n))).toEqual(times)
+      expect(numbers.map((n) => countApplications({ made }, n))).toEqual(times)
       const lost = numbers.filter((n) => n <= upTo && times[n - 1] === 0)
       const twice = numbers.filter((n) => times[n - 1]! > 1)
       const flaws = flawsOf(made, upTo)
@@ -50,7 +50,7 @@ test('what came since is told, also where it goes on where the last had ended', 
     fc.property(stretches, stretches, (before, more) => {
       const first = modelOf(before)
       const then = more.reduce((model, each) => withEvents(model, eventsOf(each)), first)
-      const added = addedTo(first.made, then.made)
+      const added = rangesAppliedSince(first.made, then.made)
       expect(added?.flatMap((each) => eventsOf(each).map(({ n }) => n))).toEqual(
         more.flatMap((each) => eventsOf(each).map(({ n }) => n)),
       )
@@ -63,10 +63,10 @@ test('what came since is told, also where it goes on where the last had ended', 
 })
 
 test('a model that was set back or begun anew is no continuation', () => {
-  expect(addedTo([[1, 5]], [[1, 4]])).toBeNull()
-  expect(addedTo([[1, 5]], [])).toBeNull()
+  expect(rangesAppliedSince([[1, 5]], [[1, 4]])).toBeNull()
+  expect(rangesAppliedSince([[1, 5]], [])).toBeNull()
   expect(
-    addedTo(
+    rangesAppliedSince(
       [
         [1, 5],
         [4, 6],
@@ -74,5 +74,5 @@ test('a model that was set back or begun anew is no continuation', () => {
       [[1, 5]],
     ),
   ).toBeNull()
-  expect(addedTo([[1, 5]], [[2, 7]])).toBeNull()
+  expect(rangesAppliedSince([[1, 5]], [[2, 7]])).toBeNull()
 })

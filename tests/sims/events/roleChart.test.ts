@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/events/sim.ts'
-import { MOVES, roleOf } from '../../../sims/events/view/roleChart.ts'
+import { ROLE_TRANSITIONS, roleOf } from '../../../sims/events/view/roleChart.ts'
 import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { roleMovesOf } from '../roleMoves.ts'
 import { specOf } from '../running.ts'
@@ -11,7 +11,7 @@ import { specOf } from '../running.ts'
 const SEEDS = 60
 const END_US = 10_000_000
 
-const { taken, strange, watch } = roleMovesOf('projector', roleOf, MOVES)
+const { taken, strange, watch } = roleMovesOf('projector', roleOf, ROLE_TRANSITIONS)
 
 test('every change under chaos and in the scenarios is in the chart, and every arrow is taken', () => {
   const options = { settings: {}, broken: [], isChaotic: true, endUs: END_US }
@@ -20,5 +20,5 @@ test('every change under chaos and in the scenarios is in the chart, and every a
   for (const scenario of sim.scenarios)
     watch(scenario.id, specOf(sim, scenario, scenario.seed), scenario.durationUs)
   expect([...strange]).toEqual([])
-  expect([...taken].sort()).toEqual(MOVES.map(({ from, to }) => `${from} → ${to}`).sort())
+  expect([...taken].sort()).toEqual(ROLE_TRANSITIONS.map(({ from, to }) => `${from} → ${to}`).sort())
 })

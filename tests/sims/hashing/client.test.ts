@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Truth } from '../../../sims/hashing/observer/truth.ts'
-import { celebrity, salted } from '../../../sims/hashing/protocol/keys.ts'
+import { celebrityKeyOf, saltedName } from '../../../sims/hashing/protocol/keys.ts'
 import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import {
   clientOf,
@@ -125,7 +125,7 @@ describe('a cache in front', () => {
 })
 
 describe('a post with several names', () => {
-  const key = celebrity(40)
+  const key = celebrityKeyOf(40)
   const SALTED = { crowd: 'celebrity', salts: 4 }
   const recordsOf = (run: ReturnType<typeof runOf>, name: string) =>
     run.world.nodes.flatMap(({ process, disk }) =>
@@ -139,8 +139,8 @@ describe('a post with several names', () => {
     ])
     run.until(1_000)
     for (let salt = 0; salt < 4; salt++)
-      expect(recordsOf(run, salted(key, salt))).toMatchObject([{ value: 7 }])
-    expect(recordsOf(run, salted(key, 5))).toMatchObject([{ value: 0 }])
+      expect(recordsOf(run, saltedName(key, salt))).toMatchObject([{ value: 7 }])
+    expect(recordsOf(run, saltedName(key, 5))).toMatchObject([{ value: 0 }])
     expect(results(run).slice(1)).toEqual(Array.from({ length: 8 }, () => ['ok', 7]))
     const names = run
       .story()
@@ -164,7 +164,7 @@ describe('a post with several names', () => {
     for (let round = 0; round < 6; round++) {
       run.until(400 * round + 399)
       for (let salt = 0; salt < 4; salt++)
-        expect(recordsOf(run, salted(key, salt))).toMatchObject([
+        expect(recordsOf(run, saltedName(key, salt))).toMatchObject([
           { value: 10 * round + 2, version: 2 * round + 3 },
         ])
       expect(results(run).at(-1)).toEqual(['ok', 10 * round + 2])

@@ -7,7 +7,7 @@ import { sim } from '../../../sims/leases/sim.ts'
 import { holdsOf } from '../../../sims/leases/view/holds.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { HoldPicture } from '../../../src/kit/pictures/transactionsPicture.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 import { pageOf, said } from '../byHand.ts'
 import { story, toldOf, viewAt } from './running.ts'
 
@@ -41,7 +41,7 @@ describe('bars on the lanes', () => {
   })
 
   test('reach the page, and what one node knows shows none of them', async () => {
-    const session = sessionWith([sim], { sim, scenario: story('two-holders') })
+    const session = createDefaultSession([sim], { sim, scenario: story('two-holders') })
     session.seek({ us: 560_000 })
     const shown = session.state.frame.holds.filter(open).map(({ node }) => node)
     expect([...shown].sort()).toEqual(['lock', 'w1', 'w1', 'w2'])
@@ -89,7 +89,7 @@ describe('numbers', () => {
   })
 
   test('the operation whose update is gone is marked', () => {
-    const session = sessionWith([sim], { sim, scenario: story('two-holders') })
+    const session = createDefaultSession([sim], { sim, scenario: story('two-holders') })
     session.seek({ to: 'end' })
     expect(session.state.frame.operations.map(({ client, broken }) => [client, broken?.word])).toEqual([
       ['c1', undefined],

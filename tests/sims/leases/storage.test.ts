@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { LeaseMessage } from '../../../sims/leases/protocol/messages.ts'
-import { fileIn, type StorageDisk } from '../../../sims/leases/protocol/storage.ts'
+import { fileValueOf, type StorageDisk } from '../../../sims/leases/protocol/storage.ts'
 import { worker } from '../../../sims/leases/protocol/worker.ts'
 import { sim } from '../../../sims/leases/sim.ts'
 import type { Process } from '../../../src/engine/process.ts'
@@ -68,7 +68,7 @@ test('a write that was done is not done again, under whatever token it is asked 
   const disk = diskOf(
     after([write(33, 0, 1, 1), write(33, 1, 2, 1, 1), write(34, 0, 1, 1), write(33, 1, 2, 1, 1)]),
   )
-  expect(fileIn(disk)).toBe(2)
+  expect(fileValueOf(disk)).toBe(2)
   expect(disk.log).toHaveLength(2)
   expect(disk.last).toEqual({ c1: { n: 1, k: 1 } })
 })

@@ -1,14 +1,14 @@
 // A topology as nodes: kinds by their names, options for the box, for how it asks and for how it is asked.
 
 import { expect, test } from 'vitest'
-import { boxes, nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine, nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../src/design/plan.ts'
 
 const planOf = (text: string, id: string) =>
-  boxes(text).find((node) => node.id === id)!.plan as unknown as BoxPlan
+  nodesFromLine(text).find((node) => node.id === id)!.plan as unknown as BoxPlan
 
 test('names tell kinds, and whoever brings the load are users', () => {
-  const nodes = boxes('hosts(50/s) -> lb -> ingest*2 -> db; ingest -> side:store')
+  const nodes = nodesFromLine('hosts(50/s) -> lb -> ingest*2 -> db; ingest -> side:store')
   expect(nodes.map(({ id, process }) => `${id} ${process}`)).toEqual([
     'hosts users',
     'lb balancer',

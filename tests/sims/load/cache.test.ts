@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { drop, entryOf, keep, noEntries } from '../../../sims/load/parts/entries.ts'
+import { drop, entryOf, putEntry, noEntries } from '../../../sims/load/parts/entries.ts'
 import type { CacheMemory } from '../../../sims/load/protocol/components/cache.ts'
 import { memoryOf, running, S } from './running.ts'
 
@@ -117,7 +117,7 @@ test('the order of use is that of a plain list', () => {
       let naive: number[] = []
       for (const [key, isDropped] of uses) {
         if (isDropped) drop(entries, key)
-        else keep(entries, key, { version: key, asOfUs: 0, tookUs: 0, isUnsaved: false }, size)
+        else putEntry(entries, key, { version: key, asOfUs: 0, tookUs: 0, isUnsaved: false }, size)
         naive = [...(isDropped ? [] : [key]), ...naive.filter((one) => one !== key)].slice(0, size)
         const held = Array.from({ length: 12 }, (_, i) => i + 1).filter(
           (one) => entryOf(entries, one) !== null,

@@ -1,7 +1,7 @@
 // Closed-loop users: throughput is people / (think time + latency), and their number never changes.
 
 import { expect, test } from 'vitest'
-import { inside } from '../../../sims/load/parts/jobs.ts'
+import { activeJobCount } from '../../../sims/load/parts/jobs.ts'
 import { memoryOf, running, S } from './running.ts'
 
 test.each([
@@ -20,7 +20,7 @@ test('a request sent by hand adds no user', () => {
   })
   world.advanceTo(5 * S)
   const { thinking, jobs } = memoryOf(world, 'users')
-  expect(thinking.length + inside(jobs)).toBe(4)
+  expect(thinking.length + activeJobCount(jobs)).toBe(4)
 })
 
 test('time advances when users without think time are rejected instantly', () => {

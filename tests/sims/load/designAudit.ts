@@ -1,7 +1,7 @@
 // Runs one seed of `sweep load --chaos --any-cluster` and audits its recovery more strictly than the sweep, which is
 // satisfied by one successful request.
 
-import { doneBy, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import { committedOffsetOf, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
 import type { ServiceMemory } from '../../../sims/load/protocol/components/service.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
 import { own } from '../../../sims/load/scenarios/own.ts'
@@ -72,7 +72,7 @@ function pendingWork({ process, memory, disk }: NodeView): string[] {
   }
   if (process === 'log')
     return (memory as LogMemory).parts.flatMap((records, part) => {
-      const offset = doneBy(disk, 'consumer', part)
+      const offset = committedOffsetOf(disk, 'consumer', part)
       return offset < records.length ? [`partition ${part}, offset ${offset}`] : []
     })
   const { jobs, calls }: ServiceMemory = memory

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { mix } from '../../../sims/load/parts/hash.ts'
 import { route } from '../../../sims/load/protocol/call/choose.ts'
-import { ended, freshHealth, sweep } from '../../../sims/load/protocol/call/health.ts'
+import { recordOutlierResult, freshHealth, sweep } from '../../../sims/load/protocol/call/health.ts'
 import { CALL_DEFAULTS } from '../../../src/design/legacy/grammar1/options.ts'
 import type { CallPlan } from '../../../src/design/plan.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
@@ -93,7 +93,7 @@ describe('ejection time', () => {
     const server = freshHealth(false)
     const seconds = Array.from({ length: 5 }, () => {
       sweep([server], server.outUntilUs)
-      ended([server], 0, { ...PLAN, ejectAfter: 1, ejectUs: 90 * S }, true, 0)
+      recordOutlierResult([server], 0, { ...PLAN, ejectAfter: 1, ejectUs: 90 * S }, true, 0)
       return server.outUntilUs / S
     })
     expect(seconds).toEqual([90, 180, 270, 300, 300])

@@ -11,7 +11,7 @@ import { scenarioOf, specOfRun } from '../../../src/document/document.ts'
 import { readRun } from '../../../src/document/links/link.ts'
 import { registryWith } from '../../../src/document/registry.ts'
 import { createWorld } from '../../../src/engine/world.ts'
-import { askChallenge, askGrade } from '../../../src/lab/tools/pool/askGrade.ts'
+import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/askGrade.ts'
 import { createLocalRunner } from '../../../src/lab/tools/pool/local.ts'
 import { failuresOf, grade, runner } from './grading.ts'
 
@@ -137,9 +137,9 @@ test('grading reports progress and can be cancelled', async () => {
   const shares: number[] = []
   const onProgress = ({ share }: { share: number }) => shares.push(share) === 2 && controller.abort()
   const design = { challenge: ID, line: 'users -> api -> db' }
-  expect(await askGrade([runner], design, { signal: controller.signal, onProgress })).toBeNull()
+  expect(await requestGrade([runner], design, { signal: controller.signal, onProgress })).toBeNull()
   expect(shares).toEqual([0, 1 / 9])
-  expect(await askChallenge(runner, 'load/own')).toBeNull()
+  expect(await requestChallenge(runner, 'load/own')).toBeNull()
 })
 
 describe('drills', () => {
@@ -161,7 +161,7 @@ describe('drills', () => {
     }
     const challenges = { [own.id]: async () => createGrader(challenge, own) }
     const local = createLocalRunner(registryWith([{ ...sim, challenges }]))
-    return (await askGrade([local], { challenge: own.id, line }))!.requirements[1]!
+    return (await requestGrade([local], { challenge: own.id, line }))!.requirements[1]!
   }
   const recovers: Limit = { metric: 'errorRate', max: 0.01, afterS: 4.5 }
   const EVERYWHERE = '1 in eu, 1 in us, 1 in asia'

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/load/sim.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 
 const sessions: Record<string, Session> = {}
 
 /** The answers at that second, by what is asked. */
 async function said(story: string, second: number): Promise<Readonly<Record<string, string>>> {
   const scenario = sim.scenarios.find(({ id }) => id === `load/${story}`)!
-  sessions[story] ??= sessionWith([sim], { sim, scenario })
+  sessions[story] ??= createDefaultSession([sim], { sim, scenario })
   const session = sessions[story]
   session.seek({ us: second * 1_000_000 })
   const questions = await session.whyNot(null)

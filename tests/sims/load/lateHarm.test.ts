@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { UsersMemory } from '../../../sims/load/protocol/components/users.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
-import { behindAt } from '../../../sims/load/view/lag.ts'
+import { groupLagsOf } from '../../../sims/load/view/lag.ts'
 import { nodeNamed, nodesRunning } from '../../../src/kit/index.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
 import { startDesign } from './designAudit.ts'
@@ -24,7 +24,7 @@ test('seed 577: the backlog is one partition behind a rate-limited consumer, and
   const world = startDesign('577', true)
   world.advanceTo(60 * S)
   const nodes = world.nodes as readonly NodeView[]
-  const lag = Math.max(...behindAt(nodeNamed({ nodes }, 'log', 'log'), nodes)[0]!.byPart)
+  const lag = Math.max(...groupLagsOf(nodeNamed({ nodes }, 'log', 'log'), nodes)[0]!.byPart)
   expect(lag).toBeGreaterThan(100)
   expect(measureOutcome(sim, world).outcome.details.backlog).toBe(lag)
   // Each rejection pauses the partition for a second.

@@ -1,18 +1,18 @@
 // A log with partitions: who of a group gets which, what happens when one of them is gone, and who waits for a broken record.
 
 import { describe, expect, test } from 'vitest'
-import { doneBy, type LogDisk, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import { committedOffsetOf, type LogDisk, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
 import {
   assign,
-  beat,
+  recordHeartbeat,
   freshGroup,
   isComplete,
   join,
   leave,
-  silent,
+  listExpiredMembers,
 } from '../../../sims/load/protocol/queue/group.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
-import { behindAt } from '../../../sims/load/view/lag.ts'
+import { groupLagsOf } from '../../../sims/load/view/lag.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
@@ -41,7 +41,7 @@ describe('a consumer group', () => {
     const group = groupOf('a', 'b')
     assign(group, 4)
     join(group, 'c', [], 10 * S, LONGEST)
-    expect([beat(group, 'a', 1, 11 * S), beat(group, 'c', 0, 11 * S)]).toEqual([true, false])
+    expect([recordHeartbeat(group, 'a', 1, 11 * S), recordHeartbeat(group, 'c', 0, 11 * S)]).toEqual([true, false])
     join(group, 'a', [], 11 * S, LONGEST)
     expect(isComplete(group, 12 * S)).toBe(false)
     join(group, 'b', [], 12 * S, LONGEST)
@@ -66,10 +66,10 @@ describe('a consumer group', () => {
   test('whoever is silent for the session timeout is no member any more', () => {
     const group = groupOf('a', 'b')
     assign(group, 2)
-    beat(group, 'a', 1, 40 * S)
-    expect(silent(group, 45 * S, 45 * S)).toEqual(['b'])
+    recordHeartbeat(group, 'a', 1, 40 * S)
+    expect(listExpiredMembers(group, 45 * S, 45 * S)).toEqual(['b'])
     leave(group, 'b', 45 * S, LONGEST)
-    expect([beat(group, 'b', 1, 46 * S), group.members.length]).toEqual([true, 1])
+    expect([recordHeartbeat(group, 'b', 1, 46 * S), group.members.length]).toEqual([true, 1])
   })
 })
 
@@ -79,7 +79,7 @@ const SYSTEM =
 /** Records that are not committed yet. */
 function lag(world: World): number {
   const { parts }: LogMemory = memoryOf(world, 'log')
-  return parts.reduce((sum, records, part) => sum + records.length - doneBy(diskOf(world), 'worker', part), 0)
+  return parts.reduce((sum, records, part) => sum + records.length - committedOffsetOf(diskOf(world), 'worker', part), 0)
 }
 
 const diskOf = (world: World): LogDisk => world.nodes.find(({ id }) => id === 'log')!.disk
@@ -142,7 +142,7 @@ test('what is drawn as lag is what nobody has done, not what is not committed ye
   world.advanceTo(12.9 * S)
   const nodes = world.nodes as readonly NodeView[]
   expect(lag(world)).toBeGreaterThan(100)
-  expect(behindAt(nodeNamed({ nodes }, 'log', 'log'), nodes)[0]!.all).toBeLessThan(20)
+  expect(groupLagsOf(nodeNamed({ nodes }, 'log', 'log'), nodes)[0]!.all).toBeLessThan(20)
 })
 
 test.each(['log(4 partitions)', 'log*2(2 partitions)'])(

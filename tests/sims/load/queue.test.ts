@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { QueueMemory } from '../../../sims/load/protocol/components/queue.ts'
 import type { QueueDisk } from '../../../sims/load/protocol/queue/disk.ts'
-import { BROKEN } from '../../../sims/load/protocol/queue/messages.ts'
+import { POISON_SIZE } from '../../../sims/load/protocol/queue/messages.ts'
 import { nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
@@ -55,7 +55,7 @@ test('a job that nobody can do is set aside after so many tries, and nobody wait
   const world = running(text, { do: [[1, askBroken]] })
   world.advanceTo(10 * S)
   const { jobs, dead, taken } = diskOf(world)
-  expect(dead.map((at) => jobs[at]!.size)).toEqual([BROKEN])
+  expect(dead.map((at) => jobs[at]!.size)).toEqual([POISON_SIZE])
   expect(taken.filter((at) => at === dead[0]).length).toBe(3)
   expect((memoryOf(world, 'jobs') as QueueMemory).cells.waiting).toBeLessThan(10)
 })

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { coldCache } from '../../../sims/load/scenarios/caches/coldCache.ts'
-import { inForce, plan } from '../../../sims/load/scenarios/measure.ts'
+import { enforceRule, plan } from '../../../sims/load/scenarios/measure.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
 import { told } from '../running.ts'
@@ -15,7 +15,7 @@ const grownAt = (second: number): Change => ({
 
 test.each<[string, Change, readonly string[]]>([
   ['breaks where it coped with more users and then stays down', {}, ['comesBack']],
-  ['holds where it comes back', { add: [inForce('coldStart')] }, []],
+  ['holds where it comes back', { add: [enforceRule('coldStart')] }, []],
   ['says nothing of users who came just before the fault', grownAt(22), []],
   ['says nothing of users who came after it', grownAt(26), []],
 ])('the guarantee %s', (_, change, broken) => {

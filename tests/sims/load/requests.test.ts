@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest'
 import { requests } from '../../../sims/load/requests/requests.ts'
-import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { Trace } from '../../../src/engine/trace.ts'
-import type { RequestLook, Stretch } from '../../../src/kit/pictures/requestPicture.ts'
+import type { RequestQueryContext, TimeInterval } from '../../../src/kit/pictures/requestPicture.ts'
 import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { running, S } from './running.ts'
 
@@ -15,9 +15,9 @@ const LINE =
 const ASK: Command = { kind: 'tell', node: 'users', order: { name: 'ask' } }
 
 /** The run that far; it is recorded farther, as in the lab. */
-function at(second: number, line: string, deeds: readonly (readonly [number, Command])[] = []): RequestLook {
+function at(second: number, line: string, deeds: readonly (readonly [number, Command])[] = []): RequestQueryContext {
   const settings = { latencyMinUs: MS, latencyMaxUs: MS }
-  const trace = new Trace(boxes(line).map(({ id }) => id))
+  const trace = new Trace(nodesFromLine(line).map(({ id }) => id))
   running(line, { settings, do: deeds, trace }).advanceTo(second * S + 10 * S)
   const world = running(line, { settings, do: deeds })
   world.advanceTo(second * S)
@@ -25,10 +25,10 @@ function at(second: number, line: string, deeds: readonly (readonly [number, Com
 }
 
 /** In ms from when the request was wanted. */
-function told(look: RequestLook, which: Parameters<typeof requests.report>[1]) {
+function told(look: RequestQueryContext, which: Parameters<typeof requests.report>[1]) {
   const { request } = requests.report(look, which)
   const ms = (us: number | null) => (us === null ? null : (us - request!.wantedUs) / MS)
-  const both = (stretch: Stretch | null) => stretch && [ms(stretch.fromUs), ms(stretch.untilUs)]
+  const both = (stretch: TimeInterval | null) => stretch && [ms(stretch.fromUs), ms(stretch.untilUs)]
   return {
     number: request?.number,
     ended: request && ms(request.endedUs),

@@ -1,7 +1,7 @@
 // A system of boxes from its text, run without a page.
 
 import { sim } from '../../../sims/load/sim.ts'
-import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
@@ -21,7 +21,7 @@ interface Options {
 
 export function running(text: string, options: Options = {}): World {
   const { seed = '1', broken = [], settings = {}, trace = null, do: deeds = [] } = options
-  const scenario = { ...sim.scenarios[0]!, topology: boxes(text) }
+  const scenario = { ...sim.scenarios[0]!, topology: nodesFromLine(text) }
   const interventions = deeds.map(([second, command], i) => ({ id: `i${i}`, atUs: second * S, do: command }))
   return createWorld(
     worldSpec(sim, scenario, seed, { ...defaultSettings(sim), ...settings }, broken, interventions),

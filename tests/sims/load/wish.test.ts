@@ -1,7 +1,7 @@
 // The autoscaler decides as that of Kubernetes does, number by number.
 
 import { describe, expect, test } from 'vitest'
-import { nextCount, wishFor } from '../../../sims/load/protocol/scaler/wish.ts'
+import { nextCount, recommendCount } from '../../../sims/load/protocol/scaler/wish.ts'
 
 /** So many servers, each as busy. */
 const all = (servers: number, busy: number) => ({
@@ -20,23 +20,23 @@ describe('how many servers it wishes for', () => {
     [4, 0.44, 0.5, 4],
     [10, 0.2, 0.5, 4],
   ])('%i servers, %f busy, target %f: %i', (servers, busy, target, wish) => {
-    expect(wishFor(servers, all(servers, busy), target)).toBe(wish)
+    expect(recommendCount(servers, all(servers, busy), target)).toBe(wish)
   })
 
   test('those that are starting count as idle, so that it does not order twice as many again', () => {
     const measured = { busy: [1, 1], starting: 2, missing: 0 }
-    expect(wishFor(4, measured, 0.5)).toBe(4)
-    expect(wishFor(2, { ...measured, starting: 0 }, 0.5)).toBe(4)
+    expect(recommendCount(4, measured, 0.5)).toBe(4)
+    expect(recommendCount(2, { ...measured, starting: 0 }, 0.5)).toBe(4)
   })
 
   test('those that are silent count as busy before any is taken away', () => {
-    expect(wishFor(4, { busy: [0.1, 0.1, 0.1], starting: 0, missing: 1 }, 0.5)).toBe(3)
-    expect(wishFor(4, all(4, 0.1), 0.5)).toBe(1)
-    expect(wishFor(4, { busy: [0.4], starting: 0, missing: 3 }, 0.5)).toBe(4)
+    expect(recommendCount(4, { busy: [0.1, 0.1, 0.1], starting: 0, missing: 1 }, 0.5)).toBe(3)
+    expect(recommendCount(4, all(4, 0.1), 0.5)).toBe(1)
+    expect(recommendCount(4, { busy: [0.4], starting: 0, missing: 3 }, 0.5)).toBe(4)
   })
 
   test('without any measurement it changes nothing', () => {
-    expect(wishFor(3, { busy: [], starting: 1, missing: 2 }, 0.5)).toBe(3)
+    expect(recommendCount(3, { busy: [], starting: 1, missing: 2 }, 0.5)).toBe(3)
   })
 })
 

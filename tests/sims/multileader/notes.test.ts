@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/multileader/sim.ts'
 import { Timeline } from '../../../src/lab/run/timeline/timeline.ts'
-import { sentence } from '../../../src/lab/run/words/narrate.ts'
+import { renderNote } from '../../../src/lab/run/words/narrate.ts'
 import { type Step, scriptedSpec, tell } from './running.ts'
 
 /** What n1 says when both regions accept a write at the same instant, with n1's clock ahead by `offsetUs`. */
@@ -19,7 +19,7 @@ function narrateConflict(resolution: string, offsetUs: number, rules: string[] =
   return Array.from({ length: trace.rows }, (_, row) => trace.notes(row))
     .flat()
     .filter(({ node }) => node === 'n1')
-    .map((note) => sentence(sim, note))
+    .map((note) => renderNote(sim, note))
 }
 
 test('wall-clock times that differ by less than 1 ms are not a tie, and no other clock is cited', () => {

@@ -3,7 +3,7 @@
 // store: its dice, its distributions and its rule for what is consistent are written down again.
 
 import { expect, test } from 'vitest'
-import { type Fit, legsOf } from '../../../sims/quorum/latencyFits.ts'
+import { type LatencyFit, messageLatenciesOf } from '../../../sims/quorum/latencyFits.ts'
 import { measure } from '../../../sims/quorum/tables/trials.ts'
 import { percentile } from '../../../src/kit/metrics/metric.ts'
 
@@ -21,7 +21,7 @@ const fit =
 
 const SSD = fit(0.9122, 0.235, 10, 1.66)
 const YMMR = fit(0.982, 1.5, 3.8, 0.0217)
-const LEGS: Readonly<Record<Fit, readonly [write: Draw, other: Draw]>> = {
+const LEGS: Readonly<Record<LatencyFit, readonly [write: Draw, other: Draw]>> = {
   ssd: [SSD, SSD],
   disk: [fit(0.38, 1.05, 1.51, 0.183), SSD],
   ymmr: [fit(0.939, 3, 3.35, 0.0028), YMMR],
@@ -45,7 +45,7 @@ interface Found {
 }
 
 /** A write, and a read that begins so long after it was acknowledged. */
-function model(profile: Fit, r: number, w: number, afterMs: number): Found {
+function model(profile: LatencyFit, r: number, w: number, afterMs: number): Found {
   const dice = diceOf(1)
   const [writeLeg, otherLeg] = LEGS[profile]
   const found: Found = { readsMs: [], writesMs: [], consistent: 0 }
@@ -66,7 +66,7 @@ function model(profile: Fit, r: number, w: number, afterMs: number): Found {
   return found
 }
 
-test.each<[Fit, number, number, number]>([
+test.each<[LatencyFit, number, number, number]>([
   ['ssd', 1, 1, 0],
   ['disk', 1, 1, 0],
   ['disk', 2, 1, 5],
@@ -86,7 +86,7 @@ test.each<[Fit, number, number, number]>([
     moreReads: 0,
     nodes: COPIES + 1,
     coordinators: ['n4'],
-    legs: () => legsOf(profile),
+    legs: () => messageLatenciesOf(profile),
   })
   const share = (100 * behind.filter((versions) => versions === 0).length) / STORE_TRIALS
   expect(Math.abs(share - (100 * consistent) / MODEL_TRIALS)).toBeLessThan(0.7)

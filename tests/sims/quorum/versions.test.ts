@@ -4,13 +4,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  type Conflicts,
+  type ConflictMode,
   covers,
   hasAll,
-  merged,
+  mergeVersions,
   type Version,
 } from '../../../sims/quorum/protocol/versions.ts'
-import { kStaleness, missedShare, withinVersions } from '../../../sims/quorum/tables/kStaleness.ts'
+import { kStaleness, missedShare, fractionWithinVersions } from '../../../sims/quorum/tables/kStaleness.ts'
 
 /** What three sessions wrote to one key, each having seen a prefix of what each other had written. */
 const written: fc.Arbitrary<readonly Version[]> = fc
@@ -31,8 +31,8 @@ const written: fc.Arbitrary<readonly Version[]> = fc
     return made
   })
 
-const all = (versions: readonly Version[], conflicts: Conflicts) =>
-  versions.reduce<readonly Version[]>((list, version) => merged(list, [version], conflicts), [])
+const all = (versions: readonly Version[], conflicts: ConflictMode) =>
+  versions.reduce<readonly Version[]>((list, version) => mergeVersions(list, [version], conflicts), [])
 
 describe.each(['siblings', 'lww'] as const)('%s', (conflicts) => {
   test('what is kept depends neither on the order nor on how often versions come', () => {
@@ -66,17 +66,17 @@ test('siblings are exactly the versions that nobody who wrote later had seen', (
 
 test('the closed forms of staleness give the published numbers', () => {
   expect(missedShare(3, 1, 1)).toBeCloseTo(2 / 3, 12)
-  expect(withinVersions(3, 1, 1, 2)).toBeCloseTo(5 / 9, 12)
-  expect(withinVersions(3, 1, 1, 3)).toBeCloseTo(19 / 27, 12)
-  expect(withinVersions(3, 1, 1, 5)).toBeGreaterThan(0.868)
-  expect(withinVersions(3, 1, 1, 10)).toBeGreaterThan(0.98)
+  expect(fractionWithinVersions(3, 1, 1, 2)).toBeCloseTo(5 / 9, 12)
+  expect(fractionWithinVersions(3, 1, 1, 3)).toBeCloseTo(19 / 27, 12)
+  expect(fractionWithinVersions(3, 1, 1, 5)).toBeGreaterThan(0.868)
+  expect(fractionWithinVersions(3, 1, 1, 10)).toBeGreaterThan(0.98)
   for (const [r, w] of [
     [1, 2],
     [2, 1],
   ] as const) {
-    expect(withinVersions(3, r, w, 1)).toBeCloseTo(2 / 3, 12)
-    expect(withinVersions(3, r, w, 2)).toBeCloseTo(8 / 9, 12)
-    expect(withinVersions(3, r, w, 5)).toBeGreaterThan(0.995)
+    expect(fractionWithinVersions(3, r, w, 1)).toBeCloseTo(2 / 3, 12)
+    expect(fractionWithinVersions(3, r, w, 2)).toBeCloseTo(8 / 9, 12)
+    expect(fractionWithinVersions(3, r, w, 5)).toBeGreaterThan(0.995)
   }
   expect(missedShare(100, 30, 30)).toBeCloseTo(1.88e-6, 8)
   expect(missedShare(3, 2, 2)).toBe(0)

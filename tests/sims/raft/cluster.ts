@@ -9,7 +9,7 @@ import type { Json } from '../../../src/engine/json.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { evenNetwork, steadyDisk } from '../../../src/kit/system/commonSettings.ts'
+import { uniformNetwork, constantLatencyDisk } from '../../../src/kit/system/commonSettings.ts'
 
 export interface Options {
   readonly seed?: string
@@ -45,8 +45,8 @@ export function cluster(options: Options = {}): World {
       nodes,
       settings: { ...defaults, ...options.settings },
       broken: options.broken ?? [],
-      network: evenNetwork,
-      disk: steadyDisk,
+      network: uniformNetwork,
+      disk: constantLatencyDisk,
       observer,
       interventions: options.interventions ?? [],
     },

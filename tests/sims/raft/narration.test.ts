@@ -10,8 +10,8 @@ import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { Trace, type TraceNote } from '../../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../../src/engine/world.ts'
-import type { Doer } from '../../../src/lab/run/words/doer.ts'
-import { type Narrated, narrate, sentence } from '../../../src/lab/run/words/narrate.ts'
+import type { InterventionActor } from '../../../src/lab/run/words/doer.ts'
+import { type NarrationContext, narrate, renderNote } from '../../../src/lab/run/words/narrate.ts'
 import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { specOf } from '../running.ts'
 import { isolate, plan, tell } from './cluster.ts'
@@ -25,11 +25,11 @@ const HARMED = [6, 8, 17]
 const END_US = 6_000_000
 const MAX_WORDS = 25
 
-interface Told extends Narrated {
+interface Told extends NarrationContext {
   readonly name: string
 }
 
-function run(name: string, spec: WorldSpec, endUs: number, doer: Doer): Told {
+function run(name: string, spec: WorldSpec, endUs: number, doer: InterventionActor): Told {
   const trace = new Trace(spec.nodes.map(({ id }) => id))
   createWorld(spec, { trace }).advanceTo(endUs)
   const byId = new Map(spec.interventions.map((intervention) => [intervention.id, intervention]))
@@ -203,7 +203,7 @@ function reasonsOf({ code, params }: TraceNote): string[] {
 }
 
 const texts = [...said.values()].map((one) => one.replace(/ \([^()]*\)$/, ''))
-const examples = [...notes.values()].map((note) => [note.code, sentence(sim, note)] as const)
+const examples = [...notes.values()].map((note) => [note.code, renderNote(sim, note)] as const)
 
 describe('every sentence', () => {
   test('is there', () => {

@@ -1,7 +1,7 @@
 // Leadership transfers, removed servers and slow disks must not keep a healthy cluster from serving.
 
 import { expect, test } from 'vitest'
-import { contrast } from '../../../sims/raft/observer/appliedChecks.ts'
+import { describeDifference } from '../../../sims/raft/observer/appliedChecks.ts'
 import { type Entry, NOOP } from '../../../sims/raft/protocol/state.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { tries } from '../../effort.ts'
@@ -95,7 +95,7 @@ test.each<Partial<Entry>>([{ clientId: 'c2' }, { sequenceNum: 2 }, { value: 5 },
   'a violation tells apart entries that differ only in %o',
   (difference) => {
     const entry: Entry = { ...NOOP, op: 'register', clientId: 'c1', sequenceNum: 1, term: 1 }
-    const [one, other] = contrast(entry, { ...entry, ...difference })
+    const [one, other] = describeDifference(entry, { ...entry, ...difference })
     expect(one).not.toBe(other)
   },
 )

@@ -7,7 +7,7 @@ import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import { startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 
 const place = findPlace(SIMS, 'raft/two-leaders')!
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']
@@ -107,7 +107,7 @@ test('a message doubled by hand behind a wall meets the wall too', () => {
 })
 
 test('a comparison keeps up with what is done to the run on show', () => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   session.seek({ us: 900_000 })
   session.inject({ kind: 'crash', node: 'n2' })
   session.compare({ branch: 'main' })
@@ -118,7 +118,7 @@ test('a comparison keeps up with what is done to the run on show', () => {
 })
 
 test('the picture never runs ahead of the playhead', () => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/quorum-lost')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/quorum-lost')!)
   session.seek({ us: 250_001 })
   const { row } = session.state.frame
   session.setInterventions([{ id: 'h1', atUs: 250_001, do: { kind: 'crash', node: 'n2' } }])

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { ServerView } from '../../../sims/raft/system.ts'
-import { chartOf, MOVES, roleOf } from '../../../sims/raft/view/roleChart.ts'
+import { chartOf, ROLE_TRANSITIONS, roleOf } from '../../../sims/raft/view/roleChart.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { createWorld, type WorldSpec } from '../../../src/engine/world.ts'
 import type { ChartPicture } from '../../../src/kit/pictures/picture.ts'
@@ -36,7 +36,7 @@ function watch(name: string, spec: WorldSpec, endUs: number): void {
       if (was.role === now.role && !standsAgain) continue
       const move = `${was.role} → ${now.role}`
       taken.add(move)
-      if (!hasMove(MOVES, was.role, now.role))
+      if (!hasMove(ROLE_TRANSITIONS, was.role, now.role))
         strange.add(`${move}: ${name}, row ${world.row}, ${nodes[i]!.id}`)
     }
     before = after
@@ -57,7 +57,7 @@ test('every change of role in the scenarios is in the chart', () => {
 })
 
 test('every arrow of the chart was taken', () => {
-  expect([...taken].sort()).toEqual([...new Set(MOVES.map(({ from, to }) => `${from} → ${to}`))].sort())
+  expect([...taken].sort()).toEqual([...new Set(ROLE_TRANSITIONS.map(({ from, to }) => `${from} → ${to}`))].sort())
 })
 
 test.each([
@@ -68,7 +68,7 @@ test.each([
   ['down', 'candidate'],
   ['down', 'down'],
 ] as const)('no event leads from %s to %s', (from, to) => {
-  expect(hasMove(MOVES, from, to)).toBe(false)
+  expect(hasMove(ROLE_TRANSITIONS, from, to)).toBe(false)
 })
 
 describe('the picture', () => {

@@ -11,7 +11,7 @@ import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Trace, TraceMessage } from '../../../src/engine/trace.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { fill } from '../../../src/kit/system/words.ts'
-import { lossReason, sentence } from '../../../src/lab/run/words/narrate.ts'
+import { lossReason, renderNote } from '../../../src/lab/run/words/narrate.ts'
 import { notesOf } from './cluster.ts'
 
 type Report = (world: World, chosen: readonly NodeView[]) => readonly string[]
@@ -108,7 +108,7 @@ export function lineOf({ from, to, message }: TraceMessage): string {
 export function rowLines(trace: Trace, row: number, isMany: boolean): readonly string[] {
   // What only the observer knows is left to `check`.
   const notes = trace.notes(row).filter(({ node, code }) => node !== '' && !(isMany && code === 'heartbeats'))
-  const said = notes.map((note) => `  ${sentence(sim, note)}`)
+  const said = notes.map((note) => `  ${renderNote(sim, note)}`)
   if (trace.kind(row) === 'timer' && said.length === 0 && !isMany) return [`  ${timerLine(trace, row)}`]
   const id = trace.message(row)
   if (id < 0 || (isMany && said.length === 0 && isHeartbeat(trace.messageAt(id)))) return said

@@ -12,7 +12,7 @@ import { isSameJson } from '../../../src/kit/util/sameJson.ts'
 import { FORMATS } from '../../../src/lab/explain/export/format.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
-import { clipped } from '../../../src/lab/run/frame/inspect.ts'
+import { copyTruncated } from '../../../src/lab/run/frame/inspect.ts'
 import { examineStep } from '../../../src/lab/run/frame/microscope.ts'
 import { specOf } from '../running.ts'
 import { crash, isolate, restart, tell } from './cluster.ts'
@@ -172,7 +172,7 @@ test.each(Array.from({ length: SEEDS }, (_, i) => String(i + 1)))(
         const keys = [world.indexOf[node]!, ...path.match(/[^.[\]]+/g)!]
         const key = keys.pop()!
         const [was, is] = [copies, states].map((all) => keys.reduce((part, each) => part[each], Object(all)))
-        assert.deepEqual([before, after], [clipped(was[key]), clipped(is[key])])
+        assert.deepEqual([before, after], [copyTruncated(was[key]), copyTruncated(is[key])])
         if (key in is) was[key] = is[key]
         else delete was[key]
         if (Array.isArray(was) && !(was.length - 1 in was)) was.length = is.length

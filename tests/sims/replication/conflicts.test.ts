@@ -1,7 +1,7 @@
 // A key written on both sides of a cut: what becomes of it by each of the three rules, and which writes are gone.
 
 import { describe, expect, test } from 'vitest'
-import { resolve, theirsIn } from '../../../sims/replication/protocol/conflicts.ts'
+import { resolve, findConflictingWrites } from '../../../sims/replication/protocol/conflicts.ts'
 import type { Entry } from '../../../sims/replication/protocol/log.ts'
 import type { HandedWrite } from '../../../sims/replication/protocol/messages.ts'
 
@@ -29,7 +29,7 @@ const none = () => false
 
 describe('what the others wrote', () => {
   test('is what stands in the log of that key after what the one who was cut off knew', () => {
-    expect(theirsIn([entry(1, 5), entry(2, 7)], 7, mine, none)).toEqual({
+    expect(findConflictingWrites([entry(1, 5), entry(2, 7)], 7, mine, none)).toEqual({
       value: 7,
       stampUs: 2000,
       ids: ['c2#2'],
@@ -37,13 +37,13 @@ describe('what the others wrote', () => {
   })
 
   test('is nothing if only other keys were written, or only by itself', () => {
-    expect(theirsIn([entry(1, 5), entry(2, 7, { key: 'y' })], 5, mine, none)).toBeNull()
-    expect(theirsIn([entry(1, 5), entry(2, 7)], 7, mine, ({ sequenceNum }) => sequenceNum === 2)).toBeNull()
+    expect(findConflictingWrites([entry(1, 5), entry(2, 7, { key: 'y' })], 5, mine, none)).toBeNull()
+    expect(findConflictingWrites([entry(1, 5), entry(2, 7)], 7, mine, ({ sequenceNum }) => sequenceNum === 2)).toBeNull()
   })
 
   test('of additions to a list every one counts, of writes only the last', () => {
     const log = [entry(1, 5), entry(2, 6), entry(3, 7, { op: 'append' }), entry(4, 8, { op: 'append' })]
-    expect(theirsIn(log, 8, mine, none)?.ids).toEqual(['c2#2', 'c2#3', 'c2#4'])
+    expect(findConflictingWrites(log, 8, mine, none)?.ids).toEqual(['c2#2', 'c2#3', 'c2#4'])
   })
 })
 

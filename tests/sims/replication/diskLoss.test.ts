@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/replication/sim.ts'
-import { chargeQuestions } from '../../../sims/replication/view/whyNot/charge.ts'
+import { noPrimaryQuestions } from '../../../sims/replication/view/whyNot/charge.ts'
 import { sceneOf } from '../../../sims/replication/view/whyNot/scene.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { diceFrom } from '../../../src/kit/chaos/random.ts'
+import { createRandomSource } from '../../../src/kit/chaos/random.ts'
 import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { tries } from '../../effort.ts'
 import { randomSpec } from '../../outcome/recorded.ts'
@@ -59,7 +59,7 @@ test.each(['m', 'n1'])('with %s wiped, failover waits for a crashed replica and 
   const reason = new RegExp(`^${node} lost its .* waits for n2`)
   expect(isServing(world)).toBe(false)
   expect(outcome.harms[0]!.explanation).toMatch(reason)
-  expect(chargeQuestions(sceneOf(pictureView(world, null)))[0]!.answer.say).toMatch(reason)
+  expect(noPrimaryQuestions(sceneOf(pictureView(world, null)))[0]!.answer.say).toMatch(reason)
   await expectRecovery([...steps, restart(5000, 'n2')])
 })
 
@@ -84,7 +84,7 @@ test('writes count as lost when a primary resumes its epoch without them', async
 
 test('one wiped replica, a wiped manager and a crash, at random times, lose nothing', async () => {
   for (let seed = 0; seed < tries(200); seed++) {
-    const dice = diceFrom(String(seed), 'disk loss')
+    const dice = createRandomSource(String(seed), 'disk loss')
     const [wiped, crashed] = [dice.pick(['n1', 'n2', 'n3']), dice.pick(['n1', 'n2', 'n3'])]
     const steps = [wiped, 'm']
       .slice(0, dice.integer(1, 2))

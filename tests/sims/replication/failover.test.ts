@@ -2,7 +2,7 @@
 // can be missing from the log of whoever is chosen.
 
 import { expect, test } from 'vitest'
-import { answersNeeded, nextMembers, nextPrimary } from '../../../sims/replication/protocol/failover.ts'
+import { fenceRepliesNeeded, nextMembers, nextPrimary } from '../../../sims/replication/protocol/failover.ts'
 import type { Configuration } from '../../../sims/replication/protocol/messages.ts'
 
 const base = (members: readonly string[], acks: number): Configuration => {
@@ -21,13 +21,13 @@ test.each([
   [5, 4, 1],
 ])('of %d members with %d acknowledgements, %d must answer', (members, acks, needed) => {
   const ids = Array.from({ length: members }, (_, i) => `n${i + 1}`)
-  expect(answersNeeded(base(ids, acks))).toBe(needed)
+  expect(fenceRepliesNeeded(base(ids, acks))).toBe(needed)
 })
 
 test('any set of answers that is enough meets any set that acknowledged', () => {
   for (let n = 1; n <= 6; n++) {
     for (let acks = 1; acks < n; acks++) {
-      const needed = answersNeeded(
+      const needed = fenceRepliesNeeded(
         base(
           Array.from({ length: n }, (_, i) => `n${i}`),
           acks,

@@ -4,13 +4,13 @@
 import { describe, expect, test } from 'vitest'
 import { openSpans, type Truth } from '../../../sims/transactions/observer/truth.ts'
 import {
-  CALM,
+  CRASH_POINT_SETTINGS,
   CRASH_POINTS,
   type CrashPoint,
 } from '../../../sims/transactions/protocol/commit/crashPoints.ts'
 import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import {
-  ASKED_US,
+  ORDER_SENT_US,
   type Bench,
   benchWorld,
   LATENCY_US,
@@ -99,7 +99,7 @@ function momentsOf(bench: Bench): readonly { readonly atUs: number; readonly aft
     const before = moments.at(-1)
     moments.push({ atUs, after: before?.atUs === atUs ? before.after + 1 : 1 })
   }
-  return moments.filter(({ atUs }) => atUs >= ASKED_US)
+  return moments.filter(({ atUs }) => atUs >= ORDER_SENT_US)
 }
 
 describe.each([2, 3])('%i participants', (sites) => {
@@ -199,7 +199,7 @@ describe.each(
 
   test('with two of three away they wait', () => {
     const bench: Bench = { sites, coordinators: 3, settings }
-    const atUs = ASKED_US + 44_000
+    const atUs = ORDER_SENT_US + 44_000
     const both = acceptors
       .filter((node) => node !== leader)
       .flatMap((node) => [
@@ -245,8 +245,8 @@ function laterUs({ afterUs }: CrashPoint, variant: Variant): number {
 const FORCED_US = 54_000
 
 function lineOf(sites: number, point: CrashPoint, variant: Variant): string {
-  const atUs = ASKED_US + point.afterUs + laterUs(point, variant)
-  const settings = { ...CALM, ...PATIENCE, clientRetries: 0, ...variant }
+  const atUs = ORDER_SENT_US + point.afterUs + laterUs(point, variant)
+  const settings = { ...CRASH_POINT_SETTINGS, ...PATIENCE, clientRetries: 0, ...variant }
   const bench: Bench = { sites, coordinators: isPaxos(variant) ? 3 : 1, settings }
   const world = runOf(bench, death(victimOf(point, variant), atUs, 0, 900_000))
   const truth = world.truth as Truth

@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  actual,
-  appoint,
-  appointAll,
-  nextUs,
+  stillDue,
+  addDeadline,
+  addRecoveredDeadlines,
+  nextDeadlineUs,
   takeDue,
   type Watched,
 } from '../../../sims/transactions/protocol/site/deadlines.ts'
@@ -31,7 +31,7 @@ const step = fc.record({
 })
 
 function wait(memory: Memory, of: Watched, id: string, dueUs: number): void {
-  appoint(memory, { atUs: dueUs, of, id })
+  addDeadline(memory, { atUs: dueUs, of, id })
   const table = tableOf(memory, of)
   table[id] ??= { dueUs }
   table[id].dueUs = dueUs
@@ -56,7 +56,7 @@ function tick(memory: Memory, nowUs: number): void {
     const expected = dueByAsking(memory, of, nowUs)
     const table = tableOf(memory, of)
     const acted: string[] = []
-    for (const waiter of actual(table, due[of], nowUs)) {
+    for (const waiter of stillDue(table, due[of], nowUs)) {
       const id = Object.keys(table).find((each) => table[each] === waiter)!
       acted.push(id)
       if (acted.length % 3 === 0) wait(memory, of, id, nowUs + 7)
@@ -64,7 +64,7 @@ function tick(memory: Memory, nowUs: number): void {
     }
     expect(acted).toEqual(expected)
   }
-  expect(nextUs(memory)).toBe(nextByAsking(memory))
+  expect(nextDeadlineUs(memory)).toBe(nextByAsking(memory))
 }
 
 test('finds who is due, and who is next, as if everybody were asked', () => {
@@ -89,7 +89,7 @@ test('what was found in the log gets its dates, and what waits for nothing none'
   const memory = freshMemory({})
   Object.assign(memory.tasks, { one: { dueUs: 5 }, two: { dueUs: -1 } })
   Object.assign(memory.deals, { three: { dueUs: 3 } })
-  appointAll(memory)
+  addRecoveredDeadlines(memory)
   expect(memory.agenda.appointments.map(({ id }) => id)).toEqual(['three', 'one'])
 })
 

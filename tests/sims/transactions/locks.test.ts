@@ -6,7 +6,7 @@ import {
   acquire,
   type LockTable,
   type Mode,
-  missingOf,
+  firstMissingLock,
   release,
 } from '../../../sims/transactions/protocol/site/locks.ts'
 
@@ -73,7 +73,7 @@ test('what it lacks is the first row that it does not hold', () => {
   const table: LockTable = {}
   acquire(table, 'a2', { tx: 'c2.1', mode: 'exclusive', sinceUs: 0 })
   for (const key of ROWS) acquire(table, key, { tx: 'c1.1', mode: 'shared', sinceUs: 0 })
-  expect(missingOf(table, 'c1.1', ROWS)).toBe('a2')
+  expect(firstMissingLock(table, 'c1.1', ROWS)).toBe('a2')
   expect(release(table, 'c2.1', ['a2'], 1)).toEqual(['c1.1'])
-  expect(missingOf(table, 'c1.1', ROWS)).toBe(undefined)
+  expect(firstMissingLock(table, 'c1.1', ROWS)).toBe(undefined)
 })

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 
 test('an audit in the middle of a saga is wrong, and no write is lost', () => {
   const scenario = sim.scenarios.find(({ id }) => id === 'transactions/bank-total')!
-  const session = sessionWith([sim], { sim, scenario })
+  const session = createDefaultSession([sim], { sim, scenario })
   session.seek({ to: 'end' })
   const texts = session.state.frame.metrics.map((metric) => [metric.title, metricText(metric)])
   const metrics = Object.fromEntries(texts)
@@ -17,7 +17,7 @@ test('an audit in the middle of a saga is wrong, and no write is lost', () => {
 
 test('an order that is done at one site and aborted at others is counted, and told in the books', () => {
   const scenario = sim.scenarios.find(({ id }) => id === 'transactions/three-phase')!
-  const session = sessionWith([sim], { sim, scenario })
+  const session = createDefaultSession([sim], { sim, scenario })
   const parted = () =>
     session.state.frame.metrics.filter(({ title }) => title === 'inconsistent outcomes').map(metricText)
   expect(parted()).toEqual(['0'])

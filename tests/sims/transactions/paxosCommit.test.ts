@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
 import type { AcceptorRecord, LogRecord, Memory } from '../../../sims/transactions/protocol/state.ts'
-import { ASKED_US, type Bench, benchWorld } from '../../../sims/transactions/tables/bench.ts'
+import { ORDER_SENT_US, type Bench, benchWorld } from '../../../sims/transactions/tables/bench.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 
 const END_US = 6_000_000
@@ -32,7 +32,7 @@ function run(bench: Partial<Bench>) {
 
 const at = (id: string, afterMs: number, command: Command): Intervention => ({
   id,
-  atUs: ASKED_US + afterMs * MS,
+  atUs: ORDER_SENT_US + afterMs * MS,
   do: command,
 })
 const dies = (node: string, afterMs: number) => at(`${node} dies`, afterMs, { kind: 'crash', node })

@@ -3,14 +3,14 @@
 
 import { describe, expect, it, test } from 'vitest'
 import { isQuiet, onMessage, order, valueAt } from '../../../sims/transactions/scenarios/cluster.ts'
-import { ANSWER_MS, paid, paidTopology, REQUEST_MS } from '../../../sims/transactions/scenarios/paid.ts'
+import { ANSWER_MS, amountCharged, providerTopology, REQUEST_MS } from '../../../sims/transactions/scenarios/paid.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
-import { crash, isOk, operation, restart, STEADY } from '../../../src/kit/index.ts'
+import { crash, isOk, operation, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { Scenario, Story } from '../../../src/kit/story/scenario.ts'
 import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { told } from '../running.ts'
 
@@ -23,8 +23,8 @@ const lostAnswer = onMessage('answer', ANSWER_MS, 'drop', 'psp', 'card')
 function paying(interventions: readonly Intervention[], settings: Scenario['settings'] = {}): Scenario {
   return {
     ...first,
-    topology: paidTopology(1),
-    settings: { ...STEADY, protocol: 'orchestrated', clientTimeoutUs: 5_000_000, ...settings },
+    topology: providerTopology(1),
+    settings: { ...STEADY_LATENCY, protocol: 'orchestrated', clientTimeoutUs: 5_000_000, ...settings },
     interventions: [order('order', 50, 'c1'), ...interventions],
     durationUs: 4_000_000,
   }
@@ -63,7 +63,7 @@ test.each(SAGAS)('a charge that comes twice under one key takes the money once (
   const twice = { id: 'twice', atUs: 0, do: { kind: 'duplicate', links: 'all', probability: 1 } } as const
   for (const story of toldOnAll(paying([twice], { protocol }))) {
     expect(story.count('keyKnown')).toBeGreaterThan(0)
-    expect(paid(story, 'c1')).toBe(40)
+    expect(amountCharged(story, 'c1')).toBe(40)
   }
 })
 
@@ -78,7 +78,7 @@ describe.each(SAGAS)('a site that dies between its record and the answer, %s', (
     })
     for (const story of toldOnAll(died)) {
       expect(story.count('recoversCharges')).toBe(1)
-      expect(paid(story, 'c1')).toBe(40)
+      expect(amountCharged(story, 'c1')).toBe(40)
       expect(valueAt(story, 'card', 'c1')).toBe(960)
       expect(isOk(story, 'c1', 0)).toBe(true)
     }
@@ -106,7 +106,7 @@ describe('an order that is undone while the outcome of its charge is unknown', (
     for (const one of story(lostAnswer, cut(120))) {
       expect(one.count('takes')).toBe(1)
       expect(one.count('givesBack')).toBe(1)
-      expect(paid(one, 'c1')).toBe(0)
+      expect(amountCharged(one, 'c1')).toBe(0)
       expect(operation(one, 'c1', 0)?.outcome).toBe('fail')
     }
   })
@@ -126,7 +126,7 @@ test.each(SAGAS)(
     for (const story of toldOnAll(paying([], { declines: 1, protocol }))) {
       expect(operation(story, 'c1', 0)).toMatchObject({ outcome: 'fail', result: 'declined' })
       expect(valueAt(story, 'stock', 'item')).toBe(5)
-      expect(paid(story, 'c1')).toBe(0)
+      expect(amountCharged(story, 'c1')).toBe(0)
     }
   },
 )
@@ -135,7 +135,7 @@ describe('two-phase commit with a provider that cannot vote', () => {
   const committing = (interventions: readonly Intervention[], settings: Scenario['settings'] = {}) =>
     toldOnAll(paying(interventions, { protocol: 'twoPhase', ...settings }))
   const isTaken = (story: Story) => {
-    expect([paid(story, 'c1'), valueAt(story, 'card', 'c1'), isOk(story, 'c1', 0)]).toEqual([40, 960, true])
+    expect([amountCharged(story, 'c1'), valueAt(story, 'card', 'c1'), isOk(story, 'c1', 0)]).toEqual([40, 960, true])
   }
 
   it('has the money held before the vote, and takes it after the commit', () => {
@@ -167,7 +167,7 @@ describe('two-phase commit with a provider that cannot vote', () => {
   it('lets go of what was held when the site died before its vote', () => {
     for (const story of committing([crash('dies', 107, 'card'), restart('back', 900, 'card')])) {
       expect(story.count('letsGo')).toBe(1)
-      expect(paid(story, 'c1')).toBe(0)
+      expect(amountCharged(story, 'c1')).toBe(0)
       expect(operation(story, 'c1', 0)?.outcome).toBe('fail')
     }
   })
@@ -189,14 +189,14 @@ describe('two-phase commit with a provider that cannot vote', () => {
 
 test('no row is locked while the provider is asked', () => {
   const scenario = paying([order('other', 60, 'c2')])
-  const { story } = told(sim, { ...scenario, topology: paidTopology(2) }, '1')
+  const { story } = told(sim, { ...scenario, topology: providerTopology(2) }, '1')
   expect(story.count('stepWaits')).toBe(0)
-  expect([paid(story, 'c1'), paid(story, 'c2')]).toEqual([40, 40])
+  expect([amountCharged(story, 'c1'), amountCharged(story, 'c2')]).toEqual([40, 40])
 })
 
 test('the numbers say what is unresolved, and the books show both sides', () => {
   const scenario = sim.scenarios.find(({ id }) => id === 'transactions/taken-for-failed')!
-  const session = sessionWith([sim], { sim, scenario })
+  const session = createDefaultSession([sim], { sim, scenario })
   const numbers = () =>
     Object.fromEntries(session.state.frame.metrics.map((metric) => [metric.title, metricText(metric)]))
   session.seek({ us: 250_000 })

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Order, Part } from '../../../sims/transactions/protocol/messages.ts'
 import { waitsIn } from '../../../sims/transactions/protocol/site/locks.ts'
-import { siteNamed } from '../../../sims/transactions/protocol/site.ts'
+import { createSiteProcess } from '../../../sims/transactions/protocol/site.ts'
 import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import { diskWith } from '../../../sims/transactions/scenarios/cluster.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
@@ -52,10 +52,10 @@ function asker({ atUs, parts }: Wish): Asker {
 
 function worldOf(wishes: readonly Wish[], seed: string, deadlocks = 'detected'): World {
   const nodes = [
-    ...COORDINATORS.map((id) => ({ id, process: siteNamed('coordinator') })),
+    ...COORDINATORS.map((id) => ({ id, process: createSiteProcess('coordinator') })),
     ...SITES.map((id) => ({
       id,
-      process: siteNamed('participant'),
+      process: createSiteProcess('participant'),
       disk: diskWith({ [rowAt(id, 'x')]: 100, [rowAt(id, 'y')]: 100 }),
     })),
     ...wishes.map((wish, i) => ({ id: `c${i + 1}`, process: asker(wish) })),

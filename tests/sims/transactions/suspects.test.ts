@@ -6,7 +6,7 @@ import {
   checkIsolation,
   onCommitted,
   onInstalled,
-  watchSight,
+  watchReads,
 } from '../../../sims/transactions/observer/isolation.ts'
 import { observer } from '../../../sims/transactions/observer/observer.ts'
 import { fateOf } from '../../../sims/transactions/observer/truth.ts'
@@ -30,7 +30,7 @@ function violationsOf(steps: readonly Step[], suspectsAll: boolean): readonly un
     const fate = fateOf(truth, tx, at)
     if (does === 'read') {
       const tasks = { [tx]: { phase: 'worked', ops: [{ key }] } }
-      watchSight(truth, { id: key, memory: { rows, tasks } } as unknown as SiteView, [tx])
+      watchReads(truth, { id: key, memory: { rows, tasks } } as unknown as SiteView, [tx])
       continue
     }
     if (does === 'write') {

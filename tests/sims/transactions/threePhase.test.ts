@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
-import { ASKED_US, benchWorld } from '../../../sims/transactions/tables/bench.ts'
+import { ORDER_SENT_US, benchWorld } from '../../../sims/transactions/tables/bench.ts'
 import type { Command, Intervention, Link } from '../../../src/engine/intervention.ts'
 import { createStreams } from '../../../src/engine/random.ts'
 import type { World } from '../../../src/engine/world.ts'
@@ -61,7 +61,7 @@ function runOf(seed: number, trouble: Trouble): World {
 function wishes(draw: () => number): Intervention[] {
   return Array.from({ length: 25 }, (_, i) => ({
     id: `wish ${i}`,
-    atUs: ASKED_US + 1 + Math.floor(draw() * (TROUBLE_UNTIL_US - ASKED_US)),
+    atUs: ORDER_SENT_US + 1 + Math.floor(draw() * (TROUBLE_UNTIL_US - ORDER_SENT_US)),
     do: { kind: 'tell', node: 'c1', order: WISHES[Math.floor(draw() * WISHES.length)]! },
   }))
 }
@@ -76,7 +76,7 @@ function troubles(
   const pauseUs = [20_000, 100_000, 500_000][seed % 3]!
   const longestUs = [40_000, 300_000, 1_500_000][Math.floor(seed / 3) % 3]!
   const list: Intervention[] = []
-  for (let atUs = ASKED_US; atUs < TROUBLE_UNTIL_US; atUs += 1 + Math.floor(2 * draw() * pauseUs)) {
+  for (let atUs = ORDER_SENT_US; atUs < TROUBLE_UNTIL_US; atUs += 1 + Math.floor(2 * draw() * pauseUs)) {
     for (const command of trouble(draw, sites)) {
       const id = `trouble ${list.length}`
       const healUs = atUs + 2_000 + Math.floor(draw() * longestUs)

@@ -5,13 +5,13 @@ import { describe, expect, it } from 'vitest'
 import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
 import type { Scenario } from '../../../src/kit/story/scenario.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 
 const dies = sim.scenarios.find(({ id }) => id === 'transactions/coordinator-dies')!
 
 function open(scenario: Scenario = dies) {
   const lone = { ...sim, scenarios: [scenario] }
-  return sessionWith([lone], { sim: lone, scenario })
+  return createDefaultSession([lone], { sim: lone, scenario })
 }
 
 /** Two transfers over the same two rows, each holding what the other needs. */

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { observer } from '../../../sims/transactions/observer/observer.ts'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
 import type { Order, Part } from '../../../sims/transactions/protocol/messages.ts'
-import { siteNamed } from '../../../sims/transactions/protocol/site.ts'
+import { createSiteProcess } from '../../../sims/transactions/protocol/site.ts'
 import { diskWith } from '../../../sims/transactions/scenarios/cluster.ts'
 import { settings as specs } from '../../../sims/transactions/settings.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
@@ -50,9 +50,9 @@ function play(seed: string, broken: readonly string[], interventions: readonly I
   const world = createWorld({
     seed,
     nodes: [
-      ...['k1', 'k2'].map((id) => ({ id, process: siteNamed('coordinator') })),
-      { id: 'stock', process: siteNamed('participant'), disk: diskWith({ a1: 0 }) },
-      { id: 'card', process: siteNamed('participant'), disk: diskWith({ a2: 0 }) },
+      ...['k1', 'k2'].map((id) => ({ id, process: createSiteProcess('coordinator') })),
+      { id: 'stock', process: createSiteProcess('participant'), disk: diskWith({ a1: 0 }) },
+      { id: 'card', process: createSiteProcess('participant'), disk: diskWith({ a2: 0 }) },
       { id: 'd1', process: doctorOf(stock, card) },
       { id: 'd2', process: doctorOf(card, stock) },
     ],

@@ -27,15 +27,15 @@ test.each<[string, (cluster: Cluster) => Cluster, string]>([
   ['a region goes with its last node', (c) => edits.withoutNodes(c, ['n4']), 'eu[n1 + n3]'],
   [
     'a new region gets distances',
-    (c) => edits.changed(c, ['n3'], { region: 'au' }),
+    (c) => edits.updateNodes(c, ['n3'], { region: 'au' }),
     'eu[n1] -40ms- us[n4] -40ms- au[n3] -40ms- eu',
   ],
   [
     'a renamed region keeps its distances',
-    (c) => edits.renamed(c, 'us', 'ohio'),
+    (c) => edits.renameInCluster(c, 'us', 'ohio'),
     'eu[n1 + n3] -40ms- ohio[n4]',
   ],
-  ['a renamed node keeps its kind', (c) => edits.renamed(c, 'n4', 'c1'), 'eu[n1 + n3] -40ms- us[c1:server]'],
+  ['a renamed node keeps its kind', (c) => edits.renameInCluster(c, 'n4', 'c1'), 'eu[n1 + n3] -40ms- us[c1:server]'],
   [
     'a distance holds both ways',
     (c) => edits.withDistance(c, ['us', 'eu'], 1_500),
@@ -61,8 +61,8 @@ test('a cluster that cannot run waits on the board, and faults follow what was r
   const sketch = new Sketch(lab)
   const before = sketch.line
   sketch.edit('Regions', read('eu[n1]; us[n2]'))
-  sketch.edit('Rename', edits.renamed(sketch.cluster, 'n1', 'a'), { n1: 'a' })
-  sketch.edit('Rename', edits.renamed(sketch.cluster, 'a', 'b'), { a: 'b' })
+  sketch.edit('Rename', edits.renameInCluster(sketch.cluster, 'n1', 'a'), { n1: 'a' })
+  sketch.edit('Rename', edits.renameInCluster(sketch.cluster, 'a', 'b'), { a: 'b' })
   await sketch.undo()
   expect(sketch.line).toBe('eu[a]; us[n2]')
   await sketch.redo()

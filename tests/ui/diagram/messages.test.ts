@@ -3,14 +3,14 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
-import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../src/lab/run/diagram/part.ts'
-import { Crossing } from '../../../src/ui/figures/diagram/crossing.ts'
+import { HEARTBEAT, LOST_IN_TRANSIT } from '../../../src/lab/run/diagram/part.ts'
+import { InFlightIndex } from '../../../src/ui/figures/diagram/crossing.ts'
 import { layoutOf } from '../../../src/ui/figures/diagram/layout.ts'
 import { WITH_CROSS } from '../../../src/ui/figures/diagram/lines.ts'
 import { firstSentFrom, messagesOf } from '../../../src/ui/figures/diagram/messages.ts'
 import { type Model, modelOf } from '../../../src/ui/figures/diagram/model.ts'
 import { type Mode, type Scale, scaleOf, wholeSpan } from '../../../src/ui/figures/diagram/scale.ts'
-import { LOST, LOUD, PER_PAIR, QUIET, Tallies } from '../../../src/ui/figures/diagram/tallies.ts'
+import { LOST, ORDINARY_OFFSET, PER_PAIR, HEARTBEAT_OFFSET, Tallies } from '../../../src/ui/figures/diagram/tallies.ts'
 import { SIZES } from '../../../src/ui/figures/shared/sizes.ts'
 import { ALL, options, runOf, steps } from './runs.ts'
 
@@ -92,8 +92,8 @@ test('a drawn line runs from the sender’s lane to the receiver’s, or to wher
         expect(x2).toBeLessThanOrEqual(scale.width + 0.001)
         if (scale.x(messages.sentRow[id]!) >= 0) expect(lines.y1[i]).toBeCloseTo(y1, 3)
         const isWhole = messages.endRow[id]! >= 0 && scale.x(messages.endRow[id]!) <= scale.width
-        if (isWhole && messages.fate[id] !== LOST_ON_THE_WAY) expect(lines.y2[i]).toBeCloseTo(y2, 3)
-        if (isWhole && messages.fate[id] === LOST_ON_THE_WAY) expect(lines.end[i]).toBe(WITH_CROSS)
+        if (isWhole && messages.fate[id] !== LOST_IN_TRANSIT) expect(lines.y2[i]).toBeCloseTo(y2, 3)
+        if (isWhole && messages.fate[id] === LOST_IN_TRANSIT) expect(lines.end[i]).toBe(WITH_CROSS)
         expect((lines.y2[i]! - y1) * (lines.y2[i]! - y2)).toBeLessThan(0.01)
       }
     }),
@@ -120,12 +120,12 @@ test('sums over any stretch are what a plain count gives', () => {
         for (let hue = 0; hue < 5; hue++) {
           const ofHue = own.filter((id) => messages.hue[id] === hue)
           const quiet = ofHue.filter((id) => messages.mark[id] === HEARTBEAT)
-          expect([found[at + LOUD + hue], found[at + QUIET + hue]]).toEqual([
+          expect([found[at + ORDINARY_OFFSET + hue], found[at + HEARTBEAT_OFFSET + hue]]).toEqual([
             ofHue.length - quiet.length,
             quiet.length,
           ])
         }
-        expect(found[at + LOST]).toBe(own.filter((id) => messages.fate[id] === LOST_ON_THE_WAY).length)
+        expect(found[at + LOST]).toBe(own.filter((id) => messages.fate[id] === LOST_IN_TRANSIT).length)
       })
     }),
     { numRuns: 60 },
@@ -146,7 +146,7 @@ test('messages on their way across an event are those a look at all of them find
           const end = columns.messages.endRow[model.shown[i]!]!
           return end < 0 || end >= row
         })
-        expect(new Crossing(columns, model.shown).places(row, before)).toEqual(naive)
+        expect(new InFlightIndex(columns, model.shown).places(row, before)).toEqual(naive)
         expect(firstSentFrom(model, row)).toBe(
           [...model.shown].filter((id) => columns.messages.sentRow[id]! < row).length,
         )
@@ -178,7 +178,7 @@ test('one lost among thousands is marked where it was lost', () => {
   const { aggregates, lines } = messagesOf(model, scale, layout)
   expect(lines.count).toBe(0)
   expect(aggregates?.crosses).toHaveLength(1)
-  const id = [...model.columns.messages.fate].indexOf(LOST_ON_THE_WAY)
+  const id = [...model.columns.messages.fate].indexOf(LOST_IN_TRANSIT)
   expect(Math.abs(aggregates!.crosses[0]!.x - scale.x(model.columns.messages.sentRow[id]!))).toBeLessThan(1.5)
   const [y1, y2] = [layout.yOf[0]!, layout.yOf[1]!]
   expect(aggregates!.crosses[0]!.y).toBeGreaterThanOrEqual(Math.min(y1, y2))

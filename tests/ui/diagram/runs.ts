@@ -13,7 +13,7 @@ import {
   FLYING,
   INTERVENTION,
   LOST,
-  LOST_ON_THE_WAY,
+  LOST_IN_TRANSIT,
   NO_LANE,
 } from '../../../src/lab/run/diagram/part.ts'
 import type { Landmark } from '../../../src/lab/run/frame.ts'
@@ -90,7 +90,7 @@ export function runOf(timed: readonly Timed[]): RunColumns {
     const message = sent[id]
     if (isEnd && message !== undefined) {
       message.endRow = row
-      message.fate = step.kind === 'arrive' ? DELIVERED : LOST_ON_THE_WAY
+      message.fate = step.kind === 'arrive' ? DELIVERED : LOST_IN_TRANSIT
       const kind = step.kind === 'arrive' ? DELIVER : LOST
       rows.push({ atUs, lane: message.to, kind, cause: message.sentRow, message: id })
     } else if (step.kind === 'deed')

@@ -2,9 +2,9 @@
 // the run.
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { LOCAL, TOLD } from '../../../src/ui/figures/diagram/filter.ts'
+import { LOCAL, NOTABLE } from '../../../src/ui/figures/diagram/filter.ts'
 import { modelOf } from '../../../src/ui/figures/diagram/model.ts'
-import { centred, converted, held, lengthOf, panned, zoomed } from '../../../src/ui/figures/diagram/moves.ts'
+import { alignSpan, convertSpan, clampSpan, lengthOf, panSpan, zoomSpan } from '../../../src/ui/figures/diagram/moves.ts'
 import { type Mode, scaleOf, wholeSpan } from '../../../src/ui/figures/diagram/scale.ts'
 import { slotsOf } from '../../../src/ui/figures/diagram/slots.ts'
 import { options, runOf, steps } from './runs.ts'
@@ -49,7 +49,7 @@ describe.each(['time', 'event'] as const)('in the axis of %s', (mode) => {
 })
 
 test('slots: told events have one each, runs of local ones share one when collapsed, hidden ones have none', () => {
-  const [h, l, t] = [0, LOCAL, TOLD]
+  const [h, l, t] = [0, LOCAL, NOTABLE]
   const classes = Uint8Array.of(l, l, t, l, h, l, t, t, h, l)
   expect([...slotsOf(classes, false).slotOf]).toEqual([0, 1, 2, 3, 3, 4, 5, 6, 6, 7])
   const { slotOf, rowOf, count } = slotsOf(classes, true)
@@ -61,14 +61,14 @@ describe('the window', () => {
   const whole = { from: -10, to: 1010 }
   const span = fc
     .tuple(fc.double({ min: -10, max: 1010, noNaN: true }), fc.double({ min: 30, max: 900, noNaN: true }))
-    .map(([from, length]) => held({ from, to: from + length }, whole))
+    .map(([from, length]) => clampSpan({ from, to: from + length }, whole))
   const isIn = ({ from, to }: { from: number; to: number }) =>
     from >= whole.from - 1e-6 && to <= whole.to + 1e-6
 
   test('keeps its length when it is panned, and stays in the run', () => {
     fc.assert(
       fc.property(span, fc.double({ min: -3, max: 3, noNaN: true }), (before, share) => {
-        const after = panned(before, share, whole)
+        const after = panSpan(before, share, whole)
         expect(lengthOf(after)).toBeCloseTo(lengthOf(before), 6)
         expect(isIn(after)).toBe(true)
       }),
@@ -84,7 +84,7 @@ describe('the window', () => {
         share,
         mode,
         (before, factor, at, m) => {
-          const after = zoomed(before, factor, at, whole, m)
+          const after = zoomSpan(before, factor, at, whole, m)
           expect(isIn(after)).toBe(true)
           const place = before.from + lengthOf(before) * at
           const isFree = after.from > whole.from + 1e-6 && after.to < whole.to - 1e-6
@@ -96,8 +96,8 @@ describe('the window', () => {
   })
 
   test('can be centred on a place', () => {
-    expect(centred({ from: 0, to: 100 }, 500, 0.5, whole)).toEqual({ from: 450, to: 550 })
-    expect(centred({ from: 0, to: 100 }, 1005, 0.5, whole)).toEqual({ from: 910, to: 1010 })
+    expect(alignSpan({ from: 0, to: 100 }, 500, 0.5, whole)).toEqual({ from: 450, to: 550 })
+    expect(alignSpan({ from: 0, to: 100 }, 1005, 0.5, whole)).toEqual({ from: 910, to: 1010 })
   })
 
   test('holds the same events in the other axis', () => {
@@ -107,7 +107,7 @@ describe('the window', () => {
         const { columns, slots } = model
         const scale = scaleOf(columns, slots, from, wholeSpan(columns, slots, from), 500)
         const to = from === 'time' ? 'event' : 'time'
-        const other = scaleOf(columns, slots, to, converted(model, scale, to), 500)
+        const other = scaleOf(columns, slots, to, convertSpan(model, scale, to), 500)
         for (let row = 0; row < columns.rowCount; row++) {
           // Hidden ones stand with the one before them, which may be none.
           if (slots.slotOf[row]! < 0) continue

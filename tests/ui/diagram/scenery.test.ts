@@ -8,7 +8,7 @@ import { type DiagramGeometry, diagramGeometry } from '../../../src/ui/figures/d
 import { type Model, modelOf } from '../../../src/ui/figures/diagram/model.ts'
 import { wholeSpan } from '../../../src/ui/figures/diagram/scale.ts'
 import { diagramSvg } from '../../../src/ui/figures/diagram/sheet.ts'
-import type { Look } from '../../../src/ui/figures/shared/pen.ts'
+import type { CanvasTheme } from '../../../src/ui/figures/shared/pen.ts'
 import { LARGE_SIZES, SIZES } from '../../../src/ui/figures/shared/sizes.ts'
 import { realModel } from './runs.ts'
 
@@ -143,7 +143,7 @@ test('numbers along the axis are times, or numbers of events where these stand',
 })
 
 describe('the picture that is saved', () => {
-  const look: Look = {
+  const look: CanvasTheme = {
     paper: '#fff',
     wash: '#eee',
     wash2: '#ddd',

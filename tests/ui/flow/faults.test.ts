@@ -6,7 +6,7 @@ import type { LinkPicture } from '../../../src/kit/pictures/picture.ts'
 import { markFaults } from '../../../src/ui/figures/flow/faults.ts'
 import { buildGraph } from '../../../src/ui/figures/flow/graph.ts'
 import { layOut } from '../../../src/ui/figures/flow/layout.ts'
-import { boxAt, centre, outside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
+import { boxAt, centre, areaOutside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
 import { aDatabase, aFlow } from './systems.ts'
 
 const FLOW: FlowPicture = {
@@ -74,7 +74,7 @@ test.each([DESKTOP, PHONE])(
     const labels = marks.map(({ label }) => label!)
     expect(labels).toHaveLength(links.length)
     labels.forEach((label, i) => {
-      expect(outside(label, area)).toBeCloseTo(0)
+      expect(areaOutside(label, area)).toBeCloseTo(0)
       for (const other of [...layout.components, ...labels.slice(i + 1)])
         expect(overlap(label, other)).toBe(0)
     })

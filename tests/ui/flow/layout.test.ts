@@ -11,7 +11,7 @@ import {
 } from '../../../src/ui/figures/flow/graph.ts'
 import { type Layout, layOut, layOutIn } from '../../../src/ui/figures/flow/layout.ts'
 import { listReplicationLinks } from '../../../src/ui/figures/flow/stops.ts'
-import { grown, meetsBox, outside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
+import { inflateBox, meetsBox, areaOutside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
 import { aDatabase, aFlow, openDesign } from './systems.ts'
 
 const DESK = { width: 930, height: 560 }
@@ -53,7 +53,7 @@ const anyGraph: fc.Arbitrary<FlowGraph> = fc
 
 function checkLayout({ components, routes, regions, bounds }: Layout): void {
   for (const [i, one] of components.entries()) {
-    assert(outside(one, bounds) < 0.01, `${one.name} is in view`)
+    assert(areaOutside(one, bounds) < 0.01, `${one.name} is in view`)
     for (const other of components.slice(i + 1)) assert.equal(overlap(one, other), 0)
     for (const region of regions)
       assert.equal(
@@ -61,15 +61,15 @@ function checkLayout({ components, routes, regions, bounds }: Layout): void {
         region.name === findRegion(one),
         `${one.name} and ${region.name}`,
       )
-    const places = [...one.places.values()].map((place) => grown(place, -0.01))
+    const places = [...one.places.values()].map((place) => inflateBox(place, -0.01))
     for (const [k, place] of places.entries()) {
-      assert(outside(place, one.body) < 0.01, `a server is inside ${one.name}`)
+      assert(areaOutside(place, one.body) < 0.01, `a server is inside ${one.name}`)
       for (const other of places.slice(k + 1)) assert.equal(overlap(place, other), 0)
     }
   }
   for (const { from, to, way } of routes)
     for (const one of components) {
-      const box = grown(one, one.name === from || one.name === to ? 2 : -1)
+      const box = inflateBox(one, one.name === from || one.name === to ? 2 : -1)
       const hits = way.points.slice(1).map((point, i) => meetsBox({ from: way.points[i]!, to: point }, box))
       if (one.name === from) assert(hits[0], `the call starts at ${from}`)
       else if (one.name === to) assert(hits.at(-1), `the call ends at ${to}`)

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { RATES } from '../../../src/lab/remote/playback.ts'
-import { isStream, speedToFollow, stripesOf, together, widthOf } from '../../../src/ui/figures/flow/stream.ts'
+import { isStream, speedToFollow, stripesOf, combineWires, widthOf } from '../../../src/ui/figures/flow/stream.ts'
 import { aWire } from './systems.ts'
 
 test('a hop under 150 ms on the screen is a stream, and there is a speed at which it is none', () => {
@@ -37,10 +37,10 @@ test('the wires of a group are one: rates add up, and a breaker says for how man
     aWire('a2', 'db'),
     aWire('a3', 'db', { out: 'taken out' }),
   ]
-  expect(together(all)).toMatchObject({
+  expect(combineWires(all)).toMatchObject({
     perS: 600,
     breaker: { state: 'open', says: 'open for 1 of 3' },
     out: null,
   })
-  expect(together(all.slice(0, 1)).breaker).toEqual(open)
+  expect(combineWires(all.slice(0, 1)).breaker).toEqual(open)
 })

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ArcsPicture } from '../../../src/kit/pictures/picture.ts'
 import { CIRCLE, eachArc, movedArcs, ownerAt, sharesOf, tokensOf } from '../../../src/ui/figures/ring/arcs.ts'
-import { counted, cover } from '../../../src/ui/figures/ring/bins.ts'
+import { histogramOf, addCoverage } from '../../../src/ui/figures/ring/bins.ts'
 import { aRing, arcsOf } from './pictures.ts'
 
 const places = fc.integer({ min: 0, max: CIRCLE - 1 })
@@ -70,9 +70,9 @@ test('what is under a pixel is counted and never dropped', () => {
   const shares = sharesOf(picture, 200)
   for (const pieces of [1, 7, 640, 1307]) {
     const own = new Float32Array(pieces)
-    eachArc(picture, (from, until, owner) => owner === 17 && cover(own, from, until))
+    eachArc(picture, (from, until, owner) => owner === 17 && addCoverage(own, from, until))
     expect(own.reduce((sum, share) => sum + share, 0) / pieces).toBeCloseTo(shares[17]!, 5)
     expect(Math.max(...own)).toBeLessThanOrEqual(1.0001)
-    expect(counted(pieces, picture.until).reduce((sum, n) => sum + n, 0)).toBe(100_000)
+    expect(histogramOf(pieces, picture.until).reduce((sum, n) => sum + n, 0)).toBe(100_000)
   }
 })

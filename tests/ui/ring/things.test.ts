@@ -3,15 +3,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ringModel } from '../../../src/ui/figures/ring/model.ts'
-import { bytesText, partText, percent, signed } from '../../../src/ui/figures/ring/numbers.ts'
+import { bytesText, bytesProgressText, percent, signedNumberText } from '../../../src/ui/figures/ring/numbers.ts'
 import {
-  afterKey,
+  positionAfterKey,
   countOf,
   kindsOf,
   positionOf,
   sentenceOf,
-  type ThingKind,
-  thingAt,
+  type RingItemKind,
+  ringItemAt,
 } from '../../../src/ui/figures/ring/things.ts'
 import { aKey, aNode, aPicture, joined } from './pictures.ts'
 
@@ -20,11 +20,11 @@ const model = ringModel(joined(3, 4, { keys }))
 
 describe('walking', () => {
   test('right goes through all of a kind, keys by where they lie, and comes back to the first', () => {
-    let here: { kind: ThingKind; place: number } = { kind: 'key', place: 0 }
+    let here: { kind: RingItemKind; place: number } = { kind: 'key', place: 0 }
     const met: string[] = []
     for (let i = 0; i < 3; i++) {
-      met.push(model.picture.keys[thingAt(model, 'key', here.place).index]!.key)
-      here = afterKey(model, 'ArrowRight', here)!
+      met.push(model.picture.keys[ringItemAt(model, 'key', here.place).index]!.key)
+      here = positionAfterKey(model, 'ArrowRight', here)!
     }
     expect(met).toEqual(['a', 'c', 'b'])
     expect(here.place).toBe(0)
@@ -32,29 +32,29 @@ describe('walking', () => {
 
   test('down goes from a node to its point, to the key there, and round', () => {
     const start = { kind: 'node', place: 2 } as const
-    const token = afterKey(model, 'ArrowDown', start)!
+    const token = positionAfterKey(model, 'ArrowDown', start)!
     expect(token.kind).toBe('token')
     expect(model.picture.arcs!.owner[token.place]).toBe(2)
-    const key = afterKey(model, 'ArrowDown', token)!
+    const key = positionAfterKey(model, 'ArrowDown', token)!
     expect(key.kind).toBe('key')
-    expect(afterKey(model, 'ArrowDown', key)!.kind).toBe('node')
-    expect(afterKey(model, 'ArrowUp', start)!.kind).toBe('key')
+    expect(positionAfterKey(model, 'ArrowDown', key)!.kind).toBe('node')
+    expect(positionAfterKey(model, 'ArrowUp', start)!.kind).toBe('key')
   })
 
   test('no key leads out of what there is', () => {
     const names = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...names), { maxLength: 30 }), (presses) => {
-        let here: { kind: ThingKind; place: number } = { kind: 'node', place: 0 }
+        let here: { kind: RingItemKind; place: number } = { kind: 'node', place: 0 }
         for (const name of presses) {
-          here = afterKey(model, name, here)!
+          here = positionAfterKey(model, name, here)!
           expect(here.place).toBeGreaterThanOrEqual(0)
           expect(here.place).toBeLessThan(countOf(model, here.kind))
-          expect(positionOf(model, thingAt(model, here.kind, here.place))).toBe(here.place)
+          expect(positionOf(model, ringItemAt(model, here.kind, here.place))).toBe(here.place)
         }
       }),
     )
-    expect(afterKey(model, 'x', { kind: 'node', place: 0 })).toBeNull()
+    expect(positionAfterKey(model, 'x', { kind: 'node', place: 0 })).toBeNull()
   })
 
   test('a scheme without a circle has no points to walk along', () => {
@@ -101,15 +101,15 @@ describe('words', () => {
 
   test('a part is told in the unit of the whole', () => {
     expect([
-      partText(60_000, 250_000),
-      partText(800_000, 1_050_000),
-      partText(7, 7),
-      partText(0, 40),
+      bytesProgressText(60_000, 250_000),
+      bytesProgressText(800_000, 1_050_000),
+      bytesProgressText(7, 7),
+      bytesProgressText(0, 40),
     ]).toEqual(['60 of 250 kB', '0.8 of 1.1 MB', '7 B', '0 of 40 B'])
   })
 
   test('numbers', () => {
-    expect([percent(0.1969), bytesText(999), bytesText(250_000), bytesText(1_250_000), signed(-3)]).toEqual([
+    expect([percent(0.1969), bytesText(999), bytesText(250_000), bytesText(1_250_000), signedNumberText(-3)]).toEqual([
       '19.7 %',
       '999 B',
       '250 kB',

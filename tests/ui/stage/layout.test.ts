@@ -12,12 +12,12 @@ import { lineLink } from '../../../src/document/links/stockLink.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import type { ClusterPicture } from '../../../src/kit/pictures/picture.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
 import {
   type Box,
   centre,
   meetsBox,
-  outside,
+  areaOutside,
   overlap,
   type Size,
 } from '../../../src/ui/figures/shared/geometry.ts'
@@ -47,7 +47,7 @@ function checkNoOverlap(cluster: ClusterPicture, plan: StagePlan, name: string):
   ]
   const boxes = [...plan.boxes.values(), ...labels.map(({ box }) => box)]
   boxes.forEach((box, i) => {
-    assert(outside(box, plan.stage) < 1, `${name}: box ${i} leaves the stage`)
+    assert(areaOutside(box, plan.stage) < 1, `${name}: box ${i} leaves the stage`)
     assert(
       boxes.slice(0, i).every((other) => overlap(box, other) === 0),
       `${name}: box ${i} overlaps another`,
@@ -189,7 +189,7 @@ const stories = SIMS.filter(({ id }) => id !== 'load' && id !== 'isolation' && i
 )
 
 test.each(stories)('every step of %s keeps its cards in place, and labels its messages', (id, place) => {
-  const session = sessionWith(SIMS, place)
+  const session = createDefaultSession(SIMS, place)
   const positions = new Set<string>()
   for (const { row } of session.state.run.beats) {
     session.seek({ row })

@@ -8,7 +8,7 @@
 import { mix32 } from './hash.ts'
 import type { Member, Placement, PlacementOptions, Scheme } from './placement.ts'
 import { placeOnRing, type Ring } from './ring.ts'
-import { firstAtOrAfter, walk } from './tokens.ts'
+import { firstAtOrAfter, walkRing } from './tokens.ts'
 
 /** A placement that exposes the owner of each partition and the load limit of each member. */
 export interface BoundedPlacement extends Placement {
@@ -34,12 +34,12 @@ export function placeBounded(members: readonly Member[], options: PlacementOptio
   return {
     members,
     partOwners,
-    lids: lidsOf(members, parts, epsilon),
+    lids: loadLimitsOf(members, parts, epsilon),
     owner: (hash) => partOwners[partOf(hash, parts)]!,
     preference(hash) {
       const part = partOf(hash, parts)
       const owner = partOwners[part]!
-      const others = walk(ring.tokens, firstAtOrAfter(ring.tokens, hashes[part]!), members.length)
+      const others = walkRing(ring.tokens, firstAtOrAfter(ring.tokens, hashes[part]!), members.length)
       return [owner, ...others.filter((member) => member !== owner)]
     },
   }
@@ -48,7 +48,7 @@ export function placeBounded(members: readonly Member[], options: PlacementOptio
 /** Places the hashes in order, each on the first node clockwise that is below its load limit. */
 export function boundedOwners(ring: Ring, hashes: readonly number[], epsilon: number): Int32Array {
   const { tokens, members } = ring
-  const lids = lidsOf(members, hashes.length, epsilon)
+  const lids = loadLimitsOf(members, hashes.length, epsilon)
   const loads = members.map(() => 0)
   return Int32Array.from(hashes, (hash) => {
     let i = firstAtOrAfter(tokens, hash)
@@ -60,7 +60,7 @@ export function boundedOwners(ring: Ring, hashes: readonly number[], epsilon: nu
 }
 
 /** The load limit of each member for `count` items. The limits add up to at least `count`. */
-export function lidsOf(members: readonly Member[], count: number, epsilon: number): readonly number[] {
+export function loadLimitsOf(members: readonly Member[], count: number, epsilon: number): readonly number[] {
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
   return members.map(({ weight }) => Math.ceil(((count + epsilon * count) * weight) / all - ROUNDING))
 }

@@ -5,15 +5,15 @@
 import type { Placement } from './placement.ts'
 
 /** The failure domain level that two replicas should not share. A zone contains racks, and a rack contains hosts. */
-export type Apart = 'zone' | 'rack' | 'host'
+export type FailureDomainLevel = 'zone' | 'rack' | 'host'
 
-const LEVELS: readonly Apart[] = ['zone', 'rack', 'host']
+const LEVELS: readonly FailureDomainLevel[] = ['zone', 'rack', 'host']
 
 /**
  * Truncates a domain path to `level`. "eu/r1/h1" is host h1 in rack r1 of zone eu. A name without slashes serves as all
  * three levels.
  */
-export function domainAt(domain: string, level: Apart): string {
+export function domainAt(domain: string, level: FailureDomainLevel): string {
   return domain
     .split('/')
     .slice(0, LEVELS.indexOf(level) + 1)
@@ -29,7 +29,7 @@ export function copiesOf(
   hash: number,
   key: string,
   count: number,
-  apart: Apart | null,
+  apart: FailureDomainLevel | null,
 ): readonly number[] {
   if (count === 1) return [placement.owner(hash, key)]
   const order = placement.preference(hash, key)
@@ -46,7 +46,7 @@ export function copiesOf(
   return chosen.slice(0, count)
 }
 
-function addApart(chosen: number[], order: readonly number[], { members }: Placement, level: Apart): void {
+function addApart(chosen: number[], order: readonly number[], { members }: Placement, level: FailureDomainLevel): void {
   const domainOf = (member: number) => domainAt(members[member]!.domain, level)
   const taken = new Set(chosen.map(domainOf))
   for (const member of order) {

@@ -2,10 +2,10 @@
 // fullest nodes, and a leaving node's partitions go to the emptiest. No partition moves between two unchanged nodes,
 // which is why the previous assignment must be stored.
 
-import type { Deal, Member } from './placement.ts'
+import type { PartitionAssignment, Member } from './placement.ts'
 
 /** A member's partition count while an assignment is being computed. */
-interface Hand {
+interface MemberLoad {
   readonly member: Member
   /** The member's fair number of partitions, by weight. */
   readonly fair: number
@@ -15,24 +15,24 @@ interface Hand {
 }
 
 /** Assigns the partitions in this order, each to the member with the fewest for its weight. */
-export function dealAnew(order: readonly number[], members: readonly Member[]): string[] {
-  const hands = handsOf([], members, order.length, null)
+export function assignAllPartitions(order: readonly number[], members: readonly Member[]): string[] {
+  const hands = memberLoadsOf([], members, order.length, null)
   const owners: string[] = new Array(order.length).fill('')
   for (const part of order) owners[part] = take(emptiest(hands))
   return owners
 }
 
 /** Reassigns only the partitions whose owner has left. */
-export function dealOrphans(before: Deal, members: readonly Member[]): Deal {
-  const hands = handsOf(before.owners, members, before.owners.length, before.weights)
-  return { ...before, owners: adopted(before.owners, hands), weights: weightsOf(members) }
+export function reassignOrphans(before: PartitionAssignment, members: readonly Member[]): PartitionAssignment {
+  const hands = memberLoadsOf(before.owners, members, before.owners.length, before.weights)
+  return { ...before, owners: withOrphansAssigned(before.owners, hands), weights: weightsOf(members) }
 }
 
 /** Reassigns the partitions whose owner has left, then brings each new or reweighted member to its fair share. */
-export function dealFairly(before: Deal, members: readonly Member[]): Deal {
-  const hands = handsOf(before.owners, members, before.owners.length, before.weights)
-  const owners = adopted(before.owners, hands)
-  for (const hand of hands) if (hand.isNew) level(hand, hands, owners)
+export function rebalanceAssignment(before: PartitionAssignment, members: readonly Member[]): PartitionAssignment {
+  const hands = memberLoadsOf(before.owners, members, before.owners.length, before.weights)
+  const owners = withOrphansAssigned(before.owners, hands)
+  for (const hand of hands) if (hand.isNew) moveToFairShare(hand, hands, owners)
   return { ...before, owners, weights: weightsOf(members) }
 }
 
@@ -40,12 +40,12 @@ export function weightsOf(members: readonly Member[]): Readonly<Record<string, n
   return Object.fromEntries(members.map(({ id, weight }) => [id, weight]))
 }
 
-function handsOf(
+function memberLoadsOf(
   owners: readonly string[],
   members: readonly Member[],
   parts: number,
-  before: Deal['weights'] | null,
-): Hand[] {
+  before: PartitionAssignment['weights'] | null,
+): MemberLoad[] {
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
   return members.map((member) => ({
     member,
@@ -55,41 +55,41 @@ function handsOf(
   }))
 }
 
-function adopted(owners: readonly string[], hands: readonly Hand[]): string[] {
+function withOrphansAssigned(owners: readonly string[], hands: readonly MemberLoad[]): string[] {
   const known = new Set(hands.map(({ member }) => member.id))
   return owners.map((owner) => (known.has(owner) ? owner : take(emptiest(hands))))
 }
 
-function take(hand: Hand): string {
+function take(hand: MemberLoad): string {
   hand.count++
   return hand.member.id
 }
 
 /** Brings a member to its fair share, by taking partitions from the fullest members or giving them to the emptiest. */
-function level(hand: Hand, hands: readonly Hand[], owners: string[]): void {
+function moveToFairShare(hand: MemberLoad, hands: readonly MemberLoad[], owners: string[]): void {
   const others = hands.filter((other) => other !== hand)
   if (others.length === 0) return
   while (hand.count + 1 <= hand.fair) {
     const donor = fullest(others)
     if (donor.count <= donor.fair) return
-    pass(donor, hand, owners)
+    transferPartition(donor, hand, owners)
   }
-  while (hand.count - 1 >= hand.fair) pass(hand, emptiest(others), owners)
+  while (hand.count - 1 >= hand.fair) transferPartition(hand, emptiest(others), owners)
 }
 
 /** Moves the last partition of `from` to `to`. */
-function pass(from: Hand, to: Hand, owners: string[]): void {
+function transferPartition(from: MemberLoad, to: MemberLoad, owners: string[]): void {
   owners[owners.lastIndexOf(from.member.id)] = to.member.id
   from.count--
   to.count++
 }
 
-function emptiest(hands: readonly Hand[]): Hand {
-  const after = ({ count, member }: Hand) => (count + 1) / member.weight
+function emptiest(hands: readonly MemberLoad[]): MemberLoad {
+  const after = ({ count, member }: MemberLoad) => (count + 1) / member.weight
   return hands.reduce((best, hand) => (after(hand) < after(best) ? hand : best))
 }
 
-function fullest(hands: readonly Hand[]): Hand {
-  const now = ({ count, member }: Hand) => count / member.weight
+function fullest(hands: readonly MemberLoad[]): MemberLoad {
+  const now = ({ count, member }: MemberLoad) => count / member.weight
   return hands.reduce((best, hand) => (now(hand) > now(best) ? hand : best))
 }

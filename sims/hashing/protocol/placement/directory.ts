@@ -4,9 +4,9 @@
 // Any partition can be on any node, so data moves only on request: a new node holds nothing until it is assigned
 // partitions. The cost is an extra lookup, and a dependency on the directory to find any key.
 
-import { dealOrphans } from './deal.ts'
-import { dealtParts, placeParts } from './partitions.ts'
-import { assertMembers, type Deal, type Scheme } from './placement.ts'
+import { reassignOrphans } from './deal.ts'
+import { initialPartitionAssignment, placeParts } from './partitions.ts'
+import { assertMembers, type PartitionAssignment, type Scheme } from './placement.ts'
 
 export const directory: Scheme = {
   id: 'directory',
@@ -17,13 +17,13 @@ export const directory: Scheme = {
   deal(members, options, before) {
     assertMembers(members)
     return before === null || before.owners.length !== options.parts || before.starts !== undefined
-      ? dealtParts(members, options)
-      : dealOrphans(before, members)
+      ? initialPartitionAssignment(members, options)
+      : reassignOrphans(before, members)
   },
-  place: (members, options, deal) => placeParts(members, deal ?? dealtParts(members, options)),
+  place: (members, options, deal) => placeParts(members, deal ?? initialPartitionAssignment(members, options)),
 }
 
 /** Returns the assignment with one partition manually moved to `owner`. */
-export function assigned(deal: Deal, part: number, owner: string): Deal {
+export function withPartitionOwner(deal: PartitionAssignment, part: number, owner: string): PartitionAssignment {
   return { ...deal, owners: deal.owners.map((was, i) => (i === part ? owner : was)) }
 }

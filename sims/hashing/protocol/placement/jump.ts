@@ -6,7 +6,7 @@
 // middle renumbers all later ones.
 
 import { mix32 } from './hash.ts'
-import { assertMembers, fromThere, type Scheme } from './placement.ts'
+import { assertMembers, rotatedIndices, type Scheme } from './placement.ts'
 
 export const jump: Scheme = {
   id: 'jump',
@@ -30,7 +30,7 @@ export const jump: Scheme = {
           if (!places.includes(place)) places.push(place)
           key = mix32(key + 1)
         }
-        const others = fromThere(places[0]!, length).filter((place) => !places.includes(place))
+        const others = rotatedIndices(places[0]!, length).filter((place) => !places.includes(place))
         return [...places, ...others]
       },
     }

@@ -96,7 +96,7 @@ export function leastMoved(before: readonly Member[], after: readonly Member[]):
 }
 
 /** The largest fraction of a departed node's keys that any single node takes over. 0 if it held no keys. */
-export function heirsShare({ flows }: Moves, gone: string): number {
+export function maxTakeoverShare({ flows }: Moves, gone: string): number {
   const inherited = flows.filter(({ from }) => from === gone).map(({ keys }) => keys)
   const total = inherited.reduce((sum, keys) => sum + keys, 0)
   return total === 0 ? 0 : Math.max(...inherited) / total

@@ -1,7 +1,7 @@
 // Hash mod N. It balances well, but adding a node to n nodes moves n/(n+1) of the keys. This is the problem that
 // consistent hashing solves.
 
-import { assertMembers, fromThere, type Scheme } from './placement.ts'
+import { assertMembers, rotatedIndices, type Scheme } from './placement.ts'
 
 export const modulo: Scheme = {
   id: 'modulo',
@@ -15,7 +15,7 @@ export const modulo: Scheme = {
     return {
       members,
       owner: (hash) => hash % members.length,
-      preference: (hash) => fromThere(hash % members.length, members.length),
+      preference: (hash) => rotatedIndices(hash % members.length, members.length),
     }
   },
 }

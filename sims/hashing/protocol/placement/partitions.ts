@@ -5,11 +5,11 @@
 // same share.
 
 import { partOf } from './bounded.ts'
-import { dealAnew, dealFairly, weightsOf } from './deal.ts'
+import { assignAllPartitions, rebalanceAssignment, weightsOf } from './deal.ts'
 import { mix32 } from './hash.ts'
 import {
   assertMembers,
-  type Deal,
+  type PartitionAssignment,
   type Member,
   type Placement,
   type PlacementOptions,
@@ -25,23 +25,23 @@ export const partitions: Scheme = {
   deal(members, options, before) {
     assertMembers(members)
     return before === null || before.owners.length !== options.parts || before.starts !== undefined
-      ? dealtParts(members, options)
-      : dealFairly(before, members)
+      ? initialPartitionAssignment(members, options)
+      : rebalanceAssignment(before, members)
   },
-  place: (members, options, deal) => placeParts(members, deal ?? dealtParts(members, options)),
+  place: (members, options, deal) => placeParts(members, deal ?? initialPartitionAssignment(members, options)),
 }
 
 /**
  * The initial assignment. Partitions are assigned in an order shuffled by the cluster's salt, so that adjacent
  * partitions tend to be on different nodes.
  */
-export function dealtParts(members: readonly Member[], { parts, salt }: PlacementOptions): Deal {
+export function initialPartitionAssignment(members: readonly Member[], { parts, salt }: PlacementOptions): PartitionAssignment {
   const places = Array.from({ length: parts }, (_, part) => mix32(part ^ mix32(salt)))
   const order = places.map((_, part) => part).sort((a, b) => places[a]! - places[b]!)
-  return { owners: dealAnew(order, members), weights: weightsOf(members) }
+  return { owners: assignAllPartitions(order, members), weights: weightsOf(members) }
 }
 
-export function placeParts(members: readonly Member[], { owners }: Deal): Placement {
+export function placeParts(members: readonly Member[], { owners }: PartitionAssignment): Placement {
   assertMembers(members)
   const table = indicesOf(owners, members)
   return {

@@ -37,7 +37,7 @@ export const DEFAULT_OPTIONS: PlacementOptions = {
 }
 
 /** The owner of each partition, for stateful schemes. Plain data, so that it can be sent in messages. */
-export interface Deal {
+export interface PartitionAssignment {
   /** The owner's id, by partition. */
   readonly owners: readonly string[]
   /** The start key of each partition, in order. Present only for range partitions. */
@@ -84,12 +84,12 @@ export interface Scheme {
    * Computes the partition assignment from the previous one. Null for stateless schemes, where ids and weights alone
    * determine placement.
    */
-  readonly deal: ((members: readonly Member[], options: PlacementOptions, before: Deal | null) => Deal) | null
+  readonly deal: ((members: readonly Member[], options: PlacementOptions, before: PartitionAssignment | null) => PartitionAssignment) | null
   /** Requires at least one member. `before` is only an optimization, and never changes the result. */
   place(
     members: readonly Member[],
     options: PlacementOptions,
-    deal: Deal | null,
+    deal: PartitionAssignment | null,
     before?: Placement | null,
   ): Placement
 }
@@ -100,6 +100,6 @@ export function assertMembers(members: readonly Member[]): void {
 }
 
 /** The indices 0 to `count - 1`, rotated to start at `first`. */
-export function fromThere(first: number, count: number): readonly number[] {
+export function rotatedIndices(first: number, count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => (first + i) % count)
 }

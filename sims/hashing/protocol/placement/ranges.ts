@@ -5,9 +5,9 @@
 // spreads them. A hot partition can be split.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
-import { dealFairly, weightsOf } from './deal.ts'
+import { rebalanceAssignment, weightsOf } from './deal.ts'
 import { indicesOf, ownersFrom } from './partitions.ts'
-import { assertMembers, type Deal, type Member, type Placement, type Scheme } from './placement.ts'
+import { assertMembers, type PartitionAssignment, type Member, type Placement, type Scheme } from './placement.ts'
 
 export const ranges: Scheme = {
   id: 'ranges',
@@ -17,13 +17,13 @@ export const ranges: Scheme = {
   isWeighted: true,
   deal(members, { starts }, before) {
     assertMembers(members)
-    return before?.starts === undefined ? dealtRanges(members, starts) : dealFairly(before, members)
+    return before?.starts === undefined ? initialRangeAssignment(members, starts) : rebalanceAssignment(before, members)
   },
-  place: (members, { starts }, deal) => placeRanges(members, deal ?? dealtRanges(members, starts)),
+  place: (members, { starts }, deal) => placeRanges(members, deal ?? initialRangeAssignment(members, starts)),
 }
 
 /** The initial assignment: each node gets consecutive ranges, in proportion to its weight. */
-function dealtRanges(members: readonly Member[], starts: readonly string[]): Deal {
+function initialRangeAssignment(members: readonly Member[], starts: readonly string[]): PartitionAssignment {
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
   const owners: string[] = []
   let held = 0
@@ -34,7 +34,7 @@ function dealtRanges(members: readonly Member[], starts: readonly string[]): Dea
   return { owners, starts, weights: weightsOf(members) }
 }
 
-function placeRanges(members: readonly Member[], { owners, starts = [''] }: Deal): Placement {
+function placeRanges(members: readonly Member[], { owners, starts = [''] }: PartitionAssignment): Placement {
   assertMembers(members)
   const table = indicesOf(owners, members)
   return {
@@ -50,7 +50,7 @@ export function rangeOf(key: string, starts: readonly string[]): number {
 }
 
 /** Splits the range that contains `key` just before it, and assigns the upper part to `owner`. */
-export function splitAt(deal: Deal, key: string, owner: string): Deal {
+export function splitAt(deal: PartitionAssignment, key: string, owner: string): PartitionAssignment {
   const { owners, starts = [''] } = deal
   const at = rangeOf(key, starts)
   if (starts[at] === key) return { ...deal, owners: owners.map((was, i) => (i === at ? owner : was)) }

@@ -15,14 +15,14 @@ import {
 } from './placement.ts'
 import {
   firstAtOrAfter,
-  inOrder,
+  tokensFromPacked,
   MAX_MEMBERS,
-  merged,
-  packed,
-  renumbered,
+  mergeTokens,
+  packToken,
+  renumberTokens,
   sharesOf,
   type Tokens,
-  walk,
+  walkRing,
 } from './tokens.ts'
 
 /** A placement on a ring. It exposes its tokens so that the ring can be drawn. */
@@ -51,7 +51,7 @@ export function placeOnRing(
   assertMembers(members)
   if (members.length > MAX_MEMBERS) throw new Error(`a ring has at most ${MAX_MEMBERS} nodes`)
   const { tokens: count, salt } = options
-  const tokens = isLike(before, options) ? changed(before, members, options) : anew(members, options)
+  const tokens = isReusableRing(before, options) ? updateTokens(before, members, options) : buildAllTokens(members, options)
   return ringOf(members, tokens, { tokens: count, salt })
 }
 
@@ -61,7 +61,7 @@ export function ringOf(members: readonly Member[], tokens: Tokens, options: Ring
     tokens,
     options,
     owner: (hash) => tokens.of[firstAtOrAfter(tokens, hash)]!,
-    preference: (hash) => walk(tokens, firstAtOrAfter(tokens, hash), members.length),
+    preference: (hash) => walkRing(tokens, firstAtOrAfter(tokens, hash), members.length),
   }
 }
 
@@ -69,11 +69,11 @@ export function isRing(placement: Placement): placement is Ring {
   return 'tokens' in placement
 }
 
-function isLike(before: Placement | null | undefined, { tokens, salt }: PlacementOptions): before is Ring {
+function isReusableRing(before: Placement | null | undefined, { tokens, salt }: PlacementOptions): before is Ring {
   return before != null && isRing(before) && before.options.tokens === tokens && before.options.salt === salt
 }
 
-function anew(members: readonly Member[], options: PlacementOptions): Tokens {
+function buildAllTokens(members: readonly Member[], options: PlacementOptions): Tokens {
   return tokensOf(
     members,
     members.map((_, index) => index),
@@ -82,16 +82,16 @@ function anew(members: readonly Member[], options: PlacementOptions): Tokens {
 }
 
 /** Updates the tokens incrementally: removes those of departed members and merges in those of new members. */
-function changed(before: Ring, members: readonly Member[], options: PlacementOptions): Tokens {
+function updateTokens(before: Ring, members: readonly Member[], options: PlacementOptions): Tokens {
   const isKept = (a: Member, b: Member) => a.id === b.id && a.weight === b.weight
   const newIndex = before.members.map((was) => members.findIndex((member) => isKept(member, was)))
   const isInOrder = newIndex
     .filter((index) => index >= 0)
     .every((index, i, kept) => index > (kept[i - 1] ?? -1))
-  if (!isInOrder) return anew(members, options)
+  if (!isInOrder) return buildAllTokens(members, options)
   const came = members.map((_, index) => index).filter((index) => !newIndex.includes(index))
-  const left = newIndex.every((index, i) => index === i) ? before.tokens : renumbered(before.tokens, newIndex)
-  return came.length === 0 ? left : merged(left, tokensOf(members, came, options))
+  const left = newIndex.every((index, i) => index === i) ? before.tokens : renumberTokens(before.tokens, newIndex)
+  return came.length === 0 ? left : mergeTokens(left, tokensOf(members, came, options))
 }
 
 /**
@@ -109,9 +109,9 @@ function tokensOf(
     const { id } = members[index]!
     const a = murmur3(id, salt ^ 0x2545f491)
     const b = murmur3(id, salt ^ 0x5bd1e995)
-    for (let i = 0; i < counts[which]!; i++) order[next++] = packed(mix32(a ^ mix32(b + i)), index)
+    for (let i = 0; i < counts[which]!; i++) order[next++] = packToken(mix32(a ^ mix32(b + i)), index)
   })
-  return inOrder(order)
+  return tokensFromPacked(order)
 }
 
 /** The number of tokens for a node of this weight, at least one. */

@@ -6,7 +6,7 @@ import { jump } from './jump.ts'
 import { maglev } from './maglev.ts'
 import { modulo } from './modulo.ts'
 import { partitions } from './partitions.ts'
-import type { Deal, Member, Placement, PlacementOptions, Scheme, SchemeId } from './placement.ts'
+import type { PartitionAssignment, Member, Placement, PlacementOptions, Scheme, SchemeId } from './placement.ts'
 import { ranges } from './ranges.ts'
 import { rendezvous } from './rendezvous.ts'
 import { ring } from './ring.ts'
@@ -30,18 +30,18 @@ export function schemeOf(id: SchemeId): Scheme {
 }
 
 /** A placement and, for stateful schemes, the partition assignment behind it. */
-export interface Placed {
+export interface PlacementResult {
   readonly placement: Placement
-  readonly deal: Deal | null
+  readonly deal: PartitionAssignment | null
 }
 
 /** Computes a placement, either from scratch or from a previous placement by the same scheme. */
-export function placed(
+export function computePlacement(
   scheme: Scheme,
   members: readonly Member[],
   options: PlacementOptions,
-  before: Placed | null = null,
-): Placed {
+  before: PlacementResult | null = null,
+): PlacementResult {
   const deal = scheme.deal === null ? null : scheme.deal(members, options, before?.deal ?? null)
   return { placement: scheme.place(members, options, deal, before?.placement), deal }
 }

@@ -22,16 +22,16 @@ const CIRCLE = 4_294_967_296
 
 /** Sorts by position. Ties go to the member with the lower index. */
 export function sortedTokens(points: readonly Point[]): Tokens {
-  return inOrder(Float64Array.from(points, ({ at, of }) => packed(at, of)))
+  return tokensFromPacked(Float64Array.from(points, ({ at, of }) => packToken(at, of)))
 }
 
 /** Packs a position and a member index into one exact number, which sorts by position and then by member. */
-export function packed(at: number, of: number): number {
+export function packToken(at: number, of: number): number {
   return at * MAX_MEMBERS + of
 }
 
 /** Builds tokens from packed numbers in any order. Sorts `order` in place. */
-export function inOrder(order: Float64Array): Tokens {
+export function tokensFromPacked(order: Float64Array): Tokens {
   order.sort()
   const at = new Uint32Array(order.length)
   const of = new Uint16Array(order.length)
@@ -39,10 +39,10 @@ export function inOrder(order: Float64Array): Tokens {
     at[i] = Math.floor(order[i]! / MAX_MEMBERS)
     of[i] = order[i]! % MAX_MEMBERS
   }
-  return { at, of, ...stretches(at) }
+  return { at, of, ...buildBucketIndex(at) }
 }
 
-function stretches(at: Uint32Array): Pick<Tokens, 'firstIn' | 'shift'> {
+function buildBucketIndex(at: Uint32Array): Pick<Tokens, 'firstIn' | 'shift'> {
   let bits = 1
   while (bits < 20 && 2 << bits < at.length) bits++
   const shift = 32 - bits
@@ -62,7 +62,7 @@ export function firstAtOrAfter({ at, firstIn, shift }: Tokens, hash: number): nu
 }
 
 /** Merges two sorted sets of tokens without sorting again. */
-export function merged(tokens: Tokens, more: Tokens): Tokens {
+export function mergeTokens(tokens: Tokens, more: Tokens): Tokens {
   const count = tokens.at.length + more.at.length
   const at = new Uint32Array(count)
   const of = new Uint16Array(count)
@@ -74,7 +74,7 @@ export function merged(tokens: Tokens, more: Tokens): Tokens {
     at[k] = from.at[index]!
     of[k] = from.of[index]!
   }
-  return { at, of, ...stretches(at) }
+  return { at, of, ...buildBucketIndex(at) }
 }
 
 function isBefore(a: Tokens, i: number, b: Tokens, j: number): boolean {
@@ -82,7 +82,7 @@ function isBefore(a: Tokens, i: number, b: Tokens, j: number): boolean {
 }
 
 /** Remaps each token's member through `newIndex`, and drops the tokens of members that map to -1. */
-export function renumbered(tokens: Tokens, newIndex: readonly number[]): Tokens {
+export function renumberTokens(tokens: Tokens, newIndex: readonly number[]): Tokens {
   const at = new Uint32Array(tokens.at.length)
   const of = new Uint16Array(tokens.of.length)
   let count = 0
@@ -93,7 +93,7 @@ export function renumbered(tokens: Tokens, newIndex: readonly number[]): Tokens 
     of[count++] = index
   }
   const left = at.subarray(0, count)
-  return { at: left, of: of.subarray(0, count), ...stretches(left) }
+  return { at: left, of: of.subarray(0, count), ...buildBucketIndex(left) }
 }
 
 /** The fraction of the ring in the arcs that end at each member's tokens. */
@@ -107,7 +107,7 @@ export function sharesOf({ at, of }: Tokens, members: number): number[] {
 }
 
 /** The distinct members in clockwise order, starting at token `from`. */
-export function walk({ of }: Tokens, from: number, members: number): readonly number[] {
+export function walkRing({ of }: Tokens, from: number, members: number): readonly number[] {
   const met: number[] = []
   const isMet = new Uint8Array(members)
   for (let step = 0; step < of.length && met.length < members; step++) {

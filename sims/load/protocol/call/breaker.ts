@@ -23,11 +23,11 @@ export function freshBreaker(): Breaker {
 }
 
 /** True if the call is allowed. A half-open breaker counts the call as a probe. */
-export function lets(breaker: Breaker, plan: CallPlan, nowUs: number, opensWide: boolean): boolean {
+export function tryAcquirePermit(breaker: Breaker, plan: CallPlan, nowUs: number, opensWide: boolean): boolean {
   if (breaker.state === 'closed') return true
   if (breaker.state === 'open') {
     if (nowUs < breaker.untilUs) return false
-    begin(breaker, 'half')
+    transitionTo(breaker, 'half')
     breaker.halfOpenUs = nowUs
   }
   if (breaker.probes >= plan.probes && !opensWide) return false
@@ -41,7 +41,7 @@ export function releaseProbe(breaker: Breaker, sentUs: number): void {
 }
 
 /** Records the outcome of a call. Returns the breaker's new state, or null if it is unchanged. */
-export function judge(
+export function recordBreakerOutcome(
   breaker: Breaker,
   { breakAt, breakOf, openUs, probes }: CallPlan,
   isFailure: boolean,
@@ -53,7 +53,7 @@ export function judge(
   if (breaker.outcomes.length < wanted) return null
   const isBad = breaker.failures >= breakAt * breaker.outcomes.length
   if (breaker.state === 'closed' && !isBad) return null
-  begin(breaker, isBad ? 'open' : 'closed')
+  transitionTo(breaker, isBad ? 'open' : 'closed')
   if (isBad) breaker.untilUs = nowUs + openUs
   return breaker.state
 }
@@ -69,6 +69,6 @@ function record(breaker: Breaker, most: number, outcome: number): void {
   breaker.failures += outcome
 }
 
-function begin(breaker: Breaker, state: Breaker['state']): void {
+function transitionTo(breaker: Breaker, state: Breaker['state']): void {
   Object.assign(breaker, freshBreaker(), { state })
 }

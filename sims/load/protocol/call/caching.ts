@@ -3,17 +3,17 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { Job } from '../../parts/jobs.ts'
-import type { About, Answer, Why } from '../../parts/messages.ts'
+import type { RequestMetadata, Answer, FailureReason } from '../../parts/messages.ts'
 import { route } from './choose.ts'
 import { type Call, type LoadCtx, plansOf } from './known.ts'
-import type { Try } from './tries.ts'
+import type { CallAttempt } from './tries.ts'
 
 function keyIn({ cache }: CallPlan, key: number): number {
   return cache?.keyspace === undefined ? key : key * cache.keyspace[1] + cache.keyspace[0]
 }
 
 /** The request as this callee sees it. */
-export function cacheKeyOf(about: About | null, plan: CallPlan): About | null {
+export function cacheKeyOf(about: RequestMetadata | null, plan: CallPlan): RequestMetadata | null {
   if (plan.cache?.keyspace === undefined || about?.key === undefined) return about
   return Object.assign({}, about, { key: keyIn(plan, about.key) })
 }
@@ -26,10 +26,10 @@ export function onCacheEnd(
   job: Job,
   { box }: Call,
   { cache }: CallPlan,
-  why: Why,
+  why: FailureReason,
   isDown: boolean,
   ctx: LoadCtx,
-): Why {
+): FailureReason {
   if (cache === undefined || why === '') return why
   if (cache.mode === 'inline' && (!isDown || why === 'pool')) return why
   if (cache.mode === 'inline') job.cacheBits |= cache.bit
@@ -41,7 +41,7 @@ export function onCacheEnd(
  * Handles a successful reply from a lookaside cache or its origin: records the hit or miss, or fills or invalidates the
  * cache.
  */
-export function updateCaches(job: Job, calls: readonly Call[], one: Try, answer: Answer, ctx: LoadCtx): void {
+export function updateCaches(job: Job, calls: readonly Call[], one: CallAttempt, answer: Answer, ctx: LoadCtx): void {
   const plans = plansOf(ctx)
   const { cache, unlessHit, to } = plans[calls[one.call]!.box]!
   if (cache?.mode === 'lookaside') {

@@ -3,59 +3,59 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { foundIn } from '../../parts/about.ts'
+import { foundVersionOf } from '../../parts/about.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
-import type { Answer, LoadMessage, Why } from '../../parts/messages.ts'
+import type { Answer, LoadMessage, FailureReason } from '../../parts/messages.ts'
 import type { Timer } from '../../system.ts'
-import { lets, releaseProbe } from './breaker.ts'
+import { tryAcquirePermit, releaseProbe } from './breaker.ts'
 import { onCacheEnd, updateCaches } from './caching.ts'
 import { choose, isSharded, route } from './choose.ts'
 import { endCall, onMoved, onProbeTimer, onRole, routeByRole, watchCalls } from './driver.ts'
-import { A_TOKEN, type Call, check, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './known.ts'
-import { breakerOf, learn } from './learn.ts'
-import { beginsStep, needs } from './steps.ts'
-import { type Asker, routingKey, transmit } from './transmit.ts'
-import { close, find, isFull, open, type Try } from './tries.ts'
+import { MILLITOKENS_PER_TOKEN, type Call, sendHealthChecks, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './known.ts'
+import { breakerOf, recordCallOutcome } from './learn.ts'
+import { beginNextStep, needsCall } from './steps.ts'
+import { type CallerMemory, routingKey, transmit } from './transmit.ts'
+import { closeAttempt, findAttempt, isFull, openAttempt, type CallAttempt } from './tries.ts'
 
 /** Called when all of a job's calls have finished. The job's `why` holds the error, or '' on success. */
-export type Done<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
+export type OnCallsDone<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
 
-const LONGEST_BACKOFF_US = 20_000_000
+const MAX_BACKOFF_US = 20_000_000
 /** An agenda entry encodes a retry as call index × this constant + attempt number. */
 const MAX_TRIES = 1000
 /** Marks an agenda entry as a hedge for an open call instead of a retry. */
 const HEDGE = -1
 
 /** Starts the calls of the job's next step, or calls `done` if the job has failed or has no steps left. */
-export function goOn<Memory extends Asker>(
+export function advanceJob<Memory extends CallerMemory>(
   memory: Memory,
   at: number,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   const { calls, jobs } = memory
   const job = jobs.list[at]!
   const plans = plansOf(ctx)
-  if (job.why !== '' || job.open !== 0 || !beginsStep(job, calls, plans)) return done(memory, at, ctx)
+  if (job.why !== '' || job.open !== 0 || !beginNextStep(job, calls, plans)) return done(memory, at, ctx)
   const { step } = job
   for (let i = 0; i < calls.length; i++) {
     const { box } = calls[i]!
     const plan = plans[box]!
-    if (plan.step === step && needs(job, box, plan)) ask(memory, i, at, 1, ctx, done)
+    if (plan.step === step && needsCall(job, box, plan)) startAttempt(memory, i, at, 1, ctx, done)
   }
 }
 
 /**
  * Starts one attempt of a call. It fails at once if no server is available, the pool is full or the breaker is open.
  */
-function ask<Memory extends Asker>(
+function startAttempt<Memory extends CallerMemory>(
   memory: Memory,
   index: number,
   at: number,
   number: number,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   const call = memory.calls[index]!
   const plan = plansOf(ctx)[call.box]!
@@ -63,17 +63,17 @@ function ask<Memory extends Asker>(
   if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, '', plan, ctx, done)
   const key = routingKey(job, plan, ctx)
   const server = call.driver === null ? route(call, plan, key, ctx) : routeByRole(call, plan, job, key, ctx)
-  const why = obstacle(memory, call, plan, server, ctx)
+  const why = failFastReason(memory, call, plan, server, ctx)
   if (why !== '') return settle(memory, at, onCacheEnd(job, call, plan, why, true, ctx), plan, ctx, done)
   const c = send(memory, index, at, number, server, ctx)
   // Only one shard has the key, so there is no second server to hedge to.
   if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null)
-    later(memory, plan.hedgeUs, c, HEDGE, ctx)
+    addToAgenda(memory, plan.hedgeUs, c, HEDGE, ctx)
 }
 
 /** Sends an attempt and returns its call number, which the reply carries back. */
 function send(
-  memory: Asker,
+  memory: CallerMemory,
   index: number,
   at: number,
   number: number,
@@ -86,14 +86,14 @@ function send(
   const nowUs = ctx.now()
   if (call.first < 0) ctx.setTimer(call.timeout, plan.timeoutUs)
   const dueUs = nowUs + plan.timeoutUs
-  const c = open(memory.tries, call, { call: index, job: at, number, server, sentUs: nowUs, dueUs })
+  const c = openAttempt(memory.tries, call, { call: index, job: at, number, server, sentUs: nowUs, dueUs })
   call.active++
   call.asked++
   if (number > 1) {
     call.again++
     ctx.note('again', job.n, plan.to[server]!, number)
   }
-  transmit(memory, find(memory.tries, c)!, ctx)
+  transmit(memory, findAttempt(memory.tries, c)!, ctx)
   if (call.driver !== null) watchCalls(call, plan, ctx)
   return c
 }
@@ -102,60 +102,60 @@ function send(
  * Sends a hedged request to another server if the call is still open. The first reply wins. A hedge spends retry
  * budget.
  */
-function hedge(memory: Asker, c: number, ctx: LoadCtx): void {
-  const one = find(memory.tries, c)
+function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
+  const one = findAttempt(memory.tries, c)
   if (one === null) return
   const call = memory.calls[one.call]!
   const plan = plansOf(ctx)[call.box]!
   const others = { ...call, usable: call.usable.filter((server) => server !== one.server) }
   const server = choose(others, plan.choose, memory.jobs.list[one.job]!.size, ctx)
   const isFree = ctx.broken.retriesFreely === true
-  if ((!isFree && call.tokens < A_TOKEN) || obstacle(memory, call, plan, server, ctx) !== '') return
-  if (!isFree) call.tokens -= A_TOKEN
+  if ((!isFree && call.tokens < MILLITOKENS_PER_TOKEN) || failFastReason(memory, call, plan, server, ctx) !== '') return
+  if (!isFree) call.tokens -= MILLITOKENS_PER_TOKEN
   one.twin = send(memory, one.call, one.job, one.number + 1, server, ctx)
-  find(memory.tries, one.twin)!.twin = c
+  findAttempt(memory.tries, one.twin)!.twin = c
 }
 
 /**
  * True if this attempt failed and the job must still wait for its hedged twin. If this attempt succeeded, the twin is
  * canceled.
  */
-function waitsForTwin(memory: Asker, call: Call, { twin }: Try, isFailure: boolean, ctx: LoadCtx): boolean {
-  const other = twin < 0 ? null : find(memory.tries, twin)
+function waitsForTwin(memory: CallerMemory, call: Call, { twin }: CallAttempt, isFailure: boolean, ctx: LoadCtx): boolean {
+  const other = twin < 0 ? null : findAttempt(memory.tries, twin)
   if (other === null) return false
   other.twin = -1
   if (isFailure) return true
-  forget(memory, call, other, ctx)
+  discardAttempt(memory, call, other, ctx)
   releaseProbe(breakerOf(call, other.server), other.sentUs)
   return false
 }
 
-function forget(memory: Asker, call: Call, one: Try, ctx: LoadCtx): void {
-  close(memory.tries, call, one)
+function discardAttempt(memory: CallerMemory, call: Call, one: CallAttempt, ctx: LoadCtx): void {
+  closeAttempt(memory.tries, call, one)
   call.active--
   call.servers[one.server]!.active--
-  waitForFirst(memory, call, ctx.now(), ctx)
+  resetTimeoutTimer(memory, call, ctx.now(), ctx)
 }
 
-function obstacle({ tries }: Asker, call: Call, plan: CallPlan, server: number, ctx: LoadCtx): Why {
+function failFastReason({ tries }: CallerMemory, call: Call, plan: CallPlan, server: number, ctx: LoadCtx): FailureReason {
   if (server < 0) return 'nobody'
   if (plan.pool > 0 && call.active >= plan.pool && ctx.broken.onePool !== true) return 'pool'
   if (isFull(tries)) return 'pool'
   if (plan.breakAt === 0) return ''
   const breaker = breakerOf(call, server)
   const before = breaker.state
-  const isLet = lets(breaker, plan, ctx.now(), ctx.broken.opensWide === true)
+  const isLet = tryAcquirePermit(breaker, plan, ctx.now(), ctx.broken.opensWide === true)
   if (breaker.state !== before) ctx.note('breaker', call.box, breaker.state)
   return isLet ? '' : 'open'
 }
 
 /** Handles the messages that concern calls, and ignores all others. */
-export function onCallMessage<Memory extends Asker>(
+export function onCallMessage<Memory extends CallerMemory>(
   memory: Memory,
   from: NodeId,
   m: LoadMessage,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   if (m.type === 'Answer') onAnswer(memory, from, m, ctx, done)
   else if (m.type === 'Alive') onAlive(memory.calls, from, m, ctx)
@@ -163,40 +163,40 @@ export function onCallMessage<Memory extends Asker>(
   else if (m.type === 'Role') onRole(memory, from, m, ctx)
 }
 
-function onAnswer<Memory extends Asker>(
+function onAnswer<Memory extends CallerMemory>(
   memory: Memory,
   from: NodeId,
   m: Answer,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
-  const one = find(memory.tries, m.c)
+  const one = findAttempt(memory.tries, m.c)
   // Call numbers start over after a crash, so the epoch must match too.
   if (one === null || callEpoch(m) !== memory.tries.bootUs) return ctx.note('tooLate', m.n)
   if (m.why === 'moved') return onMoved(memory, one, from, ctx)
-  const found = foundIn(m)
+  const found = foundVersionOf(m)
   const job = memory.jobs.list[one.job]!
   if (found !== null) job.found = found
   if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
-  end(memory, one, m.why, ctx, done)
+  endAttempt(memory, one, m.why, ctx, done)
 }
 
 /** Ends one attempt, with or without a reply, then retries or settles the call. */
-function end<Memory extends Asker>(
+function endAttempt<Memory extends CallerMemory>(
   memory: Memory,
-  one: Try,
-  why: Why,
+  one: CallAttempt,
+  why: FailureReason,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   const call = memory.calls[one.call]!
   const plan = plansOf(ctx)[call.box]!
   const nowUs = ctx.now()
-  forget(memory, call, one, ctx)
+  discardAttempt(memory, call, one, ctx)
   if (call.driver !== null) endCall(memory, one, why, ctx)
   // A rejection by a shared rate limit counter is a valid reply, not a failure.
   const isFailure = why !== '' && !(plan.counts && why === 'limit')
-  learn(call, plan, one.server, isFailure, nowUs, ctx)
+  recordCallOutcome(call, plan, one.server, isFailure, nowUs, ctx)
   if (waitsForTwin(memory, call, one, isFailure, ctx)) return
   if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx))
     return tryAgain(memory, plan, one, ctx, done)
@@ -212,7 +212,7 @@ function end<Memory extends Asker>(
 }
 
 /** Sets the timeout timer to the earliest deadline among the open attempts. */
-function waitForFirst({ tries }: Asker, call: Call, nowUs: number, ctx: LoadCtx): void {
+function resetTimeoutTimer({ tries }: CallerMemory, call: Call, nowUs: number, ctx: LoadCtx): void {
   const first = call.first < 0 ? null : tries.list[call.first]!
   if (first === null) ctx.clearTimer(call.timeout)
   else ctx.setTimer(call.timeout, Math.max(0, first.dueUs - nowUs))
@@ -223,71 +223,71 @@ function waitForFirst({ tries }: Asker, call: Call, nowUs: number, ctx: LoadCtx)
  * when everything fails.
  */
 function mayRetry(
-  { jobs }: Asker,
+  { jobs }: CallerMemory,
   call: Call,
   { tries }: CallPlan,
-  { number, job }: Try,
+  { number, job }: CallAttempt,
   nowUs: number,
   ctx: LoadCtx,
 ): boolean {
   const { dueUs } = jobs.list[job]!
   if (number >= tries || (dueUs > 0 && nowUs >= dueUs)) return false
   if (ctx.broken.retriesFreely === true) return true
-  if (call.tokens < A_TOKEN) {
+  if (call.tokens < MILLITOKENS_PER_TOKEN) {
     ctx.note('noBudget', call.box)
     return false
   }
-  call.tokens -= A_TOKEN
+  call.tokens -= MILLITOKENS_PER_TOKEN
   return true
 }
 
-function tryAgain<Memory extends Asker>(
+function tryAgain<Memory extends CallerMemory>(
   memory: Memory,
   { backoffUs, jitter }: CallPlan,
-  { call, job, number }: Try,
+  { call, job, number }: CallAttempt,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
-  if (backoffUs === 0) return ask(memory, call, job, number + 1, ctx, done)
+  if (backoffUs === 0) return startAttempt(memory, call, job, number + 1, ctx, done)
   let waitUs = backoffUs
-  for (let i = 1; i < number && waitUs < LONGEST_BACKOFF_US; i++) waitUs *= 2
-  waitUs = Math.min(waitUs, LONGEST_BACKOFF_US)
+  for (let i = 1; i < number && waitUs < MAX_BACKOFF_US; i++) waitUs *= 2
+  waitUs = Math.min(waitUs, MAX_BACKOFF_US)
   if (jitter) waitUs = Math.floor(ctx.random('backoff') * waitUs)
-  later(memory, waitUs, job, call * MAX_TRIES + number + 1, ctx)
+  addToAgenda(memory, waitUs, job, call * MAX_TRIES + number + 1, ctx)
 }
 
-function later({ agenda }: Asker, waitUs: number, of: number, what: number, ctx: LoadCtx): void {
+function addToAgenda({ agenda }: CallerMemory, waitUs: number, of: number, what: number, ctx: LoadCtx): void {
   const atUs = ctx.now() + waitUs
   schedule(agenda, { atUs, of, what })
   if (agenda[0]!.atUs === atUs) ctx.setTimer('again', waitUs)
 }
 
 /** Records the final result of a call. If a required call failed, the job fails too. */
-function settle<Memory extends Asker>(
+function settle<Memory extends CallerMemory>(
   memory: Memory,
   at: number,
-  why: Why,
+  why: FailureReason,
   { optional, counts }: CallPlan,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   const job = memory.jobs.list[at]!
   const isDecided = counts && (why === 'limit' || why === '')
   if (counts && optional && !isDecided) ctx.note('uncounted', job.n, why)
   if ((!optional || isDecided) && job.why === '') job.why = why
   job.open--
-  if (job.open === 0) goOn(memory, at, ctx, done)
+  if (job.open === 0) advanceJob(memory, at, ctx, done)
 }
 
 /** Handles the timers that belong to calls. Returns false for any other timer. */
-export function onCallTimer<Memory extends Asker>(
+export function onCallTimer<Memory extends CallerMemory>(
   memory: Memory,
   timer: Timer,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): boolean {
   if (timer === 'again') {
-    againNow(memory, ctx, done)
+    runAgenda(memory, ctx, done)
     return true
   }
   for (const call of memory.calls) {
@@ -296,7 +296,7 @@ export function onCallTimer<Memory extends Asker>(
       return true
     }
     if (timer.startsWith('check ') && timer === `check ${call.box}`) {
-      check(call, ctx)
+      sendHealthChecks(call, ctx)
       if (plansOf(ctx)[call.box]!.cache !== undefined) abandonUnhealthy(memory, call, ctx, done)
       return true
     }
@@ -313,23 +313,23 @@ export function onCallTimer<Memory extends Asker>(
 }
 
 /** Calls to a cache server that was just marked unhealthy end now, while there is still time to read the origin. */
-function abandonUnhealthy<Memory extends Asker>(
+function abandonUnhealthy<Memory extends CallerMemory>(
   memory: Memory,
   call: Call,
   ctx: LoadCtx,
-  done: Done<Memory>,
+  done: OnCallsDone<Memory>,
 ): void {
   const isLost = (server: number) => call.servers[server]!.isDown && !call.usable.includes(server)
   const lost = memory.tries.list.filter(
     (one) => one !== null && memory.calls[one.call] === call && isLost(one.server),
   )
-  for (const one of lost) if (find(memory.tries, one!.c) !== null) end(memory, one!, 'nobody', ctx, done)
+  for (const one of lost) if (findAttempt(memory.tries, one!.c) !== null) endAttempt(memory, one!, 'nobody', ctx, done)
 }
 
-function timeOut<Memory extends Asker>(memory: Memory, call: Call, ctx: LoadCtx, done: Done<Memory>): void {
+function timeOut<Memory extends CallerMemory>(memory: Memory, call: Call, ctx: LoadCtx, done: OnCallsDone<Memory>): void {
   const nowUs = ctx.now()
   // The timer fires early if the clock slowed down after it was set.
-  if ((memory.tries.list[call.first]?.dueUs ?? 0) > nowUs) return waitForFirst(memory, call, nowUs, ctx)
+  if ((memory.tries.list[call.first]?.dueUs ?? 0) > nowUs) return resetTimeoutTimer(memory, call, nowUs, ctx)
   for (;;) {
     const first = call.first < 0 ? null : memory.tries.list[call.first]!
     if (first === null || first.dueUs > nowUs) return
@@ -339,16 +339,16 @@ function timeOut<Memory extends Asker>(memory: Memory, call: Call, ctx: LoadCtx,
       plansOf(ctx)[call.box]!.to[first.server]!,
       first.number,
     )
-    end(memory, first, first.isParked ? 'noLeader' : 'timeout', ctx, done)
+    endAttempt(memory, first, first.isParked ? 'noLeader' : 'timeout', ctx, done)
   }
 }
 
-function againNow<Memory extends Asker>(memory: Memory, ctx: LoadCtx, done: Done<Memory>): void {
+function runAgenda<Memory extends CallerMemory>(memory: Memory, ctx: LoadCtx, done: OnCallsDone<Memory>): void {
   const nowUs = ctx.now()
   for (let entry = nextDue(memory.agenda, nowUs); entry !== null; entry = nextDue(memory.agenda, nowUs)) {
     const { of, what } = entry
     if (what === HEDGE) hedge(memory, of, ctx)
-    else ask(memory, Math.floor(what / MAX_TRIES), of, what % MAX_TRIES, ctx, done)
+    else startAttempt(memory, Math.floor(what / MAX_TRIES), of, what % MAX_TRIES, ctx, done)
   }
   const next = memory.agenda[0]
   if (next !== undefined) ctx.setTimer('again', next.atUs - nowUs)

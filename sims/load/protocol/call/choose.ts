@@ -5,7 +5,7 @@ import { mix } from '../../parts/hash.ts'
 import type { Ctx } from '../../system.ts'
 import type { Health } from './health.ts'
 
-export interface Choosing {
+export interface BalancerState {
   readonly servers: readonly Health[]
   readonly usable: readonly number[]
   turn: number
@@ -17,7 +17,7 @@ export function isSharded(plan: CallPlan): boolean {
 }
 
 /** The server for a request, or -1 if none is available. A healthy server keeps its keys when another one fails. */
-export function route(call: Choosing, plan: CallPlan, key: number, ctx: Pick<Ctx<object>, 'random'>): number {
+export function route(call: BalancerState, plan: CallPlan, key: number, ctx: Pick<Ctx<object>, 'random'>): number {
   const { servers, usable } = call
   if (plan.weights !== undefined) return chooseByWeight(usable, plan.weights, ctx.random('choice'))
   if (plan.choose !== 'key' || usable.length === servers.length) return choose(call, plan.choose, key, ctx)
@@ -44,7 +44,7 @@ function fallbackFor(key: number, usable: readonly number[]): number {
 
 /** The index of the chosen server, or -1 if none is usable. `place` is the key that the `key` policy hashes. */
 export function choose(
-  call: Choosing,
+  call: BalancerState,
   choice: Choice,
   place: number,
   ctx: Pick<Ctx<object>, 'random'>,
@@ -64,14 +64,14 @@ export function choose(
       return servers[other]!.active < servers[one]!.active ? other : one
     }
     case 'least':
-      return leastBusy(call)
+      return leastConnections(call)
     case 'key':
       return usable[mix(place) % count]!
   }
 }
 
 /** Least connections, with round robin among ties. */
-function leastBusy(call: Choosing): number {
+function leastConnections(call: BalancerState): number {
   const { servers, usable } = call
   const count = usable.length
   let best = (call.turn + 1) % count

@@ -8,14 +8,14 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import { isWrite } from '../../parts/about.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
-import type { Role, Why } from '../../parts/messages.ts'
+import type { Role, FailureReason } from '../../parts/messages.ts'
 import { releaseProbe } from './breaker.ts'
 import { route } from './choose.ts'
 import { type Call, type LoadCtx, plansOf } from './known.ts'
 import { breakerOf } from './learn.ts'
 import { closeConnection, needsLeader, pickMember, shardOf } from './roles.ts'
-import { type Asker, transmit } from './transmit.ts'
-import type { Try } from './tries.ts'
+import { type CallerMemory, transmit } from './transmit.ts'
+import type { CallAttempt } from './tries.ts'
 
 function isRead({ about }: Job, { counts }: CallPlan): boolean {
   return !counts && !isWrite(about) && about?.tags?.swap === undefined
@@ -37,7 +37,7 @@ export function watchCalls({ box, driver }: Call, { groups }: CallPlan, ctx: Loa
   ctx.setTimer(`probe ${box}`, groups![0]!.probeUs)
 }
 
-export function onProbeTimer(memory: Asker, call: Call, ctx: LoadCtx): void {
+export function onProbeTimer(memory: CallerMemory, call: Call, ctx: LoadCtx): void {
   const plan = plansOf(ctx)[call.box]!
   const driver = call.driver!
   driver.statuses.forEach((status, server) => {
@@ -55,8 +55,8 @@ export function onProbeTimer(memory: Asker, call: Call, ctx: LoadCtx): void {
   if (call.active > 0 || driver.statuses.some((status) => status !== 'up')) watchCalls(call, plan, ctx)
 }
 
-function openCalls({ tries }: Asker, call: Call): Try[] {
-  const calls: Try[] = []
+function openCalls({ tries }: CallerMemory, call: Call): CallAttempt[] {
+  const calls: CallAttempt[] = []
   for (let at = call.first; at >= 0; at = tries.list[at]!.after) calls.push(tries.list[at]!)
   return calls
 }
@@ -80,7 +80,7 @@ function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean 
 }
 
 /** A write to a leaderless database is not sent again, because nothing would stop it from being applied twice. */
-function failOverRead(memory: Asker, one: Try, plan: CallPlan, ctx: LoadCtx): void {
+function failOverRead(memory: CallerMemory, one: CallAttempt, plan: CallPlan, ctx: LoadCtx): void {
   const { driver } = memory.calls[one.call]!
   const shard = shardOf(plan, one.server)!
   if (!isRead(memory.jobs.list[one.job]!, plan) || needsLeader(shard.group, true)) return
@@ -88,7 +88,7 @@ function failOverRead(memory: Asker, one: Try, plan: CallPlan, ctx: LoadCtx): vo
   if (driver!.statuses[server] !== 'silent') resend(memory, one, server, ctx)
 }
 
-export function onMoved(memory: Asker, one: Try, from: NodeId, ctx: LoadCtx): void {
+export function onMoved(memory: CallerMemory, one: CallAttempt, from: NodeId, ctx: LoadCtx): void {
   const call = memory.calls[one.call]!
   const plan = plansOf(ctx)[call.box]!
   if (plan.to[one.server] !== from) return
@@ -96,7 +96,7 @@ export function onMoved(memory: Asker, one: Try, from: NodeId, ctx: LoadCtx): vo
   if (doubtLeader(call, plan, one.server)) probeShard(call, plan, one.server, ctx)
 }
 
-export function onRole(memory: Asker, from: NodeId, { term }: Role, ctx: LoadCtx): void {
+export function onRole(memory: CallerMemory, from: NodeId, { term }: Role, ctx: LoadCtx): void {
   for (const call of memory.calls) {
     const plan = plansOf(ctx)[call.box]!
     const server = call.driver === null ? -1 : plan.to.indexOf(from)
@@ -106,7 +106,7 @@ export function onRole(memory: Asker, from: NodeId, { term }: Role, ctx: LoadCtx
   }
 }
 
-function followLeader(memory: Asker, call: Call, leader: number, term: number, ctx: LoadCtx): void {
+function followLeader(memory: CallerMemory, call: Call, leader: number, term: number, ctx: LoadCtx): void {
   const plan = plansOf(ctx)[call.box]!
   const { leaders, terms } = call.driver!
   const { group, first } = shardOf(plan, leader)!
@@ -122,7 +122,7 @@ function followLeader(memory: Asker, call: Call, leader: number, term: number, c
   }
 }
 
-function resend(memory: Asker, one: Try, server: number, ctx: LoadCtx): void {
+function resend(memory: CallerMemory, one: CallAttempt, server: number, ctx: LoadCtx): void {
   const call = memory.calls[one.call]!
   const breaker = breakerOf(call, one.server)
   if (breaker !== breakerOf(call, server)) releaseProbe(breaker, one.sentUs)
@@ -133,7 +133,7 @@ function resend(memory: Asker, one: Try, server: number, ctx: LoadCtx): void {
   transmit(memory, one, ctx)
 }
 
-export function endCall({ calls, jobs }: Asker, one: Try, why: Why, ctx: LoadCtx): void {
+export function endCall({ calls, jobs }: CallerMemory, one: CallAttempt, why: FailureReason, ctx: LoadCtx): void {
   const { box, driver } = calls[one.call]!
   const { n, about } = jobs.list[one.job]!
   if (why !== '') closeConnection(driver!, one.c)

@@ -40,19 +40,19 @@ export function freshHealth(isOff: boolean): Health {
   }
 }
 
-function isWell({ isDown, outUntilUs }: Health): boolean {
+function isHealthy({ isDown, outUntilUs }: Health): boolean {
   return !isDown && outUntilUs === 0
 }
 
 /** The indexes of the servers that may receive requests. */
 export function usableOf(servers: readonly Health[], panic: number, trustsChecks: boolean): number[] {
   const all = servers.map((_, i) => i).filter((i) => !servers[i]!.isOff)
-  const well = all.filter((i) => isWell(servers[i]!))
+  const well = all.filter((i) => isHealthy(servers[i]!))
   return well.length < panic * all.length && !trustsChecks ? all : well
 }
 
 /** Records the result of a health check. Returns true if the server changes between up and down. */
-export function checked(health: Health, { fall, rise }: CallPlan, isAnswered: boolean): boolean {
+export function recordHealthCheck(health: Health, { fall, rise }: CallPlan, isAnswered: boolean): boolean {
   health.isAsked = false
   if (isAnswered !== health.isDown) {
     health.against = 0
@@ -70,7 +70,7 @@ const MAX_EJECTED = 0.1
 const MAX_EJECTION_US = 300_000_000
 
 /** Records the result of a call for outlier detection. Returns true if the server is ejected. */
-export function ended(
+export function recordOutlierResult(
   servers: readonly Health[],
   at: number,
   { ejectAfter, ejectUs }: CallPlan,

@@ -7,9 +7,9 @@ import type { Alive } from '../../parts/messages.ts'
 import type { Ctx, Timer } from '../../system.ts'
 import type { Ready } from '../scaler/messages.ts'
 import { type Breaker, freshBreaker } from './breaker.ts'
-import { checked, freshHealth, type Health, sweep, usableOf } from './health.ts'
+import { recordHealthCheck, freshHealth, type Health, sweep, usableOf } from './health.ts'
 import { type Driver, freshDriver } from './roles.ts'
-import type { Ends } from './tries.ts'
+import type { ListEnds } from './tries.ts'
 
 /** A store's disk contents: the version of each key, which is the number of writes to it. */
 export type Versions = Readonly<Record<string, number>>
@@ -17,7 +17,7 @@ export type Versions = Readonly<Record<string, number>>
 export type LoadCtx = Ctx<Versions>
 
 /** A caller's state for one dependency. */
-export interface Call extends Ends {
+export interface Call extends ListEnds {
   readonly box: string
   readonly timeout: Timer
   servers: Health[]
@@ -46,7 +46,7 @@ export interface Call extends Ends {
 
 /** The maximum and initial retry budget, in retries. */
 export const MAX_TOKENS = 10
-export const A_TOKEN = 1000
+export const MILLITOKENS_PER_TOKEN = 1000
 /** Envoy's default interval for checking whether ejections have expired. */
 const SWEEP_US = 10_000_000
 
@@ -59,7 +59,7 @@ export function plansOf(ctx: LoadCtx): Plans {
 export function callsOf(ctx: LoadCtx): Call[] {
   return Object.entries(plansOf(ctx)).map(([box, plan]) => {
     const call = freshCall(box, plan)
-    watch(call, plan, ctx)
+    scheduleHealthTimers(call, plan, ctx)
     return call
   })
 }
@@ -79,7 +79,7 @@ function freshCall(box: string, plan: CallPlan): Call {
       plan,
     ),
     turn: 0,
-    tokens: MAX_TOKENS * A_TOKEN,
+    tokens: MAX_TOKENS * MILLITOKENS_PER_TOKEN,
     earned: 0,
     breakers: breakersOf(plan),
     checkUs: 0,
@@ -105,8 +105,8 @@ export function adaptCalls(calls: readonly Call[], ctx: LoadCtx): void {
     const breakers = breakersOf(plan)
     if (breakers.length !== call.breakers.length) call.breakers = breakers
     if (plan.groups !== undefined) call.driver ??= freshDriver(plan)
-    watch(call, plan, ctx)
-    refresh(call, plan, ctx)
+    scheduleHealthTimers(call, plan, ctx)
+    refreshUsableServers(call, plan, ctx)
   }
 }
 
@@ -114,7 +114,7 @@ export function adaptCalls(calls: readonly Call[], ctx: LoadCtx): void {
  * Starts the ejection sweep if needed, and starts, reschedules or stops health checks. Stopping them marks all servers
  * as up.
  */
-function watch(call: Call, { checkUs, ejectAfter }: CallPlan, ctx: LoadCtx): void {
+function scheduleHealthTimers(call: Call, { checkUs, ejectAfter }: CallPlan, ctx: LoadCtx): void {
   if (ejectAfter > 0 && !call.isSwept) {
     call.isSwept = true
     ctx.setTimer(`sweep ${call.box}`, SWEEP_US)
@@ -126,7 +126,7 @@ function watch(call: Call, { checkUs, ejectAfter }: CallPlan, ctx: LoadCtx): voi
   for (const server of call.servers) Object.assign(server, { isDown: false, isAsked: false, against: 0 })
 }
 
-export function refresh(call: Call, plan: CallPlan, ctx: LoadCtx): void {
+export function refreshUsableServers(call: Call, plan: CallPlan, ctx: LoadCtx): void {
   const { panic, to } = plan
   const before = call.usable.length
   call.usable = preferLocal(usableOf(call.servers, panic, ctx.broken.trustsChecks === true), plan)
@@ -138,17 +138,17 @@ function preferLocal(usable: number[], { local, to }: CallPlan): number[] {
   return near.length > 0 ? near : usable
 }
 
-export function check(call: Call, ctx: LoadCtx): void {
+export function sendHealthChecks(call: Call, ctx: LoadCtx): void {
   const plan = plansOf(ctx)[call.box]!
   call.round++
   plan.to.forEach((id, i) => {
     const server = call.servers[i]!
     if (server.isOff) return
-    if (server.isAsked && checked(server, plan, false)) ctx.note('takenOut', id, plan.fall)
+    if (server.isAsked && recordHealthCheck(server, plan, false)) ctx.note('takenOut', id, plan.fall)
     server.isAsked = true
     ctx.send(id, { type: 'Check', round: call.round })
   })
-  refresh(call, plan, ctx)
+  refreshUsableServers(call, plan, ctx)
   ctx.setTimer(`check ${call.box}`, plan.checkUs)
 }
 
@@ -158,8 +158,8 @@ export function onAlive(calls: readonly Call[], from: NodeId, { round }: Alive, 
     const plan = plansOf(ctx)[call.box]!
     const server = call.servers[plan.to.indexOf(from)]
     if (server === undefined || round !== call.round) continue
-    if (checked(server, plan, true)) ctx.note('takenBack', from, plan.rise)
-    refresh(call, plan, ctx)
+    if (recordHealthCheck(server, plan, true)) ctx.note('takenBack', from, plan.rise)
+    refreshUsableServers(call, plan, ctx)
   }
 }
 
@@ -171,12 +171,12 @@ export function onReady(calls: readonly Call[], from: NodeId, { isOn }: Ready, c
     if (server === undefined || server.isOff !== isOn) continue
     const { active, asked, again, bad } = server
     Object.assign(server, freshHealth(!isOn), { active, asked, again, bad })
-    refresh(call, plan, ctx)
+    refreshUsableServers(call, plan, ctx)
   }
 }
 
 export function sweepNow(call: Call, ctx: LoadCtx): void {
   const plan = plansOf(ctx)[call.box]!
-  if (sweep(call.servers, ctx.now())) refresh(call, plan, ctx)
+  if (sweep(call.servers, ctx.now())) refreshUsableServers(call, plan, ctx)
   ctx.setTimer(`sweep ${call.box}`, SWEEP_US)
 }

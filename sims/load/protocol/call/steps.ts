@@ -9,21 +9,21 @@ import type { Call, Plans } from './known.ts'
  * Advances the job to the next step in which it makes a call, and returns false if there is none. All calls of the step
  * are counted before any is made, so that a call that ends immediately does not end the step.
  */
-export function beginsStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
+export function beginNextStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
   job.step++
   let hasMore = false
   for (const { box } of calls) {
     const plan = plans[box]!
-    if (plan.step === job.step && needs(job, box, plan)) job.open++
+    if (plan.step === job.step && needsCall(job, box, plan)) job.open++
     if (plan.step >= job.step) hasMore = true
   }
-  return job.open > 0 || (hasMore && beginsStep(job, calls, plans))
+  return job.open > 0 || (hasMore && beginNextStep(job, calls, plans))
 }
 
 /**
  * True if the job calls this component. The choice is deterministic, so every retry of a request makes the same calls.
  */
-export function needs(job: Job, box: string, plan: CallPlan): boolean {
+export function needsCall(job: Job, box: string, plan: CallPlan): boolean {
   if (job.from === null && job.about?.tags?.swap !== undefined) return plan.lease !== undefined
   if (plan.lease === 'only' || isSkipped(job, plan)) return false
   return plan.share === 1 || unit(mix(job.size ^ hashOf(`needs ${box}`))) < plan.share

@@ -1,21 +1,21 @@
 // Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
-import { askAbout, isWrite } from '../../parts/about.ts'
+import { withMetadata, isWrite } from '../../parts/about.ts'
 import type { Entry } from '../../parts/agenda.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { hashOf } from '../../parts/hash.ts'
 import type { Job, Jobs } from '../../parts/jobs.ts'
-import { type Counted, toCount } from '../../parts/limits.ts'
+import { type SharedLimitRequest, buildSharedLimitRequest } from '../../parts/limits.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { cacheKeyOf } from './caching.ts'
 import { type Call, type LoadCtx, plansOf } from './known.ts'
 import { connectionOf } from './roles.ts'
-import type { Tries, Try } from './tries.ts'
+import type { CallAttempts, CallAttempt } from './tries.ts'
 
-export interface Asker {
+export interface CallerMemory {
   jobs: Jobs
-  tries: Tries
+  tries: CallAttempts
   calls: Call[]
   /**
    * Scheduled retries and hedges. For a retry, `of` is the job and `what` encodes the call and the attempt number. For
@@ -30,11 +30,11 @@ export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
   return limit === null ? (job.about?.key ?? job.size) : hashOf(limit.whose)
 }
 
-function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): Counted | null {
-  return counts && from !== null && boxPlan(ctx).limit > 0 ? toCount(boxPlan(ctx), about, from) : null
+function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
+  return counts && from !== null && boxPlan(ctx).limit > 0 ? buildSharedLimitRequest(boxPlan(ctx), about, from) : null
 }
 
-export function transmit(memory: Asker, one: Try, ctx: LoadCtx): void {
+export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): void {
   const call = memory.calls[one.call]!
   const plan = plansOf(ctx)[call.box]!
   const job = memory.jobs.list[one.job]!
@@ -50,7 +50,7 @@ export function transmit(memory: Asker, one: Try, ctx: LoadCtx): void {
   // A rate limit counter must not read or write the request's key, or apply its job.
   const hasData = job.about?.key !== undefined || job.about?.job !== undefined
   const about = plan.counts && hasData ? null : cacheKeyOf(job.about, plan)
-  const request = stamp(askAbout(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
+  const request = stamp(withMetadata(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
   const extra =
     sharedLimit(job, plan, ctx) ??
     (call.driver !== null && (isWrite(about) || about?.tags?.swap !== undefined)

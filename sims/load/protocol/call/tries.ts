@@ -1,7 +1,7 @@
 // The table of open calls, looked up by the call number that a reply carries. The calls to each dependency form a
 // linked list in send order. They all have the same timeout, so the head of the list is always the next to time out.
 
-export interface Try {
+export interface CallAttempt {
   /**
    * The call number. It encodes the slot and how often the slot has been reused, so a late reply cannot match a newer
    * call.
@@ -24,8 +24,8 @@ export interface Try {
   after: number
 }
 
-export interface Tries {
-  list: (Try | null)[]
+export interface CallAttempts {
+  list: (CallAttempt | null)[]
   /** The next call number for each free slot. */
   free: number[]
   /** The node's boot time. Call numbers start over after a crash. */
@@ -33,7 +33,7 @@ export interface Tries {
 }
 
 /** The head and tail slots of a linked list, both -1 if it is empty. */
-export interface Ends {
+export interface ListEnds {
   first: number
   last: number
 }
@@ -41,19 +41,19 @@ export interface Ends {
 /** The maximum number of open calls, which is the number of ports on one IP address. */
 export const MAX_OPEN = 65_536
 
-export function noTries(bootUs: number): Tries {
+export function emptyAttempts(bootUs: number): CallAttempts {
   return { list: [], free: [], bootUs }
 }
 
-export function isFull({ list, free }: Tries): boolean {
+export function isFull({ list, free }: CallAttempts): boolean {
   return free.length === 0 && list.length >= MAX_OPEN
 }
 
 /** Appends an attempt to its list and returns its call number. */
-export function open(
-  tries: Tries,
-  ends: Ends,
-  call: Omit<Try, 'c' | 'isParked' | 'twin' | 'before' | 'after'>,
+export function openAttempt(
+  tries: CallAttempts,
+  ends: ListEnds,
+  call: Omit<CallAttempt, 'c' | 'isParked' | 'twin' | 'before' | 'after'>,
 ): number {
   const { list, free } = tries
   const c = free.pop() ?? list.length
@@ -79,12 +79,12 @@ export function open(
 }
 
 /** The open attempt with this call number, or null if it has ended. */
-export function find({ list }: Tries, c: number): Try | null {
+export function findAttempt({ list }: CallAttempts, c: number): CallAttempt | null {
   const one = list[c % MAX_OPEN] ?? null
   return one?.c === c ? one : null
 }
 
-export function close({ list, free }: Tries, ends: Ends, { c, before, after }: Try): void {
+export function closeAttempt({ list, free }: CallAttempts, ends: ListEnds, { c, before, after }: CallAttempt): void {
   if (before < 0) ends.first = after
   else list[before]!.after = after
   if (after < 0) ends.last = before

@@ -9,7 +9,7 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
-import { foundIn } from '../../parts/about.ts'
+import { foundVersionOf } from '../../parts/about.ts'
 import {
   drop,
   type Entries,
@@ -17,22 +17,22 @@ import {
   entryOf,
   floorOf,
   isValid,
-  keep,
-  type Missing,
+  putEntry,
+  type MissReason,
   noEntries,
   raiseFloor,
-  used,
+  touchEntry,
 } from '../../parts/entries.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { addJob, newJob, removeJob } from '../../parts/jobs.ts'
 import type { Answer, Fill, Invalidate } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
-import { goOn } from '../call/call.ts'
+import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/known.ts'
-import { find } from '../call/tries.ts'
-import { answer, type ServiceMemory, serving } from './service.ts'
-import { nameOf } from './store.ts'
+import { findAttempt } from '../call/tries.ts'
+import { finishRequest, type ServiceMemory, defineService } from './service.ts'
+import { keyField } from './store.ts'
 
 /** A fetch in progress for one key: the request that started it, and the requests coalesced with it. */
 interface Fetch {
@@ -55,13 +55,13 @@ export interface CacheMemory extends ServiceMemory {
   /** The last value served from the cache, or null if that value had not been flushed. */
   told: { readonly key: number; readonly version: number } | null
   /** The last read that missed. */
-  missed: { readonly n: number; readonly key: number; readonly why: Missing } | null
+  missed: { readonly n: number; readonly key: number; readonly why: MissReason } | null
   receipts: Receipts
 }
 
 const MAX_MISSES_AHEAD = 10
 
-const box = serving<CacheMemory>('cache', { begin: lookUp, done: over }, (_disk, ctx) => ({
+const box = defineService<CacheMemory>('cache', { begin: lookUp, done: onCallsDone }, (_disk, ctx) => ({
   entries: noEntries(),
   fills: {},
   unsaved: [],
@@ -77,14 +77,14 @@ export const cache: Process<Versions, CacheMemory> = {
   ...box,
 
   onMessage(state, from, message, ctx) {
-    if (message.type === 'Invalidate') return forget(state.memory, message, ctx)
+    if (message.type === 'Invalidate') return invalidate(state.memory, message, ctx)
     if (message.type === 'Fill') return onFill(state.memory, message, ctx)
-    if (message.type === 'Answer') learn(state.memory, message, ctx)
+    if (message.type === 'Answer') onOriginReply(state.memory, message, ctx)
     box.onMessage(state, from, message, ctx)
   },
 
   onTimer(state, timer, ctx) {
-    if (timer === 'save') save(state.memory, ctx)
+    if (timer === 'save') flushDirtyKeys(state.memory, ctx)
     else box.onTimer(state, timer, ctx)
   },
 }
@@ -94,43 +94,43 @@ export const cache: Process<Versions, CacheMemory> = {
 function lookUp(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const { key, writes = false } = memory.jobs.list[at]!.about ?? {}
   const plan = cachePlan(ctx)
-  if (key === undefined || (writes && plan.policy !== 'back')) return goOn(memory, at, ctx, over)
-  if (writes) return writeHere(memory, at, key, plan, ctx)
+  if (key === undefined || (writes && plan.policy !== 'back')) return advanceJob(memory, at, ctx, onCallsDone)
+  if (writes) return bufferWrite(memory, at, key, plan, ctx)
   if (plan.hitRate !== undefined) memory.missesDue = (memory.missesDue ?? 0) + 1 - plan.hitRate
   const entry = entryOf(memory.entries, key)
   if (entry === null)
     return miss(memory, at, key, floorOf(memory.entries, key) > 0 ? 'written' : 'absent', ctx)
   if (!isValid(entry, plan.ttlUs, ctx.now())) return miss(memory, at, key, 'stale', ctx)
   if ((memory.missesDue ?? 0) >= 1 && !entry.isUnsaved) return miss(memory, at, key, 'longTail', ctx)
-  if (refreshesEarly(entry, plan, ctx) && memory.fills[nameOf(key)] === undefined)
+  if (refreshesEarly(entry, plan, ctx) && memory.fills[keyField(key)] === undefined)
     return refresh(memory, at, key, ctx)
   hit(memory, at, key, entry, ctx)
 }
 
 function hit(memory: CacheMemory, at: number, key: number, entry: Entry, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
-  used(memory.entries, key)
+  touchEntry(memory.entries, key)
   memory.hits++
   memory.told = entry.isUnsaved ? null : { key, version: entry.version }
   job.found = entry
   if (!entry.isUnsaved)
     addReceipt(memory.receipts, { kind: 'hit', n: job.n, size: job.size, key, version: entry.version }, ctx)
   ctx.note('hit', job.n, key, entry.version)
-  answer(memory, at, ctx)
+  finishRequest(memory, at, ctx)
 }
 
-function miss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
+function miss(memory: CacheMemory, at: number, key: number, why: MissReason, ctx: LoadCtx): void {
   const { n } = memory.jobs.list[at]!
   countMiss(memory)
   memory.missed = { n, key, why }
   if (cachePlan(ctx).origins !== undefined) return reportMiss(memory, at, key, why, ctx)
-  const fill = memory.fills[nameOf(key)]
+  const fill = memory.fills[keyField(key)]
   if (fill !== undefined) {
     fill.waiting.push(at)
     return ctx.note('joins', n, key)
   }
   ctx.note('miss', n, key, why)
-  ask(memory, at, key, ctx)
+  fetchFromOrigin(memory, at, key, ctx)
 }
 
 /**
@@ -142,7 +142,7 @@ function countMiss(memory: CacheMemory): void {
   if (memory.missesDue !== undefined) memory.missesDue = Math.max(-MAX_MISSES_AHEAD, memory.missesDue - 1)
 }
 
-function reportMiss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
+function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReason, ctx: LoadCtx): void {
   const { n, c, from, callEpoch } = memory.jobs.list[at]!
   removeJob(memory.jobs, at)
   memory.served++
@@ -161,9 +161,9 @@ function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ct
   )
 }
 
-function ask(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
-  if (cachePlan(ctx).oneFill) memory.fills[nameOf(key)] = { leader: at, waiting: [] }
-  goOn(memory, at, ctx, over)
+function fetchFromOrigin(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
+  if (cachePlan(ctx).oneFill) memory.fills[keyField(key)] = { leader: at, waiting: [] }
+  advanceJob(memory, at, ctx, onCallsDone)
 }
 
 /**
@@ -182,35 +182,35 @@ function refreshesEarly(
 function refresh(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
   countMiss(memory)
   ctx.note('refreshes', memory.jobs.list[at]!.n, key)
-  ask(memory, at, key, ctx)
+  fetchFromOrigin(memory, at, key, ctx)
 }
 
 /** Completes a request that was forwarded to the origin, and all requests coalesced with it. */
-function over(memory: CacheMemory, at: number, ctx: LoadCtx): void {
+function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { key, writes = false } = job.about ?? {}
   if (key !== undefined && job.why === '' && job.found === null && cachePlan(ctx).isUnversioned)
-    keepResponse(memory, at, key, ctx)
+    cacheResponse(memory, at, key, ctx)
   const { why, found } = job
-  answer(memory, at, ctx)
+  finishRequest(memory, at, ctx)
   if (key === undefined) return
   if (writes) return afterWrite(memory, key, why !== '', job.from === null, ctx)
-  const fill = memory.fills[nameOf(key)]
+  const fill = memory.fills[keyField(key)]
   if (fill?.leader !== at) return
-  delete memory.fills[nameOf(key)]
+  delete memory.fills[keyField(key)]
   // A read that arrived after a write must not get the value from before that write.
   const isOld = found !== null && found.version < floorOf(memory.entries, key) && checksVersions(ctx)
   for (const one of fill.waiting) {
     if (why === '' && isOld) lookUp(memory, one, ctx)
     else {
       Object.assign(memory.jobs.list[one]!, { why, found })
-      answer(memory, one, ctx)
+      finishRequest(memory, one, ctx)
     }
   }
 }
 
 /** Without versions, a read caches whatever the origin answered, and a write drops it. */
-function keepResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
+function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
   const { about, atUs } = memory.jobs.list[at]!
   if (about!.writes) return drop(memory.entries, key)
   const entry = { version: 0, asOfUs: atUs, tookUs: ctx.now() - atUs, isUnsaved: false }
@@ -220,8 +220,8 @@ function keepResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx
 
 // Updating the cache from origin replies, whether or not a request is still waiting for them.
 
-function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
-  const found = foundIn(m)
+function onOriginReply(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
+  const found = foundVersionOf(m)
   const { key, writes = false, askedUs = 0 } = m
   if (found === null || key === undefined || askedUs < memory.sinceUs) return
   const entry = {
@@ -230,8 +230,8 @@ function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
     tookUs: ctx.now() - askedUs,
     isUnsaved: false,
   }
-  if (writes) return hearOfWrite(memory, key, entry, ctx)
-  if (find(memory.tries, m.c) === null) {
+  if (writes) return onWriteAcknowledged(memory, key, entry, ctx)
+  if (findAttempt(memory.tries, m.c) === null) {
     if (ctx.broken.coldStart === true) return
     ctx.note('fillsLate', m.n, key)
   }
@@ -253,23 +253,23 @@ function fill(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): voi
 }
 
 function put(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
-  const gone = keep(memory.entries, key, entry, cachePlan(ctx).size)
-  if (gone !== null && memory.unsaved.includes(gone)) save(memory, ctx)
+  const gone = putEntry(memory.entries, key, entry, cachePlan(ctx).size)
+  if (gone !== null && memory.unsaved.includes(gone)) flushDirtyKeys(memory, ctx)
 }
 
 // Writing.
 
-function hearOfWrite(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
+function onWriteAcknowledged(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
   const { policy, tellsOthers } = cachePlan(ctx)
   const { version } = entry
   if (tellsOthers) for (const other of ctx.peers) ctx.send(other, { type: 'Invalidate', key, version })
-  if (policy === 'aside') return forget(memory, { key, version }, ctx)
+  if (policy === 'aside') return invalidate(memory, { key, version }, ctx)
   const isNewest = version >= floorOf(memory.entries, key)
   raiseFloor(memory.entries, key, version)
   if (isNewest && !memory.unsaved.includes(key)) put(memory, key, entry, ctx)
 }
 
-function forget(
+function invalidate(
   memory: CacheMemory,
   { key, version }: Pick<Invalidate, 'key' | 'version'>,
   ctx: LoadCtx,
@@ -294,30 +294,30 @@ function afterWrite(
 ): void {
   if (isOwn && !hasFailed) addReceipt(memory.receipts, { kind: 'flushed', key }, ctx)
   if (!hasFailed) return
-  if (isOwn) remember(memory, key, ctx)
+  if (isOwn) markDirty(memory, key, ctx)
   else if (entryOf(memory.entries, key)?.isUnsaved !== true) drop(memory.entries, key)
 }
 
 /** Write-back: the write is acknowledged before any store has it, so a crash of the cache loses it. */
-function writeHere(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
+function bufferWrite(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
   const version = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   const entry = { version, asOfUs: ctx.now(), tookUs: 0, isUnsaved: true }
-  const gone = keep(memory.entries, key, entry, plan.size)
+  const gone = putEntry(memory.entries, key, entry, plan.size)
   memory.jobs.list[at]!.found = entry
   const { n, size, from, about } = memory.jobs.list[at]!
   addReceipt(memory.receipts, { kind: 'buffered', n, size, from: from!, job: about?.job ?? 0, key }, ctx)
-  remember(memory, key, ctx)
-  answer(memory, at, ctx)
-  if (gone !== null && memory.unsaved.includes(gone)) save(memory, ctx)
+  markDirty(memory, key, ctx)
+  finishRequest(memory, at, ctx)
+  if (gone !== null && memory.unsaved.includes(gone)) flushDirtyKeys(memory, ctx)
 }
 
-function remember({ unsaved }: CacheMemory, key: number, ctx: LoadCtx): void {
+function markDirty({ unsaved }: CacheMemory, key: number, ctx: LoadCtx): void {
   if (unsaved.length === 0) ctx.setTimer('save', cachePlan(ctx).saveUs)
   if (!unsaved.includes(key)) unsaved.push(key)
 }
 
 /** Flushes each dirty key once, however often it was written. */
-function save(memory: CacheMemory, ctx: LoadCtx): void {
+function flushDirtyKeys(memory: CacheMemory, ctx: LoadCtx): void {
   const keys = memory.unsaved
   memory.unsaved = []
   ctx.clearTimer('save')
@@ -325,6 +325,6 @@ function save(memory: CacheMemory, ctx: LoadCtx): void {
     memory.came++
     addReceipt(memory.receipts, { kind: 'flushing', key }, ctx)
     const job = newJob({ n: 0, size: key, about: { key, writes: true }, atUs: ctx.now() })
-    goOn(memory, addJob(memory.jobs, job), ctx, over)
+    advanceJob(memory, addJob(memory.jobs, job), ctx, onCallsDone)
   }
 }

@@ -8,20 +8,20 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import { callEpoch } from '../../parts/epochs.ts'
 import { addJob, newJob } from '../../parts/jobs.ts'
-import { answerProbe, setTerm, turnAway } from '../../parts/leadership.ts'
+import { answerProbe, setTerm, redirectCaller } from '../../parts/leadership.ts'
 import { type Lease, startLease } from '../../parts/lease.ts'
 import type { Answer, LoadMessage } from '../../parts/messages.ts'
 import type { Process } from '../../system.ts'
-import { goOn } from '../call/call.ts'
+import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/known.ts'
-import { answer, type ServiceMemory } from './service.ts'
+import { finishRequest, type ServiceMemory } from './service.ts'
 
 const LEASE_KEY = -1
 const RENEWALS_PER_LEASE = 5
 /** The holder stops early, because its clock may run slower than a standby's. */
 const VALID_SHARE = 0.8
 
-export function elected<Memory extends ServiceMemory>(
+export function withLeaderElection<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
   /** Applies a change of term. A queue consumer starts or stops taking jobs accordingly. */
@@ -65,7 +65,7 @@ export function elected<Memory extends ServiceMemory>(
 /** True if the message should be passed to the base process. A standby ignores jobs, and the queue redelivers them. */
 function admits(lease: Lease, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
   if (m.type === 'Probe') answerProbe(lease, from, ctx)
-  else if (m.type === 'Ask' && lease.term === 0) turnAway(lease, from, m, ctx)
+  else if (m.type === 'Ask' && lease.term === 0) redirectCaller(lease, from, m, ctx)
   else return m.type !== 'Job' || lease.term > 0
   return false
 }
@@ -92,7 +92,7 @@ function renew(memory: ServiceMemory, ctx: LoadCtx): void {
     atUs: ctx.now(),
   })
   memory.came++
-  goOn(memory, addJob(memory.jobs, job), ctx, answer)
+  advanceJob(memory, addJob(memory.jobs, job), ctx, finishRequest)
   ctx.setTimer('renew', leaseUs / RENEWALS_PER_LEASE)
 }
 

@@ -3,7 +3,7 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { aboutOf, replyTo } from '../../parts/about.ts'
+import { metadataOf, replyTo } from '../../parts/about.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Ask } from '../../parts/messages.ts'
@@ -11,10 +11,10 @@ import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Ctx, Process } from '../../system.ts'
 import { type Call, callsOf, type LoadCtx } from '../call/known.ts'
 import { type Stored, tagJob } from '../queue/disk.ts'
-import { assign, beat, freshGroup, type Group, isComplete, join, leave, silent } from '../queue/group.ts'
+import { assign, recordHeartbeat, freshGroup, type Group, isComplete, join, leave, listExpiredMembers } from '../queue/group.ts'
 import { idOf, queuesOf } from '../queue/ids.ts'
 import type { Join, Leave, Offsets } from '../queue/logMessages.ts'
-import { type Given, givenOf } from '../queue/messages.ts'
+import { type JobDelivery, jobDeliveryOf } from '../queue/messages.ts'
 
 /** The durable state of a consumer group. */
 export interface Committed {
@@ -30,7 +30,7 @@ export interface LogDisk {
 }
 
 /** A consumer's pending fetch of a partition's records, starting at `offset`. */
-interface Want {
+interface PendingFetch {
   readonly id: NodeId
   readonly part: number
   readonly offset: number
@@ -40,7 +40,7 @@ export interface LogMemory {
   /** For each partition, the indexes of its records in `LogDisk.jobs`. */
   parts: number[][]
   groups: Group[]
-  wants: Want[]
+  wants: PendingFetch[]
   /** The number of records that are synced to disk and so survive a crash. */
   safe: number
   calls: Call[]
@@ -65,7 +65,7 @@ export const log: Process<LogDisk, LogMemory> = {
     const { partitions, calls } = queuePlan(ctx)
     const parts: number[][] = Array.from({ length: partitions }, () => [])
     disk.jobs.forEach((job, at) => {
-      parts[partOf(job, partitions)]!.push(at)
+      parts[partitionOf(job, partitions)]!.push(at)
     })
     const groups = Object.keys(calls).map((box) => freshGroup(box, disk.groups[box]?.generation ?? 0))
     return {
@@ -87,12 +87,12 @@ export const log: Process<LogDisk, LogMemory> = {
     else if (m.type === 'Join') onJoin(state, group, from, m, ctx)
     else if (m.type === 'Leave') onLeave(state, group, from, m, ctx)
     else if (m.type === 'Commit') commit(state, group, from, m.generation, m.done, ctx)
-    else if (m.type === 'Heartbeat') onBeat(group, from, m.generation, ctx)
-    else if (m.type === 'Fetch') want(state.memory, from, m.from)
-    goOn(state, ctx)
+    else if (m.type === 'Heartbeat') onHeartbeat(group, from, m.generation, ctx)
+    else if (m.type === 'Fetch') recordFetch(state.memory, from, m.from)
+    advanceGroups(state, ctx)
   },
 
-  onTimer: (state, _timer, ctx) => goOn(state, ctx),
+  onTimer: (state, _timer, ctx) => advanceGroups(state, ctx),
 
   onSynced({ disk, memory }, ctx) {
     if (ctx.isSynced) memory.safe = disk.jobs.length
@@ -100,11 +100,11 @@ export const log: Process<LogDisk, LogMemory> = {
 }
 
 /** Records of the same key belong to the same partition, and so stay in order. */
-export function partOf({ size, about }: Pick<Stored, 'size' | 'about'>, partitions: number): number {
+export function partitionOf({ size, about }: Pick<Stored, 'size' | 'about'>, partitions: number): number {
   return mix(about?.key ?? size) % partitions
 }
 
-export function doneBy({ groups }: LogDisk, box: string, part: number): number {
+export function committedOffsetOf({ groups }: LogDisk, box: string, part: number): number {
   return groups[box]?.next[part] ?? 0
 }
 
@@ -117,9 +117,9 @@ function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: LogCtx): void
   const { n, size } = ask
   const [at, count] = [disk.jobs.length, ask.jobs ?? 1]
   addReceipt(memory.receipts, { kind: 'enqueued', n, size, from, job: ask.job ?? 0, at, count }, ctx)
-  const record: Stored = stamp({ n, size, atUs: ctx.now(), about: aboutOf(ask) }, 0, memory.bootUs)
+  const record: Stored = stamp({ n, size, atUs: ctx.now(), about: metadataOf(ask) }, 0, memory.bootUs)
   for (let i = 0; i < count; i++) {
-    memory.parts[partOf(record, memory.parts.length)]!.push(disk.jobs.length)
+    memory.parts[partitionOf(record, memory.parts.length)]!.push(disk.jobs.length)
     ctx.append('jobs', tagJob(record, i, queuePlan(ctx)))
   }
   ctx.sync()
@@ -153,7 +153,7 @@ function commit(
   const { box } = group
   const member = group.members.find(({ id }) => id === from)
   if (member === undefined || generation !== group.generation || done.length === 0) return
-  const next = queuePartsOf(ctx).map((part) => doneBy(disk, box, part))
+  const next = queuePartsOf(ctx).map((part) => committedOffsetOf(disk, box, part))
   for (const [part, offset] of done) next[part] = Math.max(next[part]!, offset)
   write(disk, box, { generation, next }, ctx)
 }
@@ -167,13 +167,13 @@ function write({ groups }: LogDisk, box: string, committed: Committed, ctx: LogC
   ctx.sync()
 }
 
-function onBeat(group: Group, from: NodeId, generation: number, ctx: LogCtx): void {
-  if (!beat(group, from, generation, ctx.now())) return
+function onHeartbeat(group: Group, from: NodeId, generation: number, ctx: LogCtx): void {
+  if (!recordHeartbeat(group, from, generation, ctx.now())) return
   const isMember = group.members.some(({ id }) => id === from)
   ctx.send(from, { type: 'Rejoin', keeps: isMember && queuePlan(ctx).isCooperative })
 }
 
-function want(memory: LogMemory, id: NodeId, from: Offsets): void {
+function recordFetch(memory: LogMemory, id: NodeId, from: Offsets): void {
   const asked = new Set(from.map(([part]) => part))
   const others = memory.wants.filter((one) => one.id !== id || !asked.has(one.part))
   memory.wants = [...others, ...from.map(([part, offset]) => ({ id, part, offset }))]
@@ -183,16 +183,16 @@ function want(memory: LogMemory, id: NodeId, from: Offsets): void {
  * Runs after every event. Removes members whose session has expired, completes a rebalance once all members have
  * joined, and serves pending fetches.
  */
-function goOn(state: State, ctx: LogCtx): void {
+function advanceGroups(state: State, ctx: LogCtx): void {
   const plan = queuePlan(ctx)
   const nowUs = ctx.now()
   let dueUs = Number.MAX_SAFE_INTEGER
   for (const group of state.memory.groups) {
-    for (const id of silent(group, nowUs, plan.sessionUs)) {
+    for (const id of listExpiredMembers(group, nowUs, plan.sessionUs)) {
       ctx.note('sessionOver', id, group.box, plan.sessionUs)
       leave(group, id, nowUs, REBALANCE_US)
     }
-    if (isComplete(group, nowUs)) giveParts(state, group, ctx)
+    if (isComplete(group, nowUs)) assignPartitions(state, group, ctx)
     dueUs = Math.min(dueUs, nextDueUs(group, plan))
   }
   if (dueUs < Number.MAX_SAFE_INTEGER) ctx.setTimer('group', Math.max(0, dueUs - nowUs))
@@ -204,10 +204,10 @@ function nextDueUs({ members, untilUs }: Group, { sessionUs }: QueuePlan): numbe
   return Math.min(...overUs, untilUs > 0 && members.length > 0 ? untilUs : Number.MAX_SAFE_INTEGER)
 }
 
-function giveParts({ disk, memory }: State, group: Group, ctx: LogCtx): void {
+function assignPartitions({ disk, memory }: State, group: Group, ctx: LogCtx): void {
   const { box } = group
   const shares = assign(group, memory.parts.length)
-  const next = queuePartsOf(ctx).map((part) => doneBy(disk, box, part))
+  const next = queuePartsOf(ctx).map((part) => committedOffsetOf(disk, box, part))
   write(disk, box, { generation: group.generation, next }, ctx)
   ctx.note('assigns', box, group.members.length, memory.parts.length)
   group.members.forEach(({ id }, i) => {
@@ -219,7 +219,7 @@ function giveParts({ disk, memory }: State, group: Group, ctx: LogCtx): void {
 // Records.
 
 function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): void {
-  const isThere = ({ part, offset }: Want) => memory.parts[part]!.length > offset
+  const isThere = ({ part, offset }: PendingFetch) => memory.parts[part]!.length > offset
   const served = memory.wants.filter(isThere)
   if (served.length === 0) return
   memory.wants = memory.wants.filter((one) => !isThere(one))
@@ -229,8 +229,8 @@ function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): voi
     const group = boxes.findIndex(({ to }) => to.includes(id))
     const places = memory.parts[part]!.slice(offset, offset + MAX_RECORDS)
     // A record gets a different job id for each consumer group.
-    const jobs: readonly Given[] = places.map((at) =>
-      givenOf(disk.jobs[at]!, idOf(queues, ctx.id, at * boxes.length + group), 1, group),
+    const jobs: readonly JobDelivery[] = places.map((at) =>
+      jobDeliveryOf(disk.jobs[at]!, idOf(queues, ctx.id, at * boxes.length + group), 1, group),
     )
     memory.calls[group]!.servers[boxes[group]!.to.indexOf(id)]!.asked += jobs.length
     ctx.send(id, { type: 'Records', part, offset, jobs })

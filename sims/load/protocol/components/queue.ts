@@ -4,7 +4,7 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { aboutOf, replyTo } from '../../parts/about.ts'
+import { metadataOf, replyTo } from '../../parts/about.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
@@ -22,11 +22,11 @@ import {
   take,
 } from '../queue/cells.ts'
 import { cellsFrom, emptyDisk, type QueueDisk, tagJob } from '../queue/disk.ts'
-import { idOf, queuePlaceOf, queuesOf } from '../queue/ids.ts'
-import { type Extend, givenOf, type JobDone, POLL_US, type Take } from '../queue/messages.ts'
+import { idOf, jobIndexOf, queuesOf } from '../queue/ids.ts'
+import { type Extend, jobDeliveryOf, type JobDone, POLL_US, type Take } from '../queue/messages.ts'
 
 /** A consumer of the queue. `room` is the number of additional jobs that it can accept. */
-export interface Taker {
+export interface QueueConsumer {
   readonly id: NodeId
   /** `call` and `server` locate this consumer's counters in `QueueMemory.calls`. */
   readonly call: number
@@ -39,7 +39,7 @@ export interface Taker {
 
 export interface QueueMemory {
   cells: Cells
-  takers: Taker[]
+  takers: QueueConsumer[]
   /** The index of the consumer that received the last job, for round robin. */
   turn: number
   /** The number of jobs that are synced to disk and so survive a crash. */
@@ -55,7 +55,7 @@ type QueueCtx = Ctx<QueueDisk>
 
 const MAX_IN_FLIGHT = 120_000
 /** A consumer that has not polled for this long is considered gone. */
-const ASKED_FOR_US = 1.5 * POLL_US
+const POLL_EXPIRY_US = 1.5 * POLL_US
 
 export const queue: Process<QueueDisk, QueueMemory> = {
   name: 'queue',
@@ -66,7 +66,7 @@ export const queue: Process<QueueDisk, QueueMemory> = {
     const calls = callsOf(ctx as unknown as LoadCtx)
     return {
       cells: cellsFrom(disk),
-      takers: takersOf(queuePlan(ctx)),
+      takers: consumersOf(queuePlan(ctx)),
       turn: 0,
       safe: disk.jobs.length,
       calls,
@@ -81,22 +81,22 @@ export const queue: Process<QueueDisk, QueueMemory> = {
     else if (m.type === 'Done' && isOnDisk(state.disk, m, ctx)) onDone(state, from, m.job, ctx)
     else if (m.type === 'Extend' && isOnDisk(state.disk, m, ctx)) onExtend(state.memory, m.job, ctx)
     else if (m.type === 'Check') ctx.send(from, { type: 'Alive', round: m.round })
-    give(state, ctx)
+    deliverJobs(state, ctx)
   },
 
   onTimer(state, _timer, ctx) {
-    showAgain(state, ctx)
-    give(state, ctx)
+    requeueExpiredJobs(state, ctx)
+    deliverJobs(state, ctx)
   },
 
-  onPlan: give,
+  onPlan: deliverJobs,
 
   onSynced({ disk, memory }, ctx) {
     if (ctx.isSynced) memory.safe = disk.jobs.length
   },
 }
 
-function takersOf({ calls }: QueuePlan): Taker[] {
+function consumersOf({ calls }: QueuePlan): QueueConsumer[] {
   return Object.values(calls).flatMap(({ to }, call) =>
     to.map((id, server) => ({ id, call, server, round: 0, room: 0, askedUs: 0 })),
   )
@@ -106,7 +106,7 @@ function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: QueueCtx): vo
   const { n, size } = ask
   const [at, count] = [disk.jobs.length, ask.jobs ?? 1]
   addReceipt(memory.receipts, { kind: 'enqueued', n, size, from, job: ask.job ?? 0, at, count }, ctx)
-  const about = aboutOf(ask)
+  const about = metadataOf(ask)
   const job = stamp({ n, size, atUs: ctx.now(), about }, 0, memory.bootUs)
   for (let i = 0; i < count; i++) {
     ctx.append('jobs', tagJob(job, i, queuePlan(ctx)))
@@ -126,13 +126,13 @@ function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ct
 
 /** False for a job that the disk has lost, even if a newer job has its id. */
 function isOnDisk({ jobs }: QueueDisk, m: JobDone | Extend, ctx: QueueCtx): boolean {
-  const stored = jobs[queuePlaceOf(queuesOf(ctx), m.job)]
+  const stored = jobs[jobIndexOf(queuesOf(ctx), m.job)]
   return stored !== undefined && jobEpoch(stored) === jobEpoch(m)
 }
 
 /** Deletes the job, even if it has since been redelivered to another consumer. */
 function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCtx): void {
-  const at = queuePlaceOf(queuesOf(ctx), job)
+  const at = jobIndexOf(queuesOf(ctx), job)
   const { n } = disk.jobs[at]!
   if (!remove(memory.cells, at)) return ctx.note('deletedBefore', n, from)
   ctx.append('done', at)
@@ -141,11 +141,11 @@ function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCt
 }
 
 function onExtend({ cells }: QueueMemory, job: number, ctx: QueueCtx): void {
-  extend(cells, queuePlaceOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
+  extend(cells, jobIndexOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
 }
 
 /** Makes jobs visible again after their visibility timeout has expired. */
-function showAgain({ disk, memory }: State, ctx: QueueCtx): void {
+function requeueExpiredJobs({ disk, memory }: State, ctx: QueueCtx): void {
   const { cells, takers, calls } = memory
   const nowUs = ctx.now()
   for (let cell = expireNext(cells, nowUs); cell !== null; cell = expireNext(cells, nowUs)) {
@@ -156,15 +156,15 @@ function showAgain({ disk, memory }: State, ctx: QueueCtx): void {
 }
 
 /** Delivers visible jobs as long as a consumer has room for them. */
-function give(state: State, ctx: QueueCtx): void {
+function deliverJobs(state: State, ctx: QueueCtx): void {
   const { cells, takers } = state.memory
   for (let cell = nextVisible(cells); cell !== null; cell = nextVisible(cells)) {
-    const by = cells.inFlight < MAX_IN_FLIGHT ? nextTaker(state.memory, ctx.now()) : -1
+    const by = cells.inFlight < MAX_IN_FLIGHT ? nextConsumer(state.memory, ctx.now()) : -1
     if (by < 0) break
-    if (isTakenTooOften(cell, queuePlan(ctx))) setAside(state, cell, ctx)
+    if (hasReachedMaxReceives(cell, queuePlan(ctx))) deadLetter(state, cell, ctx)
     else {
       takers[by]!.room--
-      giveTo(state, by, ctx)
+      deliverTo(state, by, ctx)
     }
   }
   const dueUs = nextDueUs(cells)
@@ -173,30 +173,30 @@ function give(state: State, ctx: QueueCtx): void {
 }
 
 /** The index of the next consumer in round-robin order, or -1 if none has room. */
-function nextTaker(memory: QueueMemory, nowUs: number): number {
+function nextConsumer(memory: QueueMemory, nowUs: number): number {
   const { takers, turn } = memory
   for (let i = 1; i <= takers.length; i++) {
     const at = (turn + i) % takers.length
     const { room, askedUs } = takers[at]!
-    if (room === 0 || nowUs - askedUs > ASKED_FOR_US) continue
+    if (room === 0 || nowUs - askedUs > POLL_EXPIRY_US) continue
     memory.turn = at
     return at
   }
   return -1
 }
 
-function isTakenTooOften({ receives }: Cell, { mostReceives }: QueuePlan): boolean {
+function hasReachedMaxReceives({ receives }: Cell, { mostReceives }: QueuePlan): boolean {
   return mostReceives > 0 && receives >= mostReceives
 }
 
-function setAside({ disk, memory }: State, { at, receives }: Cell, ctx: QueueCtx): void {
+function deadLetter({ disk, memory }: State, { at, receives }: Cell, ctx: QueueCtx): void {
   remove(memory.cells, at)
   ctx.append('dead', at)
   ctx.sync()
   ctx.note('setAside', disk.jobs[at]!.n, receives)
 }
 
-function giveTo({ disk, memory }: State, by: number, ctx: QueueCtx): void {
+function deliverTo({ disk, memory }: State, by: number, ctx: QueueCtx): void {
   const { visibleUs } = queuePlan(ctx)
   const { at, receives } = take(memory.cells, ctx.now() + visibleUs, by)
   const { id, call, server } = memory.takers[by]!
@@ -208,5 +208,5 @@ function giveTo({ disk, memory }: State, by: number, ctx: QueueCtx): void {
     known.again++
     ctx.note('givenAgain', job.n, id, receives)
   }
-  ctx.send(id, givenOf(job, idOf(queuesOf(ctx), ctx.id, at), receives))
+  ctx.send(id, jobDeliveryOf(job, idOf(queuesOf(ctx), ctx.id, at), receives))
 }

@@ -6,7 +6,7 @@ import { type ScalerPlan, scalerPlan } from '../../../../src/design/plan.ts'
 import type { NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { Measurement } from '../scaler/messages.ts'
-import { type Measured, nextCount, type Wish, wishFor } from '../scaler/wish.ts'
+import { type Measured, nextCount, type Recommendation, recommendCount } from '../scaler/wish.ts'
 
 export interface ScalerDisk {
   /** The number of servers that should be running, or 0 before the first scaling decision. */
@@ -25,7 +25,7 @@ interface Sample {
 export interface ScalerMemory {
   servers: number
   /** The recommendations within the stabilization window, oldest first. */
-  wishes: Wish[]
+  wishes: Recommendation[]
   round: number
   /** The latest sample of each server. */
   samples: (Sample | null)[]
@@ -39,7 +39,7 @@ type State = NodeState<ScalerDisk, ScalerMemory>
 type ScalerCtx = Ctx<ScalerDisk>
 
 /** After this long, the autoscaler decides without the servers that have not replied. */
-const PATIENCE_US = 1_000_000
+const MEASURE_TIMEOUT_US = 1_000_000
 
 export const scaler: Process<ScalerDisk, ScalerMemory> = {
   name: 'scaler',
@@ -53,7 +53,7 @@ export const scaler: Process<ScalerDisk, ScalerMemory> = {
     return {
       servers,
       // Treat the current count as a recommendation, so that a restart does not cause an immediate scale-down.
-      wishes: [wish(ctx.now(), servers)],
+      wishes: [newRecommendation(ctx.now(), servers)],
       round: 0,
       samples: to.map(() => null),
       heard: to.map(() => false),
@@ -68,35 +68,35 @@ export const scaler: Process<ScalerDisk, ScalerMemory> = {
     const at = scalerPlan(ctx).to.indexOf(from)
     if (m.round !== memory.round || !memory.isDeciding || at < 0) return
     memory.heard[at] = true
-    memory.samples[at] = sampled(memory.samples[at] ?? null, m)
+    memory.samples[at] = nextSample(memory.samples[at] ?? null, m)
     if (memory.heard.slice(0, memory.servers).every(Boolean)) decide(state, ctx)
   },
 
   onTimer(state, timer, ctx) {
-    if (timer === 'look') look(state.memory, ctx)
+    if (timer === 'look') startMeasuring(state.memory, ctx)
     else if (state.memory.isDeciding) decide(state, ctx)
   },
 }
 
-function wish(atUs: number, servers: number): Wish {
+function newRecommendation(atUs: number, servers: number): Recommendation {
   return Object.freeze({ atUs, servers })
 }
 
-function look(memory: ScalerMemory, ctx: ScalerCtx): void {
+function startMeasuring(memory: ScalerMemory, ctx: ScalerCtx): void {
   const { to, lookUs } = scalerPlan(ctx)
   memory.round++
   memory.isDeciding = true
   memory.heard = to.map(() => false)
   for (const id of to.slice(0, memory.servers)) ctx.send(id, { type: 'Measure', round: memory.round })
   ctx.setTimer('look', lookUs)
-  ctx.setTimer('decide', Math.min(PATIENCE_US, lookUs / 2))
+  ctx.setTimer('decide', Math.min(MEASURE_TIMEOUT_US, lookUs / 2))
 }
 
 /**
  * Builds a sample, or returns null if the server is off. `busy` is null after a start or restart, because there is no
  * earlier sample to compare with.
  */
-function sampled(before: Sample | null, { isOn, busyUs, atUs, workers }: Measurement): Sample | null {
+function nextSample(before: Sample | null, { isOn, busyUs, atUs, workers }: Measurement): Sample | null {
   if (!isOn) return null
   const isFirst = before === null || busyUs < before.busyUs || atUs <= before.atUs
   const busy = isFirst ? null : (busyUs - before.busyUs) / (atUs - before.atUs) / workers
@@ -109,20 +109,20 @@ function decide({ memory }: State, ctx: ScalerCtx): void {
   memory.isDeciding = false
   ctx.clearTimer('decide')
   const before = memory.servers
-  const wished = wishFor(before, measuredIn(memory), plan.target)
+  const wished = recommendCount(before, measuredIn(memory), plan.target)
   const lately = memory.wishes.filter(({ atUs }) => atUs > nowUs - plan.windowUs)
   const servers = nextCount(before, wished, ctx.broken.noWindow === true ? [] : lately, {
     min: plan.min,
     max: plan.to.length,
   })
-  memory.wishes = [...lately, wish(nowUs, wished)]
+  memory.wishes = [...lately, newRecommendation(nowUs, wished)]
   memory.servers = servers
   if (servers !== before) {
     ctx.note(servers > before ? 'scalesUp' : 'scalesDown', before, servers, wished)
     ctx.write('servers', servers)
     ctx.sync()
   }
-  tellAll(servers, plan, ctx)
+  broadcastStartStop(servers, plan, ctx)
 }
 
 function measuredIn({ servers, samples, heard }: ScalerMemory): Measured {
@@ -133,7 +133,7 @@ function measuredIn({ servers, samples, heard }: ScalerMemory): Measured {
 }
 
 /** Sends Start or Stop to every server after every decision, because earlier messages may have been lost. */
-function tellAll(servers: number, { to }: ScalerPlan, ctx: ScalerCtx): void {
+function broadcastStartStop(servers: number, { to }: ScalerPlan, ctx: ScalerCtx): void {
   to.forEach((id, i) => {
     ctx.send(id, { type: i < servers ? 'Start' : 'Stop' })
   })

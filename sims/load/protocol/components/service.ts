@@ -2,24 +2,24 @@
 // calls its dependencies. The reply is sent when those calls have completed. A load balancer is such a component with
 // no work of its own.
 
-import { merged } from '../../../../src/design/mergeRecords.ts'
+import { mergeWithSharedShape } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { answerTo, replyTo } from '../../parts/about.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
-import { addJob, inside, jobOf, noJobs, removeJob } from '../../parts/jobs.ts'
+import { addJob, activeJobCount, jobOf, noJobs, removeJob } from '../../parts/jobs.ts'
 import { type Lease, startLease, withToken } from '../../parts/lease.ts'
 import type { Decision } from '../../parts/limiter.ts'
-import { isCountedElsewhere, type Limits, letIn, noLimits, whoseLimit } from '../../parts/limits.ts'
-import type { Ask, Check, Why } from '../../parts/messages.ts'
-import { employ, hire, rehire, release, timerOf, type Workers, workerOf, workUs } from '../../parts/work.ts'
+import { isCountedElsewhere, type Limits, applyRateLimit, noLimits, limitKeyOf } from '../../parts/limits.ts'
+import type { Ask, Check, FailureReason } from '../../parts/messages.ts'
+import { assignWorker, createWorkers, resizeWorkers, release, timerOf, type Workers, workerOf, workUs } from '../../parts/work.ts'
 import type { Process } from '../../system.ts'
-import { type Done, goOn, onCallMessage, onCallTimer } from '../call/call.ts'
+import { type OnCallsDone, advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
 import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
-import type { Asker } from '../call/transmit.ts'
-import { noTries } from '../call/tries.ts'
+import type { CallerMemory } from '../call/transmit.ts'
+import { emptyAttempts } from '../call/tries.ts'
 
 /** A request or health check that is waiting to be served. */
 export interface Waiting<M = Ask | Check> {
@@ -28,7 +28,7 @@ export interface Waiting<M = Ask | Check> {
   readonly atUs: number
 }
 
-export interface ServiceMemory extends Asker {
+export interface ServiceMemory extends CallerMemory {
   /** Absent for a server that is always on. */
   power?: 'off' | 'starting' | 'on' | 'stopping'
   /** Absent unless the component elects a leader. */
@@ -49,31 +49,31 @@ export interface ServiceMemory extends Asker {
 }
 
 /** The number of requests in the server: delayed, queued, being processed or waiting for calls. */
-export function insideOf({ delayed, queue, checks, jobs }: ServiceMemory): number {
-  return delayed.length + lengthOf(queue) - checks + inside(jobs)
+export function activeRequestCount({ delayed, queue, checks, jobs }: ServiceMemory): number {
+  return delayed.length + lengthOf(queue) - checks + activeJobCount(jobs)
 }
 
 /** Hooks through which a kind of component customizes request handling. */
-export interface Kind<Memory> {
+export interface ServiceHooks<Memory> {
   /** Called when the server's own work on the request is finished. */
-  readonly begin: Done<Memory>
+  readonly begin: OnCallsDone<Memory>
   /** Called when the request's downstream calls have completed. */
-  readonly done: Done<Memory>
+  readonly done: OnCallsDone<Memory>
   /** Called when the request was rejected, or failed before any work began. */
   readonly rejected?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => void
 }
 
-const SERVICE: Kind<ServiceMemory> = {
-  begin: (memory, at, ctx) => goOn(memory, at, ctx, answer),
-  done: answer,
+const SERVICE: ServiceHooks<ServiceMemory> = {
+  begin: (memory, at, ctx) => advanceJob(memory, at, ctx, finishRequest),
+  done: finishRequest,
 }
 
 /**
  * Defines the process of a component that serves requests. `besides` creates the additional memory fields of its kind.
  */
-export function serving<Memory extends ServiceMemory>(
+export function defineService<Memory extends ServiceMemory>(
   name: string,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   besides: (disk: Versions, ctx: LoadCtx) => Omit<Memory, keyof ServiceMemory>,
 ): Process<Versions, Memory> {
   return {
@@ -89,10 +89,10 @@ export function serving<Memory extends ServiceMemory>(
         limits: noLimits(),
         delayed: [],
         queue: emptyFifo(),
-        workers: hire(boxPlan(ctx).workers),
+        workers: createWorkers(boxPlan(ctx).workers),
         checks: 0,
         jobs: noJobs(),
-        tries: noTries(ctx.now()),
+        tries: emptyAttempts(ctx.now()),
         calls: callsOf(ctx),
         agenda: [],
         came: 0,
@@ -101,7 +101,7 @@ export function serving<Memory extends ServiceMemory>(
         failed: 0,
         expired: 0,
       }
-      return merged(memory, besides(disk, ctx)) as Memory
+      return mergeWithSharedShape(memory, besides(disk, ctx)) as Memory
     },
 
     onMessage({ memory }, from, message, ctx) {
@@ -118,15 +118,15 @@ export function serving<Memory extends ServiceMemory>(
     },
 
     onPlan({ memory }, ctx) {
-      rehire(memory.workers, boxPlan(ctx).workers)
+      resizeWorkers(memory.workers, boxPlan(ctx).workers)
       adaptCalls(memory.calls, ctx)
       serveWaiting(memory, kind, ctx)
     },
   }
 }
 
-export const service = serving('service', SERVICE, () => ({}))
-export const balancer = serving('balancer', SERVICE, () => ({}))
+export const service = defineService('service', SERVICE, () => ({}))
+export const balancer = defineService('balancer', SERVICE, () => ({}))
 
 // Admission.
 
@@ -134,7 +134,7 @@ function onAsk<Memory extends ServiceMemory>(
   memory: Memory,
   from: NodeId,
   m: Ask,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   const waiting = { ask: m, from, atUs: ctx.now() }
@@ -154,11 +154,11 @@ function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: Loa
   if (plan.limit === 0) return 0
   const isShared = isCountedElsewhere(plan)
   if (isShared && ctx.broken.countsLocally !== true) return 0
-  const whose = whoseLimit(isShared ? plan.box : ctx.id, plan, ask, from)
-  return letIn(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
+  const whose = limitKeyOf(isShared ? plan.box : ctx.id, plan, ask, from)
+  return applyRateLimit(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
 }
 
-function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: Kind<Memory>, ctx: LoadCtx): void {
+function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: ServiceHooks<Memory>, ctx: LoadCtx): void {
   const { delayed } = memory
   for (let next = nextDue(delayed, ctx.now()); next !== null; next = nextDue(delayed, ctx.now()))
     enter(memory, next.waiting, kind, ctx)
@@ -169,7 +169,7 @@ function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: Kind<M
 function enter<Memory extends ServiceMemory>(
   memory: Memory,
   waiting: Waiting<Ask>,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   const { places } = boxPlan(ctx)
@@ -182,8 +182,8 @@ function enter<Memory extends ServiceMemory>(
 function refuse<Memory extends ServiceMemory>(
   memory: Memory,
   waiting: Waiting<Ask>,
-  why: Why,
-  kind: Kind<Memory>,
+  why: FailureReason,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   memory.refused++
@@ -195,7 +195,7 @@ function refuse<Memory extends ServiceMemory>(
 function enqueue<Memory extends ServiceMemory>(
   memory: Memory,
   waiting: Waiting,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
@@ -206,11 +206,11 @@ function enqueue<Memory extends ServiceMemory>(
 /** True if a worker is free and the thread limit allows another request. */
 function hasRoom({ workers, jobs }: ServiceMemory, ctx: LoadCtx): boolean {
   const { workers: count, threads, hangs } = boxPlan(ctx)
-  return !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || inside(jobs) < threads)
+  return !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || activeJobCount(jobs) < threads)
 }
 
 /** Runs after every event and serves as many queued requests as capacity allows. */
-function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: Kind<Memory>, ctx: LoadCtx): void {
+function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: ServiceHooks<Memory>, ctx: LoadCtx): void {
   const { queue } = memory
   while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
     const waiting = boxPlan(ctx).order === 'newest' ? takeNewest(queue) : takeOldest(queue)
@@ -224,7 +224,7 @@ function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: Kind<M
 function serve<Memory extends ServiceMemory>(
   memory: Memory,
   { ask, from, atUs }: Waiting,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   if (ask.type === 'Check') return ctx.send(from, { type: 'Alive', round: ask.round })
@@ -239,28 +239,28 @@ function serve<Memory extends ServiceMemory>(
   const at = addJob(memory.jobs, job)
   if (plan.errors > 0 && ctx.random('error') < plan.errors) {
     job.why = 'error'
-    answer(memory, at, ctx)
+    finishRequest(memory, at, ctx)
     kind.rejected?.(memory, { ask, from, atUs }, ctx)
   } else if (plan.workers === 0) kind.begin(memory, at, ctx)
   else work(memory, at, plan, ctx)
 }
 
 function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): void {
-  const worker = employ(memory.workers, at, ctx.now())
+  const worker = assignWorker(memory.workers, at, ctx.now())
   ctx.setTimer(timerOf(worker), workUs(memory.jobs.list[at]!.size, plan.box, plan, ctx))
 }
 
 function onWorked<Memory extends ServiceMemory>(
   memory: Memory,
   worker: number,
-  kind: Kind<Memory>,
+  kind: ServiceHooks<Memory>,
   ctx: LoadCtx,
 ): void {
   kind.begin(memory, release(memory.workers, worker, boxPlan(ctx).workers, ctx.now()), ctx)
 }
 
 /** Completes a request, successful or failed: counts its outcome and replies to the caller. */
-export function answer(memory: ServiceMemory, at: number, ctx: LoadCtx): void {
+export function finishRequest(memory: ServiceMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { from, why } = job
   removeJob(memory.jobs, at)

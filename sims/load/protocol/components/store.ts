@@ -6,12 +6,12 @@ import { isWrite } from '../../parts/about.ts'
 import { jobEpoch, markField } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
-import { countedIn, letIn } from '../../parts/limits.ts'
-import { isMarked, marked } from '../../parts/marks.ts'
+import { sharedLimitRequestOf, applyRateLimit } from '../../parts/limits.ts'
+import { isMarked, withMark } from '../../parts/marks.ts'
 import { addReceipt, type DataReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
-import { goOn } from '../call/call.ts'
+import { advanceJob } from '../call/call.ts'
 import type { LoadCtx } from '../call/known.ts'
-import { answer, type ServiceMemory, serving } from './service.ts'
+import { finishRequest, type ServiceMemory, defineService } from './service.ts'
 
 export interface StoreMemory extends ServiceMemory {
   /** The contents of the disk, including writes that are not synced yet. */
@@ -26,9 +26,9 @@ export interface StoreMemory extends ServiceMemory {
   receipts: Receipts
 }
 
-export const store = serving<StoreMemory>(
+export const store = defineService<StoreMemory>(
   'store',
-  { begin: (memory, at, ctx) => goOn(memory, at, ctx, readOrWrite), done: readOrWrite },
+  { begin: (memory, at, ctx) => advanceJob(memory, at, ctx, readOrWrite), done: readOrWrite },
   (disk) => ({
     versions: { ...disk },
     writes: 0,
@@ -41,7 +41,7 @@ export const store = serving<StoreMemory>(
 )
 
 /** The record field for a key. The prefix keeps field names from being numeric. */
-export function nameOf(key: number): string {
+export function keyField(key: number): string {
   return `k${key}`
 }
 
@@ -50,9 +50,9 @@ export function nameOf(key: number): string {
  * is not a rate limit request.
  */
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
-  const counted = job.about === null ? null : countedIn(job.about)
+  const counted = job.about === null ? null : sharedLimitRequestOf(job.about)
   if (counted === null || job.why !== '') return false
-  if (letIn(limits, counted.whose, counted, ctx.broken.fixedWindow === true, ctx.now()) === 'refused')
+  if (applyRateLimit(limits, counted.whose, counted, ctx.broken.fixedWindow === true, ctx.now()) === 'refused')
     job.why = 'limit'
   return true
 }
@@ -64,12 +64,12 @@ function readOrWrite(memory: StoreMemory, at: number, ctx: LoadCtx): void {
   if (tags !== undefined && job.why === '') applyTags(memory, job, ctx)
   const isKnown = job.why === '' && isWrite(job.about) && isRepeated(memory, job, ctx)
   if (key !== undefined && job.why === '' && tags?.swap === undefined) {
-    const version = writes && !isKnown ? write(memory, key, ctx) : (memory.versions[nameOf(key)] ?? 0)
+    const version = writes && !isKnown ? write(memory, key, ctx) : (memory.versions[keyField(key)] ?? 0)
     job.found = { version, asOfUs: ctx.now() }
   }
   if (job.why === '' && (writes || ofJob !== undefined))
     addReceipt(memory.receipts, receiptFor(job, isKnown), ctx)
-  answer(memory, at, ctx)
+  finishRequest(memory, at, ctx)
 }
 
 function receiptFor({ n, size, from, about, found }: Job, isKnown: boolean): DataReceipt {
@@ -88,7 +88,7 @@ function receiptFor({ n, size, from, about, found }: Job, isKnown: boolean): Dat
 }
 
 function write(memory: StoreMemory, key: number, ctx: LoadCtx): number {
-  const name = nameOf(key)
+  const name = keyField(key)
   const version = (memory.versions[name] ?? 0) + 1
   memory.writes++
   memory.written = { key, version }
@@ -155,7 +155,7 @@ function recordJob(memory: StoreMemory, { n, about }: Job, job: number, ctx: Loa
     ctx.note('knownJob', n)
     return false
   }
-  save(memory.versions, name, marked(before, job), ctx)
+  save(memory.versions, name, withMark(before, job), ctx)
   if (dedupes) memory.effects++
   memory.effect = job
   memory.effectEpoch = jobEpoch(about)

@@ -14,7 +14,7 @@ import type { ServiceMemory } from './service.ts'
 const GRACE_US = 30_000_000
 
 /** Adds starting and stopping to a process. A server without an autoscaler is always on. */
-export function switched<Memory extends ServiceMemory>(
+export function withAutoscaling<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
   return {
@@ -27,12 +27,12 @@ export function switched<Memory extends ServiceMemory>(
     },
 
     onMessage(state, from, m, ctx) {
-      if (state.memory.power === undefined || !isSwitching(state.memory, from, m, ctx))
+      if (state.memory.power === undefined || !interceptMessage(state.memory, from, m, ctx))
         base.onMessage(state, from, m, ctx)
     },
 
     onTimer(state, timer, ctx) {
-      if (timer === 'power') goOver(state.memory, ctx)
+      if (timer === 'power') finishPowerTransition(state.memory, ctx)
       else base.onTimer(state, timer, ctx)
     },
   }
@@ -42,8 +42,8 @@ export function switched<Memory extends ServiceMemory>(
  * Handles autoscaler messages, and rejects or drops all others while the server is off or starting. Returns false if
  * the base process should handle the message.
  */
-function isSwitching(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
-  if (m.type === 'Measure') tellLoad(memory, from, m.round, ctx)
+function interceptMessage(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
+  if (m.type === 'Measure') reportLoad(memory, from, m.round, ctx)
   else if (m.type === 'Start') start(memory, ctx)
   else if (m.type === 'Stop') stop(memory, ctx)
   else if (memory.power === 'on' || memory.power === 'stopping') return false
@@ -51,7 +51,7 @@ function isSwitching(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: L
   return true
 }
 
-function tellLoad({ workers, power }: ServiceMemory, to: NodeId, round: number, ctx: LoadCtx): void {
+function reportLoad({ workers, power }: ServiceMemory, to: NodeId, round: number, ctx: LoadCtx): void {
   const atUs = ctx.now()
   const busyUs = busyUsAt(workers, atUs)
   const isOn = power === 'on'
@@ -83,7 +83,7 @@ function stop(memory: ServiceMemory, ctx: LoadCtx): void {
   announce(memory, ctx)
 }
 
-function goOver(memory: ServiceMemory, ctx: LoadCtx): void {
+function finishPowerTransition(memory: ServiceMemory, ctx: LoadCtx): void {
   if (memory.power === 'stopping') {
     memory.power = 'off'
     return

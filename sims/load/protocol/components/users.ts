@@ -4,19 +4,19 @@
 
 import { usersPlan } from '../../../../src/design/plan.ts'
 import { ln, type NodeState, S } from '../../../../src/kit/index.ts'
-import { drawAbout } from '../../parts/about.ts'
+import { drawRequestMetadata } from '../../parts/about.ts'
 import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
 import { addJob, type Job, newJob, noJobs, removeJob } from '../../parts/jobs.ts'
-import { classOf, noLatencies } from '../../parts/latency.ts'
+import { latencyBucketOf, noLatencies } from '../../parts/latency.ts'
 import { addReceipt, noReceipts, type Receipts, type UserReceipt } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
-import { goOn, onCallMessage, onCallTimer } from '../call/call.ts'
+import { advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
 import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
-import type { Asker } from '../call/transmit.ts'
-import { noTries } from '../call/tries.ts'
-import { BROKEN } from '../queue/messages.ts'
+import type { CallerMemory } from '../call/transmit.ts'
+import { emptyAttempts } from '../call/tries.ts'
+import { POISON_SIZE } from '../queue/messages.ts'
 
-export interface UsersMemory extends Asker {
+export interface UsersMemory extends CallerMemory {
   /** The sequence number of the latest request. */
   n: number
   /** The rate at which the next arrival was drawn. `nextUs` is the time of that arrival. */
@@ -55,7 +55,7 @@ export const users: Process<Versions, UsersMemory> = {
   boot(_disk, ctx) {
     const memory: UsersMemory = {
       jobs: noJobs(),
-      tries: noTries(ctx.now()),
+      tries: emptyAttempts(ctx.now()),
       calls: callsOf(ctx),
       agenda: [],
       n: 0,
@@ -76,27 +76,27 @@ export const users: Process<Versions, UsersMemory> = {
     return memory
   },
 
-  onMessage: ({ memory }, from, message, ctx) => onCallMessage(memory, from, message, ctx, tell),
+  onMessage: ({ memory }, from, message, ctx) => onCallMessage(memory, from, message, ctx, completeRequest),
 
   onTimer({ memory }, timer, ctx) {
     if (timer === 'next') onNext(memory, ctx)
-    else if (timer === 'think') onThought(memory, ctx)
-    else onCallTimer(memory, timer, ctx, tell)
+    else if (timer === 'think') onThinkTimer(memory, ctx)
+    else onCallTimer(memory, timer, ctx, completeRequest)
   },
 
   onOrder(state, order, ctx) {
     if (order.name === 'ask')
-      want(state.memory, ctx, { isBroken: order.isBroken === true, manyJobs: Number(order.jobs ?? 0) })
+      startRequest(state.memory, ctx, { isBroken: order.isBroken === true, manyJobs: Number(order.jobs ?? 0) })
   },
 
-  onPlan: adapt,
+  onPlan: onUsersPlanChange,
 }
 
 /**
  * Applies changed options. The pending arrival is rescaled, not redrawn, so that the random stream of arrivals does not
  * shift.
  */
-function adapt({ memory }: State, ctx: LoadCtx): void {
+function onUsersPlanChange({ memory }: State, ctx: LoadCtx): void {
   adaptCalls(memory.calls, ctx)
   const { rate } = usersPlan(ctx)
   if (rate === memory.rate) return
@@ -119,7 +119,7 @@ function waitForNext(memory: UsersMemory, ctx: LoadCtx): void {
 
 function onNext(memory: UsersMemory, ctx: LoadCtx): void {
   waitForNext(memory, ctx)
-  want(memory, ctx)
+  startRequest(memory, ctx)
 }
 
 interface RequestOptions {
@@ -128,14 +128,14 @@ interface RequestOptions {
   readonly isClosedLoop?: boolean
 }
 
-function want(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions = {}): void {
+function startRequest(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions = {}): void {
   const { isBroken = false, manyJobs = 0, isClosedLoop = false } = options
   const drawn = Math.floor(ctx.random('size') * TWO_32)
-  const size = isBroken ? BROKEN : drawn
+  const size = isBroken ? POISON_SIZE : drawn
   const atUs = ctx.now()
   memory.wanted++
   const plan = usersPlan(ctx)
-  const drawnAbout = drawAbout(plan, ctx)
+  const drawnAbout = drawRequestMetadata(plan, ctx)
   const jobs = manyJobs > 0 ? manyJobs : plan.jobs
   const about = jobs === 1 ? drawnAbout : Object.freeze({ ...drawnAbout, jobs })
   const job = newJob({ n: ++memory.n, size, about, atUs })
@@ -146,17 +146,17 @@ function want(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions = {}): 
     const operation = ctx.invoke({ f: 'ask', key: ctx.id, value: job.n })
     memory.kept = { job: at, operation, sinceUs: atUs }
   }
-  goOn(memory, at, ctx, tell)
+  advanceJob(memory, at, ctx, completeRequest)
 }
 
 /** Records the outcome of a request that succeeded or finally failed. */
-function tell(memory: UsersMemory, at: number, ctx: LoadCtx): void {
+function completeRequest(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   const { n, why, atUs } = memory.jobs.list[at]!
   const waitedUs = ctx.now() - atUs
   addReceipt(memory.receipts, receiptFor(memory.jobs.list[at]!, at), ctx)
   removeJob(memory.jobs, at)
   memory.waitedUs += waitedUs
-  memory.latencies[classOf(waitedUs)]!++
+  memory.latencies[latencyBucketOf(waitedUs)]!++
   if (why === '') memory.inTime++
   else {
     memory.failed++
@@ -181,8 +181,8 @@ function think(memory: UsersMemory, ctx: LoadCtx, minUs = 0): void {
   ctx.setTimer('think', memory.thinking[0]!.atUs - ctx.now())
 }
 
-function onThought(memory: UsersMemory, ctx: LoadCtx): void {
-  while (nextDue(memory.thinking, ctx.now()) !== null) want(memory, ctx, { isClosedLoop: true })
+function onThinkTimer(memory: UsersMemory, ctx: LoadCtx): void {
+  while (nextDue(memory.thinking, ctx.now()) !== null) startRequest(memory, ctx, { isClosedLoop: true })
   const next = memory.thinking[0]
   if (next !== undefined) ctx.setTimer('think', next.atUs - ctx.now())
 }

@@ -6,23 +6,23 @@ import { workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { lengthOf } from '../../parts/fifo.ts'
-import { inside, removeJob } from '../../parts/jobs.ts'
+import { activeJobCount, removeJob } from '../../parts/jobs.ts'
 import type { Ask, LoadMessage } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
-import { goOn } from '../call/call.ts'
+import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/known.ts'
 import {
   type Consuming,
   consumersOf,
   endRecord,
-  goOnConsuming,
+  advanceConsumer,
   nextRecord,
   onConsumerMessage,
   onConsumerTimer,
 } from '../queue/consumer.ts'
-import { BROKEN, type Given, POLL_US } from '../queue/messages.ts'
-import { answer, type ServiceMemory, serving, type Waiting } from './service.ts'
+import { POISON_SIZE, type JobDelivery, POLL_US } from '../queue/messages.ts'
+import { finishRequest, type ServiceMemory, defineService, type Waiting } from './service.ts'
 
 /** A queue that the worker consumes. */
 export interface Source {
@@ -42,7 +42,7 @@ export interface WorkerMemory extends ServiceMemory, Consuming {
 
 type State = NodeState<Versions, WorkerMemory>
 
-const base = serving<WorkerMemory>('worker', { begin, done: finish, rejected }, () => ({
+const base = defineService<WorkerMemory>('worker', { begin, done: finish, rejected }, () => ({
   sources: [],
   consumers: [],
   backlogSinceUs: null,
@@ -69,7 +69,7 @@ export const worker: Process<Versions, WorkerMemory> = {
     const isReply = m.type === 'Answer' || m.type === 'Alive'
     if (consumer !== undefined && !isReply) onConsumerMessage(consumer, m, ctx)
     else if (m.type === 'Job') {
-      onGiven(memory, from, m, ctx)
+      onJobDelivered(memory, from, m, ctx)
       base.onMessage(state, from, asRequest(m), ctx)
     } else base.onMessage(state, from, m, ctx)
     takeMore(state, ctx)
@@ -79,7 +79,7 @@ export const worker: Process<Versions, WorkerMemory> = {
     const { memory } = state
     memory.finished = []
     const source = memory.sources.find(({ box }) => timer === `extend ${box}`)
-    if (timer === 'poll') askAnew(memory, ctx)
+    if (timer === 'poll') resetPolls(memory, ctx)
     else if (source !== undefined) extendAll(memory, source.box, ctx)
     else if (!onConsumerTimer(memory.consumers, timer, isOn(memory), ctx)) base.onTimer(state, timer, ctx)
     takeMore(state, ctx)
@@ -108,19 +108,19 @@ function keepExtending(ctx: LoadCtx): void {
 /** Requests as many jobs as there is room for, and starts processing log records that are already fetched. */
 function takeMore(state: State, ctx: LoadCtx): void {
   const { memory } = state
-  const free = freeOf(memory, ctx)
+  const free = freeCapacityOf(memory, ctx)
   for (const source of memory.sources) {
     const more = free - source.asked
     if (more <= 0) continue
     source.asked += more
     ctx.send(source.queue, { type: 'Take', round: source.round, more })
   }
-  for (const consumer of memory.consumers) goOnConsuming(consumer, isOn(memory), ctx)
+  for (const consumer of memory.consumers) advanceConsumer(consumer, isOn(memory), ctx)
   if (memory.consumers.length > 0) consume(state, ctx)
 }
 
 function consume(state: State, ctx: LoadCtx): void {
-  for (let free = freeOf(state.memory, ctx); free > 0; free--) {
+  for (let free = freeCapacityOf(state.memory, ctx); free > 0; free--) {
     const next = nextRecord(state.memory, ctx.now())
     if (next === null) return
     base.onMessage(state, next.log, asRequest(next.record), ctx)
@@ -137,22 +137,22 @@ function isOn({ power = 'on', lease }: WorkerMemory): boolean {
   return power === 'on' && lease?.term !== 0
 }
 
-function freeOf(memory: WorkerMemory, ctx: LoadCtx): number {
+function freeCapacityOf(memory: WorkerMemory, ctx: LoadCtx): number {
   const { workers, jobs, queue } = memory
   const { threads, hangs } = workerPlan(ctx)
   if (hangs || !isOn(memory)) return 0
-  const free = threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - inside(jobs))
+  const free = threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - activeJobCount(jobs))
   return free - lengthOf(queue)
 }
 
 /** Resets outstanding fetches so that they are sent again, because they may have been lost. */
-function askAnew({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
+function resetPolls({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
   for (const consumer of consumers) consumer.asked = []
   for (const source of sources) if (source.asked > 0) Object.assign(source, { asked: 0, round: ctx.now() })
   ctx.setTimer('poll', POLL_US)
 }
 
-function onGiven({ sources }: WorkerMemory, from: NodeId, given: Given, ctx: LoadCtx): void {
+function onJobDelivered({ sources }: WorkerMemory, from: NodeId, given: JobDelivery, ctx: LoadCtx): void {
   const source = sources.find(({ queue }) => queue === from)!
   source.asked = Math.max(0, source.asked - 1)
   if (ctx.broken.deletesFirst === true)
@@ -160,14 +160,14 @@ function onGiven({ sources }: WorkerMemory, from: NodeId, given: Given, ctx: Loa
 }
 
 /** Converts a delivered job into an ordinary request, with no deadline and no waiting caller. */
-function asRequest(given: Given): LoadMessage {
+function asRequest(given: JobDelivery): LoadMessage {
   return Object.assign({}, given, { type: 'Ask', c: 0, leftUs: 0 } as const)
 }
 
 function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
-  if (job.size === BROKEN) job.why = 'error'
-  goOn(memory, at, ctx, finish)
+  if (job.size === POISON_SIZE) job.why = 'error'
+  advanceJob(memory, at, ctx, finish)
 }
 
 /**
@@ -179,7 +179,7 @@ function finish(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const consumer = memory.consumers.find(({ log }) => log === from)
   if (consumer !== undefined) endRecord(consumer, about!.job!, why === '', ctx.now())
   const isTaken = consumer !== undefined || memory.sources.some(({ queue }) => queue === from)
-  if (!isTaken || why !== '') return answer(memory, at, ctx)
+  if (!isTaken || why !== '') return finishRequest(memory, at, ctx)
   const job = about!.job!
   removeJob(memory.jobs, at)
   memory.served++

@@ -32,7 +32,7 @@ export interface Cells {
 }
 
 /** The finished prefix is dropped once it has this many entries and is at least half of the list. */
-const MIN_CUT = 64
+const MIN_COMPACTION_SLOTS = 64
 
 export function noCells(): Cells {
   return { list: [], first: 0, over: 0, visible: emptyFifo(), taken: emptyFifo(), waiting: 0, inFlight: 0 }
@@ -48,7 +48,7 @@ export function addCell(cells: Cells, receives = 0): void {
 /** After a restart, skips the index of a job that was already finished. */
 export function skipCell(cells: Cells): void {
   cells.list.push(null)
-  forget(cells)
+  dropFinishedPrefix(cells)
 }
 
 export function cellAt({ list, first }: Cells, at: number): Cell | null {
@@ -89,7 +89,7 @@ export function remove(cells: Cells, at: number): boolean {
   if (cell.dueUs === 0) cells.waiting--
   else cells.inFlight--
   cells.list[at - cells.first] = null
-  forget(cells)
+  dropFinishedPrefix(cells)
   return true
 }
 
@@ -142,10 +142,10 @@ function hide(cells: Cells, cell: Cell): Cell {
   return cell
 }
 
-function forget(cells: Cells): void {
+function dropFinishedPrefix(cells: Cells): void {
   const { list } = cells
   while (cells.over < list.length && list[cells.over] === null) cells.over++
-  if (cells.over < MIN_CUT || cells.over * 2 < list.length) return
+  if (cells.over < MIN_COMPACTION_SLOTS || cells.over * 2 < list.length) return
   cells.list = list.slice(cells.over)
   cells.first += cells.over
   cells.over = 0

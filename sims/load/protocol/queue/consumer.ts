@@ -7,17 +7,17 @@ import type { LoadMessage } from '../../parts/messages.ts'
 import type { Timer } from '../../system.ts'
 import type { LoadCtx } from '../call/known.ts'
 import type { Assign, Offsets, Records } from './logMessages.ts'
-import { type Given, POLL_US } from './messages.ts'
+import { type JobDelivery, POLL_US } from './messages.ts'
 
 /** A partition assigned to this consumer. */
-export interface Lane {
+export interface AssignedPartition {
   readonly part: number
   /** The offset of the first unprocessed record. `end` is the offset of the first record not yet fetched. */
   next: number
   end: number
-  records: Given[]
+  records: JobDelivery[]
   /** The record being processed, or null. */
-  at: Given | null
+  at: JobDelivery | null
   sinceUs: number
   /** The time at which a failed record is retried. Later records wait behind it. */
   againUs: number
@@ -30,7 +30,7 @@ export interface Consumer {
   generation: number
   /** True if the consumer must join or rejoin the group. */
   mustJoin: boolean
-  lanes: Lane[]
+  lanes: AssignedPartition[]
   /** The partitions with an outstanding fetch. */
   asked: number[]
   /** True if records have been processed since the last commit. */
@@ -51,7 +51,7 @@ const HEARTBEAT_US = 3_000_000
 const HEARTBEAT_SLACK_US = 100_000
 const MAX_GREEDY_US = 5_000_000
 /** A consumer that spends longer than this on one record misses its poll deadline and loses its partitions. */
-const LONGEST_POLL_US = 300_000_000
+const MAX_POLL_INTERVAL_US = 300_000_000
 
 function takePlan(box: string, ctx: LoadCtx): TakePlan {
   return workerPlan(ctx).takes[box]!
@@ -81,11 +81,11 @@ export function consumersOf(ctx: LoadCtx): Consumer[] {
   })
 }
 
-const isBusy = ({ at }: Lane): boolean => at !== null
-const donePart = ({ part, next }: Lane) => [part, next] as const
+const isBusy = ({ at }: AssignedPartition): boolean => at !== null
+const processedOffsetOf = ({ part, next }: AssignedPartition) => [part, next] as const
 
 /** Runs after every event and joins, leaves or fetches as needed. A stopped server leaves its group. */
-export function goOnConsuming(consumer: Consumer, isOn: boolean, ctx: LoadCtx): void {
+export function advanceConsumer(consumer: Consumer, isOn: boolean, ctx: LoadCtx): void {
   if (!isOn) revokeAll(consumer)
   if (consumer.lanes.some((lane) => lane.isRevoked && isBusy(lane))) return
   if (!isOn) leave(consumer, ctx)
@@ -99,7 +99,7 @@ function revokeAll({ lanes }: Consumer): void {
 
 function join(consumer: Consumer, ctx: LoadCtx): void {
   const { lanes, generation, log } = consumer
-  const done = lanes.map(donePart)
+  const done = lanes.map(processedOffsetOf)
   consumer.lanes = lanes.filter(({ isRevoked }) => !isRevoked)
   consumer.mustJoin = false
   ctx.send(log, { type: 'Join', generation, keeps: consumer.lanes.map(({ part }) => part), done })
@@ -109,7 +109,7 @@ function leave(consumer: Consumer, ctx: LoadCtx): void {
   const { lanes, generation, log } = consumer
   if (generation === 0) return
   Object.assign(consumer, { lanes: [], generation: 0, mustJoin: true })
-  ctx.send(log, { type: 'Leave', generation, done: lanes.map(donePart) })
+  ctx.send(log, { type: 'Leave', generation, done: lanes.map(processedOffsetOf) })
 }
 
 function fetch(consumer: Consumer, ctx: LoadCtx): void {
@@ -134,13 +134,13 @@ function onAssign(consumer: Consumer, { generation, parts }: Assign): void {
   const mine = new Set(parts.map(([part]) => part))
   const had = new Set(consumer.lanes.map(({ part }) => part))
   for (const lane of consumer.lanes) lane.isRevoked = !mine.has(lane.part)
-  for (const [part, offset] of parts) if (!had.has(part)) consumer.lanes.push(freshLane(part, offset))
+  for (const [part, offset] of parts) if (!had.has(part)) consumer.lanes.push(freshAssignment(part, offset))
   consumer.generation = generation
   consumer.mustJoin = consumer.lanes.some(({ isRevoked }) => isRevoked)
   consumer.asked = []
 }
 
-function freshLane(part: number, offset: number): Lane {
+function freshAssignment(part: number, offset: number): AssignedPartition {
   return {
     part,
     next: offset,
@@ -171,7 +171,7 @@ function onRecords(consumer: Consumer, { part, offset, jobs }: Records, ctx: Loa
  * Starts the next record, at most one per partition; null if none is ready. A short backlog is drained partition by
  * partition, like one Kafka poll. If it outlasts MAX_GREEDY_US, partitions are served round robin so that none starves.
  */
-export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; record: Given } | null {
+export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; record: JobDelivery } | null {
   const ready = worker.consumers.flatMap(({ log, lanes }) =>
     lanes.filter((lane) => isReady(lane, nowUs)).map((lane) => ({ log, lane })),
   )
@@ -186,7 +186,7 @@ export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; rec
   return { log, record: lane.at }
 }
 
-function isReady({ at, records, isRevoked, againUs }: Lane, nowUs: number): boolean {
+function isReady({ at, records, isRevoked, againUs }: AssignedPartition, nowUs: number): boolean {
   return at === null && records.length > 0 && !isRevoked && nowUs >= againUs
 }
 
@@ -218,9 +218,9 @@ export function onConsumerTimer(
   const own = consumers.filter(({ box }) => timer === `commit ${box}` || timer === `heartbeat ${box}`)
   for (const consumer of own) {
     if (!isOn) continue
-    if (timer === `heartbeat ${consumer.box}`) beat(consumer, ctx)
+    if (timer === `heartbeat ${consumer.box}`) sendHeartbeat(consumer, ctx)
     else if (consumer.isAhead && ctx.broken.deletesFirst !== true)
-      commit(consumer, consumer.lanes.map(donePart), ctx)
+      commit(consumer, consumer.lanes.map(processedOffsetOf), ctx)
   }
   const [first] = own
   if (first === undefined) return false
@@ -236,9 +236,9 @@ function commit(consumer: Consumer, done: Offsets, ctx: LoadCtx): void {
   ctx.send(consumer.log, { type: 'Commit', generation: consumer.generation, done })
 }
 
-function beat(consumer: Consumer, ctx: LoadCtx): void {
+function sendHeartbeat(consumer: Consumer, ctx: LoadCtx): void {
   const { lanes, log, generation } = consumer
-  const isStuck = lanes.some((lane) => isBusy(lane) && ctx.now() - lane.sinceUs > LONGEST_POLL_US)
+  const isStuck = lanes.some((lane) => isBusy(lane) && ctx.now() - lane.sinceUs > MAX_POLL_INTERVAL_US)
   if (!isStuck) return ctx.send(log, { type: 'Heartbeat', generation })
   ctx.note('polledTooLate', log)
   revokeAll(consumer)

@@ -3,7 +3,7 @@
 import type { QueuePlan } from '../../../../src/design/plan.ts'
 import type { Stamped } from '../../parts/epochs.ts'
 import { hashOf, mix } from '../../parts/hash.ts'
-import type { About } from '../../parts/messages.ts'
+import type { RequestMetadata } from '../../parts/messages.ts'
 import { addCell, type Cells, noCells, skipCell } from './cells.ts'
 
 export interface Stored extends Stamped {
@@ -11,7 +11,7 @@ export interface Stored extends Stamped {
   readonly n: number
   readonly size: number
   readonly atUs: number
-  readonly about: About | null
+  readonly about: RequestMetadata | null
   readonly lineage?: number
 }
 

@@ -49,7 +49,7 @@ export function join(
 /**
  * Records a heartbeat. Returns true if the member must rejoin, because it is unknown or a rebalance is waiting for it.
  */
-export function beat(group: Group, id: NodeId, generation: number, nowUs: number): boolean {
+export function recordHeartbeat(group: Group, id: NodeId, generation: number, nowUs: number): boolean {
   const member = group.members.find((one) => one.id === id)
   if (member === undefined) return true
   member.heardUs = nowUs
@@ -63,7 +63,7 @@ export function leave(group: Group, id: NodeId, nowUs: number, longestUs: number
 }
 
 /** Members that have been silent for the session timeout. */
-export function silent({ members }: Group, nowUs: number, sessionUs: number): readonly NodeId[] {
+export function listExpiredMembers({ members }: Group, nowUs: number, sessionUs: number): readonly NodeId[] {
   return members.filter(({ heardUs }) => nowUs - heardUs >= sessionUs).map(({ id }) => id)
 }
 

@@ -17,7 +17,7 @@ export function idOf(queues: Queues, queue: NodeId, at: number): number {
 }
 
 /** The job's index within its queue. */
-export function queuePlaceOf(queues: Queues, id: number): number {
+export function jobIndexOf(queues: Queues, id: number): number {
   return Math.floor(id / queues.length) - 1
 }
 

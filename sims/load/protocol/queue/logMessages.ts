@@ -1,6 +1,6 @@
 // The messages between a partitioned log and its consumers, named after Kafka's requests.
 
-import type { Given } from './messages.ts'
+import type { JobDelivery } from './messages.ts'
 
 /** An offset for each listed partition. */
 export type Offsets = readonly (readonly [part: number, offset: number])[]
@@ -48,7 +48,7 @@ export interface Records {
   readonly type: 'Records'
   readonly part: number
   readonly offset: number
-  readonly jobs: readonly Given[]
+  readonly jobs: readonly JobDelivery[]
 }
 
 export interface Commit {

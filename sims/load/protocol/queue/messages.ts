@@ -2,7 +2,7 @@
 
 import type { Stamped } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
-import type { About } from '../../parts/messages.ts'
+import type { RequestMetadata } from '../../parts/messages.ts'
 import type { Stored } from './disk.ts'
 
 /** A poll: the consumer has room for `more` additional jobs. */
@@ -14,7 +14,7 @@ export interface Take {
 }
 
 /** A job delivered to a consumer. */
-export interface Given extends About {
+export interface JobDelivery extends RequestMetadata {
   readonly type: 'Job'
   /** The number of the user's request that created the job. */
   readonly n: number
@@ -26,12 +26,12 @@ export interface Given extends About {
 }
 
 /** Builds the delivery message for a stored job. */
-export function givenOf(
+export function jobDeliveryOf(
   { n, size, about, lineage, $meta }: Stored,
   job: number,
   nth: number,
   group = 0,
-): Given {
+): JobDelivery {
   const { key, writes = false, user } = about ?? {}
   return {
     type: 'Job',
@@ -66,7 +66,7 @@ export interface JobDone extends Stamped {
  */
 export const POLL_US = 1_000_000
 
-export type QueueMessage = Take | Given | Extend | JobDone
+export type QueueMessage = Take | JobDelivery | Extend | JobDone
 
 /** A special `size` that marks a poison message, which fails on every attempt. */
-export const BROKEN = -1
+export const POISON_SIZE = -1

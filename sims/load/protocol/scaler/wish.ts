@@ -11,7 +11,7 @@ export interface Measured {
   readonly missing: number
 }
 
-export interface Wish {
+export interface Recommendation {
   readonly atUs: number
   readonly servers: number
 }
@@ -23,22 +23,22 @@ export interface Bounds {
 
 const TOLERANCE = 0.1
 /** One step adds at most this many servers, or doubles the count if that is more. */
-const MAX_MORE = 4
+const MAX_SCALE_UP_STEP = 4
 
 /**
  * The recommended server count: ceil(now × metric / target). Servers without a measurement are counted conservatively,
  * so that they reduce the change.
  */
-export function wishFor(now: number, measured: Measured, target: number): number {
+export function recommendCount(now: number, measured: Measured, target: number): number {
   const { busy, starting, missing } = measured
   if (busy.length === 0) return now
   const ratio = ratioOf(busy, target)
   const isUp = ratio > 1
-  if (missing === 0 && !(isUp && starting > 0)) return isSmall(ratio) ? now : times(ratio, busy.length)
+  if (missing === 0 && !(isUp && starting > 0)) return isWithinTolerance(ratio) ? now : times(ratio, busy.length)
   const unknown = isUp ? zeros(missing + starting) : new Array<number>(missing).fill(Math.max(1, target))
   const all = [...busy, ...unknown]
   const careful = ratioOf(all, target)
-  if (isSmall(careful) || careful > 1 !== isUp) return now
+  if (isWithinTolerance(careful) || careful > 1 !== isUp) return now
   const wish = times(careful, all.length)
   return wish > now === isUp ? wish : now
 }
@@ -49,7 +49,7 @@ function ratioOf(busy: readonly number[], target: number): number {
   return Math.floor((sum * 100) / busy.length + 1e-6) / Math.round(target * 100)
 }
 
-function isSmall(ratio: number): boolean {
+function isWithinTolerance(ratio: number): boolean {
   return Math.abs(ratio - 1) <= TOLERANCE + 1e-9
 }
 
@@ -62,9 +62,9 @@ function zeros(count: number): number[] {
 }
 
 /** Scales up immediately, but down only to the highest recommendation in the stabilization window. */
-export function nextCount(now: number, wish: number, lately: readonly Wish[], { min, max }: Bounds): number {
+export function nextCount(now: number, wish: number, lately: readonly Recommendation[], { min, max }: Bounds): number {
   const highest = lately.reduce((most, { servers }) => Math.max(most, servers), wish)
   const steady = wish > now ? wish : Math.min(now, highest)
-  const most = Math.max(2 * now, now + MAX_MORE)
+  const most = Math.max(2 * now, now + MAX_SCALE_UP_STEP)
   return Math.max(min, Math.min(max, most, steady))
 }

@@ -6,7 +6,7 @@ import { boxPlan } from '../../../../src/design/plan.ts'
 import { count, crash, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, mostAnswered, plan } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, mostSucceed, plan } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const design = (options: string) =>
@@ -26,7 +26,7 @@ function enableElection(name: string, ids: readonly string[]) {
 
 /** The utilization of each server that did any work in the seconds before the crash. */
 function utilizations(story: Story): number[] {
-  return SERVERS.map((id) => doing(story, id, 1, CRASH - 1)?.busy ?? 0).filter((busy) => busy > 0)
+  return SERVERS.map((id) => serverStatsOf(story, id, 1, CRASH - 1)?.busy ?? 0).filter((busy) => busy > 0)
 }
 
 const hasElection = (story: Story) => story.nodes.some((node) => boxPlan(node).election !== undefined)
@@ -35,13 +35,13 @@ const removal = (story: Story) => story.first('takenOut', ({ fields }) => fields
 
 function normalOperation(story: Story, activeServers: number) {
   const busy = utilizations(story)
-  return busy.length === activeServers && mostAnswered(story, 1, CRASH - 1, 1)
+  return busy.length === activeServers && mostSucceed(story, 1, CRASH - 1, 1)
     ? withFields({ row: story.at((CRASH - 1) * S) }, { busy: percent(Math.max(...busy)) })
     : null
 }
 
 function outage(story: Story, minShare: number, maxShare: number) {
-  const failed = 1 - (answers(story, ...OUTAGE)?.share ?? 1)
+  const failed = 1 - (requestStatsOf(story, ...OUTAGE)?.share ?? 1)
   return failed >= minShare && failed <= maxShare ? story.at(OUTAGE[1] * S) : null
 }
 
@@ -49,8 +49,8 @@ const partialOutage = (story: Story) => outage(story, 0.28, 0.39)
 const fullOutage = (story: Story) => (normalOperation(story, 1) === null ? null : outage(story, 1, 1))
 
 function recovery(story: Story) {
-  const failed = answers(story, CRASH, END)?.failed ?? 0
-  return failed > 0 && mostAnswered(story, END - 2, END, 1)
+  const failed = requestStatsOf(story, CRASH, END)?.failed ?? 0
+  return failed > 0 && mostSucceed(story, END - 2, END, 1)
     ? withFields({ row: story.at(END * S) }, { failed })
     : null
 }

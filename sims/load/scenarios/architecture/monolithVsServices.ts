@@ -6,7 +6,7 @@ import { type Intervention, MS, percent, S, share, withFields } from '../../../.
 import { designNodes } from '../../design/compile.ts'
 import { summarizeTraffic } from '../../ledger/traffic.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, plan } from '../measure.ts'
 import { p50Latency, p99Latency } from '../tradeoffRows.ts'
 
 const SERVICES = ['web', 'orders', 'stock', 'billing']
@@ -30,12 +30,12 @@ function faultsOf(node: string, position: number): Intervention[] {
   ]
 }
 
-const serves = (story: Story, node: string) => (doing(story, node, 0, 1)?.served ?? 0) > 0
-const availability = (story: Story) => answers(story, 0, END)?.share ?? null
+const serves = (story: Story, node: string) => (serverStatsOf(story, node, 0, 1)?.served ?? 0) > 0
+const availability = (story: Story) => requestStatsOf(story, 0, END)?.share ?? null
 const traffic = (story: Story) => summarizeTraffic(story.truth.ledger.tally, story.endUs)
 
 function baseline(story: Story, node: string, atS: number) {
-  const found = answers(story, 0, 1)
+  const found = requestStatsOf(story, 0, 1)
   return serves(story, node) && found?.failed === 0
     ? withFields({ row: story.at(atS * S) }, { meanMs: Math.round(found.meanUs / MS) })
     : null

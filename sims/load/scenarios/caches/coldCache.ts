@@ -1,10 +1,10 @@
 // Lesson: traffic has grown so much that the system depends on its cache. After a restart the cache is empty, and the
 // overloaded database replies too late to fill it, so it stays empty.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, fewAnswered, inForce, mostAnswered, nodeAt, plan, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, fewSucceed, enforceRule, mostSucceed, nodeAt, plan, captionMoment } from '../measure.ts'
 import { loadOn, successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -23,11 +23,11 @@ function hitShare(story: Story, fromS: number, toS: number): number | null {
 }
 
 const dbPerS = (story: Story, fromS: number, toS: number) =>
-  Math.round((doing(story, 'db', fromS, toS)?.came ?? 0) / (toS - fromS))
+  Math.round((serverStatsOf(story, 'db', fromS, toS)?.came ?? 0) / (toS - fromS))
 
 /** True if, at the end of the run, nearly all requests reach the database and almost none succeeds. */
 function isDown(story: Story): boolean {
-  return fewAnswered(story, END - 8, END, 0.1) && dbPerS(story, END - 8, END) > 100
+  return fewSucceed(story, END - 8, END, 0.1) && dbPerS(story, END - 8, END) > 100
 }
 
 export const coldCache: Scenario = {
@@ -42,7 +42,7 @@ export const coldCache: Scenario = {
   after: 'load/stampede',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: { recoveryUs: 20 * S },
   rules: ['coldStart'],
   interventions: [
@@ -57,14 +57,14 @@ export const coldCache: Scenario = {
     {
       at: (story) => {
         const share = hitShare(story, CRASH - 4, CRASH - 1)
-        return share === null || share < 0.6 || !mostAnswered(story, CRASH - 4, CRASH - 1)
+        return share === null || share < 0.6 || !mostSucceed(story, CRASH - 4, CRASH - 1)
           ? null
-          : tells(story.at((CRASH - 1) * S), 'cache', [percent(share), dbPerS(story, CRASH - 4, CRASH - 1)])
+          : captionMoment(story.at((CRASH - 1) * S), 'cache', [percent(share), dbPerS(story, CRASH - 4, CRASH - 1)])
       },
       say: '{node} serves {0}% of 150 req/s. The database receives {1} req/s and can handle 40.',
     },
     {
-      at: (story) => tells(story.intervention('restart'), 'cache', []),
+      at: (story) => captionMoment(story.intervention('restart'), 'cache', []),
       say: '{node} restarts empty, so every request now goes to the database.',
     },
     {
@@ -75,7 +75,7 @@ export const coldCache: Scenario = {
       say: 'The database takes over a second to answer request {request}. {node} has already timed out and discards the value.',
     },
     {
-      at: (story) => (isDown(story) ? tells(story.at(END * S), 'db', [dbPerS(story, END - 8, END)]) : null),
+      at: (story) => (isDown(story) ? captionMoment(story.at(END * S), 'db', [dbPerS(story, END - 8, END)]) : null),
       say: '{node} receives {0} req/s and responds too late, so the cache never warms up.',
       show: 'chart',
     },
@@ -108,11 +108,11 @@ export const coldCache: Scenario = {
   },
   contrast: {
     say: 'This time, the cache also stores responses that arrive after its timeout',
-    change: { add: [inForce('coldStart')] },
+    change: { add: [enforceRule('coldStart')] },
     claims: [
       {
         text: 'The cache has warmed up, and nearly all requests succeed again',
-        holds: (story) => mostAnswered(story, END - 8, END, 0.95),
+        holds: (story) => mostSucceed(story, END - 8, END, 0.95),
       },
     ],
     tradeoff: {
@@ -128,11 +128,11 @@ export const coldCache: Scenario = {
   claims: [
     {
       text: 'Nearly all requests succeed before the restart',
-      holds: (story) => mostAnswered(story, 20, 24, 0.95),
+      holds: (story) => mostSucceed(story, 20, 24, 0.95),
     },
     {
       text: 'Almost none succeed twenty seconds later',
-      holds: (story) => (answers(story, END - 5, END)?.share ?? 1) < 0.05,
+      holds: (story) => (requestStatsOf(story, END - 5, END)?.share ?? 1) < 0.05,
     },
   ],
 }

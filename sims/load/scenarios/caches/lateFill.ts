@@ -1,10 +1,10 @@
 // Lesson: a key is written while a read's reply is in flight from the database. The cache invalidates the old value,
 // and then the late reply restores it.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, type Intervention, MS, promisesHold, tell } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, type Intervention, MS, guaranteesHold, tell } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { inForce, tells } from '../measure.ts'
+import { enforceRule, captionMoment } from '../measure.ts'
 
 const LINE =
   'reader(0/s, 1 key) -> cache(60s) -> db(5ms, always the same); writer(0/s, 1 key, 100% writes) -> cache'
@@ -18,7 +18,7 @@ function staleRead(story: Story) {
   const written = story.last('writes')
   const read = story.last('hit', ({ atUs }) => atUs > AGAIN * MS)
   if (written === null || read === null || read.fields.version >= written.fields.version) return null
-  return tells(read.row, read.node, [read.fields.version, written.fields.version])
+  return captionMoment(read.row, read.node, [read.fields.version, written.fields.version])
 }
 
 export const lateFill: Scenario = {
@@ -32,7 +32,7 @@ export const lateFill: Scenario = {
   minutes: 3,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['fillsBlindly'],
   interventions: [
@@ -101,10 +101,10 @@ export const lateFill: Scenario = {
   },
   contrast: {
     say: 'This time, the cache checks the version before it stores a response',
-    change: { add: [inForce('fillsBlindly')] },
+    change: { add: [enforceRule('fillsBlindly')] },
     claims: [
       { text: 'The second read returns the new value', holds: (story) => staleRead(story) === null },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'A version check stops a slow read from undoing an invalidation.',

@@ -1,9 +1,9 @@
 // Lesson: a hot key expires, and until the first query returns, every other request sends the same query.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, nodeAt, plan, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, nodeAt, plan, captionMoment } from '../measure.ts'
 
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5
@@ -18,24 +18,24 @@ const PEAK_AFTER_US = 450_000
 function hits(story: Story): number | null {
   const at = (second: number) => nodeAt(story, 'cache', story.at(second * S), 'cache').memory
   const count = (at(OPEN)?.hits ?? 0) - (at(OPEN - 1)?.hits ?? 0)
-  return count > 100 && doing(story, 'db', OPEN - 1, OPEN)?.came === 0 ? count : null
+  return count > 100 && serverStatsOf(story, 'db', OPEN - 1, OPEN)?.came === 0 ? count : null
 }
 
 const expiry = (story: Story): StoryNote<'miss'> | null =>
   story.first('miss', ({ fields }) => fields.cause === 'stale', OPEN * S)
 
 /** The number of database queries caused by the expiry: the misses in the second after it. */
-function asked(story: Story): number {
+function queriesAfterExpiry(story: Story): number {
   const first = expiry(story)
   if (first === null) return 0
   return story.count('miss', ({ atUs }) => atUs >= first.atUs && atUs < first.atUs + 1 * S)
 }
 
 /** True if the database received about as many requests as there were such misses. */
-const haveCome = (story: Story) => Math.abs((doing(story, 'db', OPEN, END)?.came ?? 0) - asked(story)) <= 3
+const didAllReachDatabase = (story: Story) => Math.abs((serverStatsOf(story, 'db', OPEN, END)?.came ?? 0) - queriesAfterExpiry(story)) <= 3
 
 const refusal = (story: Story) => story.first('refused', ({ node }) => node === 'db', OPEN * S)
-const gaveUp = (story: Story) => answers(story, OPEN, END)?.failed ?? 0
+const gaveUp = (story: Story) => requestStatsOf(story, OPEN, END)?.failed ?? 0
 
 export const stampede: Scenario = {
   id: 'load/stampede',
@@ -48,7 +48,7 @@ export const stampede: Scenario = {
   minutes: 3,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [],
@@ -59,7 +59,7 @@ export const stampede: Scenario = {
     {
       at: (story) => {
         const count = hits(story)
-        return count === null ? null : tells(story.at(OPEN * S), 'cache', [count])
+        return count === null ? null : captionMoment(story.at(OPEN * S), 'cache', [count])
       },
       say: '{node} served {0} requests in the last second. None reached the database.',
     },
@@ -73,8 +73,8 @@ export const stampede: Scenario = {
     },
     {
       at: (story) =>
-        asked(story) > 50 && gaveUp(story) > 0 && haveCome(story)
-          ? tells(story.at(END * S), 'db', [asked(story), gaveUp(story)])
+        queriesAfterExpiry(story) > 50 && gaveUp(story) > 0 && didAllReachDatabase(story)
+          ? captionMoment(story.at(END * S), 'db', [queriesAfterExpiry(story), gaveUp(story)])
           : null,
       say: '{node} received {0} queries for one key, and {1} user requests failed.',
       show: 'chart',
@@ -99,7 +99,7 @@ export const stampede: Scenario = {
       },
       { text: 'About 100', feedback: 'Every request in those 500 ms misses the cache.' },
     ],
-    answer: (story) => (asked(story) > 60 && asked(story) < 140 ? 2 : null),
+    answer: (story) => (queriesAfterExpiry(story) > 60 && queriesAfterExpiry(story) < 140 ? 2 : null),
   },
   contrast: {
     say: 'This time, the cache uses request coalescing: concurrent misses share one query',
@@ -107,7 +107,7 @@ export const stampede: Scenario = {
     claims: [
       {
         text: 'The database receives a single query',
-        holds: (story) => doing(story, 'db', OPEN, END)?.came === 1,
+        holds: (story) => serverStatsOf(story, 'db', OPEN, END)?.came === 1,
       },
       { text: 'Every request succeeds', holds: (story) => gaveUp(story) === 0 },
     ],
@@ -117,7 +117,7 @@ export const stampede: Scenario = {
       rows: [
         {
           measure: (story) =>
-            count('Database queries after expiry', doing(story, 'db', OPEN, END)?.came ?? null),
+            count('Database queries after expiry', serverStatsOf(story, 'db', OPEN, END)?.came ?? null),
         },
         { measure: (story) => count('Failed requests after expiry', gaveUp(story)) },
       ],
@@ -130,7 +130,7 @@ export const stampede: Scenario = {
   claims: [
     {
       text: 'About 100 requests query the same key',
-      holds: (story) => asked(story) > 60 && asked(story) < 140,
+      holds: (story) => queriesAfterExpiry(story) > 60 && queriesAfterExpiry(story) < 140,
     },
     { text: 'Some requests fail', holds: (story) => gaveUp(story) > 10 },
   ],

@@ -1,7 +1,7 @@
 // Turns every interview prompt into a scenario. It opens with a minimal design, which the user can change freely.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { nodesRunning, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesRunning, S, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'
@@ -27,7 +27,7 @@ function designOf(prompt: Prompt): Scenario {
     line,
     grammar: 2,
     topology: designNodes(line),
-    ...(released !== undefined && { inGrammar1: { line: released, topology: boxes(released) } }),
+    ...(released !== undefined && { inGrammar1: { line: released, topology: nodesFromLine(released) } }),
     settings: {},
     rules: [],
     interventions: [],
@@ -36,7 +36,7 @@ function designOf(prompt: Prompt): Scenario {
     press: { label: 'Next', does: 'next' },
     beats: [
       {
-        at: (story) => (isWell(story) ? story.at(S) : null),
+        at: (story) => (isHealthy(story) ? story.at(S) : null),
         say: 'This is a first draft. Inject a fault, add load, or add what is missing.',
       },
       {
@@ -46,13 +46,13 @@ function designOf(prompt: Prompt): Scenario {
       },
     ],
     design: { asks },
-    claims: [{ text: 'Nearly all requests succeed', holds: isWell }],
+    claims: [{ text: 'Nearly all requests succeed', holds: isHealthy }],
   }
 }
 
 const NEARLY_ALL = 0.97
 
-function isWell(story: Story): boolean {
+function isHealthy(story: Story): boolean {
   const { succeeded, failed } = totals(story)
   return succeeded > 0 && succeeded >= NEARLY_ALL * (succeeded + failed)
 }
@@ -61,7 +61,7 @@ function isWell(story: Story): boolean {
  * The final moment with the request totals, or null if the run is incomplete or a crash has reset the totals of a users
  * node.
  */
-function result(story: Story): ToldMoment | null {
+function result(story: Story): NarratedMoment | null {
   const { succeeded, failed } = totals(story)
   const isComplete =
     story.endUs >= SECONDS * S &&

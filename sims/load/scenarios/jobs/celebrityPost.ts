@@ -1,25 +1,25 @@
 // Lesson: fan-out on write copies a post into each follower's timeline. Reads are fast, but one post from an account
 // with many followers delays all other posts.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration, promisesHold, type Row, S, type ToldMoment } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, duration, guaranteesHold, type Row, S, type NarratedMoment } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { tells } from '../measure.ts'
+import { captionMoment } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 
 const LINE =
   'users(2/s, evenly, 10 jobs each) -> post(5ms) -> jobs -> writer*2(2 workers, 100ms, always the same)'
 const POST = 10.25
 const END = 100
-const MANY = 1_000
+const CELEBRITY_FOLLOWERS = 1_000
 
 /** The row at which a post reached its last follower, and how long that took in µs. */
-interface Seen {
+interface PostDelivery {
   readonly row: Row
   readonly us: number
 }
 
-function seenByAll(story: Story, n: number): Seen | null {
+function deliveryOfPost(story: Story, n: number): PostDelivery | null {
   const puts = queueDisk(story).jobs.filter((job) => job.n === n)
   const done = story.notes.filter(({ code, fields }) => code === 'deleted' && fields.request === n)
   const last = done.at(-1)
@@ -28,24 +28,24 @@ function seenByAll(story: Story, n: number): Seen | null {
 }
 
 /** The delivery of the first post after the celebrity's, or null if it does not complete before the end of the run. */
-function nextPost(story: Story): Seen | null {
-  const next = queueDisk(story).jobs.find(({ atUs, about }) => atUs > POST * S && about?.jobs !== MANY)
-  return next === undefined ? null : seenByAll(story, next.n)
+function nextPost(story: Story): PostDelivery | null {
+  const next = queueDisk(story).jobs.find(({ atUs, about }) => atUs > POST * S && about?.jobs !== CELEBRITY_FOLLOWERS)
+  return next === undefined ? null : deliveryOfPost(story, next.n)
 }
 
-function isLate(seen: Seen | null): seen is Seen {
+function isLate(seen: PostDelivery | null): seen is PostDelivery {
   return seen !== null && seen.us > 10 * S
 }
 
 /** The moment at which the backlog has drained, or null if it never does. */
-function isOver(story: Story): ToldMoment | null {
+function backlogDrained(story: Story): NarratedMoment | null {
   for (let second = 20; second < END; second += 5)
     if (waitingAt(story, second) === 0)
-      return tells(story.at(second * S), 'jobs', [Math.round(second - POST)])
+      return captionMoment(story.at(second * S), 'jobs', [Math.round(second - POST)])
   return null
 }
 
-const isAhead = (story: Story) => (waitingAt(story, POST) ?? MANY) < 20
+const isKeepingUp = (story: Story) => (waitingAt(story, POST) ?? CELEBRITY_FOLLOWERS) < 20
 
 export const celebrityPost: Scenario = {
   id: 'load/celebrity-post',
@@ -60,34 +60,34 @@ export const celebrityPost: Scenario = {
   after: 'load/seen-again',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [
-    { id: 'post', atUs: POST * S, do: { kind: 'tell', node: 'users', order: { name: 'ask', jobs: MANY } } },
+    { id: 'post', atUs: POST * S, do: { kind: 'tell', node: 'users', order: { name: 'ask', jobs: CELEBRITY_FOLLOWERS } } },
   ],
   durationUs: END * S,
-  opensAt: (story) => (isAhead(story) ? story.at((POST - 1) * S) : story.intervention('post')),
+  opensAt: (story) => (isKeepingUp(story) ? story.at((POST - 1) * S) : story.intervention('post')),
   press: { label: 'Post to 1,000 followers', does: 'next' },
   beats: [
     {
-      at: (story) => (isAhead(story) ? tells(story.at((POST - 1) * S), 'jobs', []) : null),
+      at: (story) => (isKeepingUp(story) ? captionMoment(story.at((POST - 1) * S), 'jobs', []) : null),
       say: 'Two posts per second, with 10 followers each, add 20 jobs/s to the queue. The writers keep up.',
     },
     {
-      at: (story) => tells(story.intervention('post'), 'users', []),
+      at: (story) => captionMoment(story.intervention('post'), 'users', []),
       say: 'A popular account posts to 1,000 followers. That adds 1,000 jobs, and the writers process about 40 per second.',
     },
     {
       at: (story) => {
         const next = nextPost(story)
-        return isLate(next) ? tells(next.row, 'jobs', [Math.round(next.us / S)]) : null
+        return isLate(next) ? captionMoment(next.row, 'jobs', [Math.round(next.us / S)]) : null
       },
       say: 'The next post takes {0} seconds to reach its 10 followers, because it was queued behind those 1,000 jobs.',
       show: 'chart',
     },
     {
-      at: (story) => (isLate(nextPost(story)) ? isOver(story) : null),
+      at: (story) => (isLate(nextPost(story)) ? backlogDrained(story) : null),
       say: 'The backlog has drained after {0} seconds, and new posts appear promptly again.',
       show: 'chart',
     },
@@ -138,12 +138,12 @@ export const celebrityPost: Scenario = {
     },
   },
   claims: [
-    { text: 'The queue is nearly empty beforehand', holds: isAhead },
+    { text: 'The queue is nearly empty beforehand', holds: isKeepingUp },
     {
       text: 'The next post is delayed by more than 10 seconds',
       holds: (story) => isLate(nextPost(story)),
     },
-    { text: 'The backlog eventually drains', holds: (story) => isOver(story) !== null },
-    promisesHold,
+    { text: 'The backlog eventually drains', holds: (story) => backlogDrained(story) !== null },
+    guaranteesHold,
   ],
 }

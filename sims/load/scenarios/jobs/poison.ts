@@ -1,10 +1,10 @@
 // Lesson: the same poison message goes into a log and into a job queue. The log preserves order, so everything behind
 // it in its partition is blocked.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { nodeAt, plan, tells } from '../measure.ts'
+import { nodeAt, plan, captionMoment } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 
 const LINE = `shop(20/s) -> api(5ms) -> (log(4 partitions) + jobs(3s, aside after 3));
@@ -13,18 +13,18 @@ const SENT = 10
 const END = 50
 
 /** The consumer lag of each partition at the end of the run, largest first. */
-function behind(story: Story): readonly number[] {
+function partitionLags(story: Story): readonly number[] {
   const { disk, memory } = nodeAt(story, 'log', story.at(END * S), 'log')
   const log = memory
   const next = disk.groups.reader?.next ?? []
   return (log?.parts ?? []).map((records, part) => records.length - (next[part] ?? 0)).sort((a, b) => b - a)
 }
 
-const isStuck = (story: Story, least = 100) => (behind(story)[0] ?? 0) >= least
-const isAside = (story: Story) => queueDisk(story).dead.length === 1
+const isStuck = (story: Story, least = 100) => (partitionLags(story)[0] ?? 0) >= least
+const isDeadLettered = (story: Story) => queueDisk(story).dead.length === 1
 
 /** The first redelivery of the poison message, or null unless the queue has kept processing other jobs meanwhile. */
-function firstAgain(story: Story): StoryNote<'givenAgain'> | null {
+function firstRedelivery(story: Story): StoryNote<'givenAgain'> | null {
   const note = story.first('givenAgain', undefined, SENT * S)
   const others = story.count('deleted', ({ atUs }) => atUs > SENT * S && atUs < (note?.atUs ?? 0))
   return others < 10 ? null : note
@@ -42,7 +42,7 @@ export const poison: Scenario = {
   after: 'load/seen-again',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [
@@ -57,11 +57,11 @@ export const poison: Scenario = {
   press: { label: 'Send a poison message', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.intervention('broken'), 'shop', []),
+      at: (story) => captionMoment(story.intervention('broken'), 'shop', []),
       say: '{node} sends a malformed message that no worker can process. It goes to both a log and a job queue.',
     },
     {
-      at: firstAgain,
+      at: firstRedelivery,
       say: 'The visibility timeout expires, so the queue redelivers job {request} to {worker}. Other jobs keep flowing.',
     },
     {
@@ -69,7 +69,7 @@ export const poison: Scenario = {
       say: 'After {attempts} failed attempts, job {request} moves to the dead-letter queue.',
     },
     {
-      at: (story) => (isStuck(story) ? tells(story.at(END * S), 'log', [behind(story)[0]!]) : null),
+      at: (story) => (isStuck(story) ? captionMoment(story.at(END * S), 'log', [partitionLags(story)[0]!]) : null),
       say: 'One partition of {node} is {0} records behind. To preserve order, its consumer keeps retrying the poison message.',
       show: 'chart',
     },
@@ -92,7 +92,7 @@ export const poison: Scenario = {
         feedback: 'A consumer processes each partition in order. Other partitions are unaffected.',
       },
     ],
-    answer: (story) => (isStuck(story) && isAside(story) ? 2 : null),
+    answer: (story) => (isStuck(story) && isDeadLettered(story) ? 2 : null),
   },
   contrast: {
     say: 'This time, the log has 16 partitions instead of 4',
@@ -114,18 +114,18 @@ export const poison: Scenario = {
         },
       ],
       rows: [
-        { measure: (story) => count('Records blocked in the log', behind(story)[0] ?? null) },
+        { measure: (story) => count('Records blocked in the log', partitionLags(story)[0] ?? null) },
         { measure: (story) => count('Jobs waiting in the job queue', waitingAt(story, END)) },
       ],
     },
   },
   claims: [
     { text: 'More than 100 records are blocked in the log', holds: (story) => isStuck(story) },
-    { text: 'They are all in one partition', holds: (story) => (behind(story)[1] ?? 0) < 60 },
+    { text: 'They are all in one partition', holds: (story) => (partitionLags(story)[1] ?? 0) < 60 },
     {
       text: 'The job queue dead-letters the message and stays nearly empty',
-      holds: (story) => isAside(story) && (waitingAt(story, END) ?? 99) < 10,
+      holds: (story) => isDeadLettered(story) && (waitingAt(story, END) ?? 99) < 10,
     },
-    promisesHold,
+    guaranteesHold,
   ],
 }

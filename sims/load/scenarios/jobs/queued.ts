@@ -11,7 +11,7 @@ export function queueDisk(story: Story): QueueDisk {
 }
 
 /** The total number of job deliveries to workers. */
-export function runs(story: Story): number {
+export function countDeliveries(story: Story): number {
   return queueDisk(story).taken.length
 }
 

@@ -1,27 +1,27 @@
 // Lesson: an autoscaler helps only with gradual changes in load. It measures periodically, utilization tops out at
 // 100%, and servers take time to start. After the spike it keeps them for its stabilization window.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, guaranteesHold, S, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { mostAnswered, nodeAt, plan, tells } from '../measure.ts'
+import { mostSucceed, nodeAt, plan, captionMoment } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE =
   'users(5/s, 2s timeout) -> api*12(1 worker, 240ms, 20 places, scales from 2, target 60%, starts in 40s)'
 const WORK_S = 0.24
-const CROWD = 55
+const SPIKE = 55
 const CALM = 280
 const END = 600
 
 /** The seconds from the spike until fewer than one request per second fails, or null if that never happens. */
-function downFor(story: Story): number | null {
-  for (let second = CROWD; second + 15 < CALM; second += 15)
-    if (givenUp(story, second, second + 15) < 15) return second - CROWD
+function outageSeconds(story: Story): number | null {
+  for (let second = SPIKE; second + 15 < CALM; second += 15)
+    if (countFailures(story, second, second + 15) < 15) return second - SPIKE
   return null
 }
 
-function givenUp(story: Story, fromS: number, toS: number): number {
+function countFailures(story: Story, fromS: number, toS: number): number {
   return story.count('gaveUp', ({ atUs }) => atUs >= fromS * S && atUs < toS * S)
 }
 
@@ -29,23 +29,23 @@ function givenUp(story: Story, fromS: number, toS: number): number {
  * The moment of the spike, with the number of running servers and their capacity in req/s. Null if that capacity is
  * sufficient.
  */
-function crowd(story: Story): ToldMoment | null {
+function spikeMoment(story: Story): NarratedMoment | null {
   const row = story.intervention('crowd')
   const memory = row === null ? null : nodeAt(story, 'api-scaler', row, 'scaler').memory
   const perS = Math.round((memory?.servers ?? 0) / WORK_S)
-  return memory === null || perS >= 25 ? null : tells(row, 'users', [memory.servers, perS])
+  return memory === null || perS >= 25 ? null : captionMoment(row, 'users', [memory.servers, perS])
 }
 
 /** The moment for the prediction: one second after the spike, because its effect is not yet visible when it begins. */
-function asked(story: Story): ToldMoment | null {
-  const moment = crowd(story)
-  return moment === null ? null : { ...moment, row: story.at((CROWD + 1) * S) }
+function predictionMoment(story: Story): NarratedMoment | null {
+  const moment = spikeMoment(story)
+  return moment === null ? null : { ...moment, row: story.at((SPIKE + 1) * S) }
 }
 
 /** The first new server becoming ready, or null unless capacity is still too low at that time. */
 function firstStarted(story: Story): StoryNote | null {
-  const note = story.first('started', undefined, CROWD * S)
-  return note !== null && note.atUs < (CROWD + (downFor(story) ?? 0)) * S ? note : null
+  const note = story.first('started', undefined, SPIKE * S)
+  return note !== null && note.atUs < (SPIKE + (outageSeconds(story) ?? 0)) * S ? note : null
 }
 
 export const scaledTooLate: Scenario = {
@@ -59,11 +59,11 @@ export const scaledTooLate: Scenario = {
   minutes: 4,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [
-    plan('crowd', CROWD, 'users to 25/s', ['users'], { rate: 25 }),
+    plan('crowd', SPIKE, 'users to 25/s', ['users'], { rate: 25 }),
     plan('calm', CALM, 'users to 5/s', ['users'], { rate: 5 }),
   ],
   durationUs: END * S,
@@ -71,11 +71,11 @@ export const scaledTooLate: Scenario = {
   press: { label: 'Increase traffic fivefold', does: 'next' },
   beats: [
     {
-      at: crowd,
+      at: spikeMoment,
       say: 'Traffic jumps from 5 to 25 req/s. The {0} running servers can handle {1} req/s.',
     },
     {
-      at: (story) => story.first('scalesUp', undefined, CROWD * S),
+      at: (story) => story.first('scalesUp', undefined, SPIKE * S),
       say: '{node} scales from {before} to only {servers} servers. Utilization tops out at 100%, which hides the real demand.',
     },
     {
@@ -85,16 +85,16 @@ export const scaledTooLate: Scenario = {
     },
     {
       at: (story) => {
-        const seconds = downFor(story)
+        const seconds = outageSeconds(story)
         return seconds === null || seconds < 15
           ? null
-          : tells(story.at((CROWD + seconds) * S), 'users', [seconds])
+          : captionMoment(story.at((SPIKE + seconds) * S), 'users', [seconds])
       },
       say: 'Capacity catches up {0} seconds after the spike, and nearly all requests succeed.',
       show: 'chart',
     },
     {
-      at: (story) => tells(story.intervention('calm'), 'users', []),
+      at: (story) => captionMoment(story.intervention('calm'), 'users', []),
       say: 'Traffic drops back to 5 req/s. Two servers would be enough.',
     },
     {
@@ -107,7 +107,7 @@ export const scaledTooLate: Scenario = {
     },
   ],
   predict: {
-    at: asked,
+    at: predictionMoment,
     question: 'Traffic is 25 req/s, and {0} servers can handle {1}. When does the service recover?',
     options: [
       {
@@ -125,7 +125,7 @@ export const scaledTooLate: Scenario = {
       },
     ],
     answer: (story) => {
-      const seconds = downFor(story)
+      const seconds = outageSeconds(story)
       return seconds === null ? null : seconds < 30 ? 0 : seconds < 90 ? 1 : 2
     },
   },
@@ -137,7 +137,7 @@ export const scaledTooLate: Scenario = {
     claims: [
       {
         text: 'The spare capacity absorbs the spike, and nearly all requests succeed',
-        holds: (story) => mostAnswered(story, CROWD, CROWD + 60),
+        holds: (story) => mostSucceed(story, SPIKE, SPIKE + 60),
       },
     ],
     tradeoff: {
@@ -155,22 +155,22 @@ export const scaledTooLate: Scenario = {
           measure: (story) =>
             count(
               'Servers provisioned before the spike',
-              nodeAt(story, 'api-scaler', story.at(CROWD * S), 'scaler').memory?.servers ?? null,
+              nodeAt(story, 'api-scaler', story.at(SPIKE * S), 'scaler').memory?.servers ?? null,
             ),
         },
       ],
     },
   },
   claims: [
-    { text: 'Many requests fail for at least 90 seconds', holds: (story) => (downFor(story) ?? 0) >= 90 },
+    { text: 'Many requests fail for at least 90 seconds', holds: (story) => (outageSeconds(story) ?? 0) >= 90 },
     {
       text: 'Nearly all requests succeed afterwards',
-      holds: (story) => mostAnswered(story, CALM - 30, CALM),
+      holds: (story) => mostSucceed(story, CALM - 30, CALM),
     },
     {
       text: 'Surplus servers keep running for at least four minutes',
       holds: (story) => (story.first('scalesDown')?.atUs ?? 0) > (CALM + 240) * S,
     },
-    promisesHold,
+    guaranteesHold,
   ],
 }

@@ -1,11 +1,11 @@
 // Lesson: a queue cannot tell a slow worker from a dead one. When the visibility timeout expires, it redelivers the job
 // to another worker.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, tells } from '../measure.ts'
-import { runs } from './queued.ts'
+import { nodeAt, plan, captionMoment } from '../measure.ts'
+import { countDeliveries } from './queued.ts'
 
 const LINE = 'app(0/s) -> jobs(30s) -> worker*3(1 worker, 70s, always the same) -> db'
 const END = 140
@@ -15,7 +15,7 @@ function effects(story: Story): number {
   return db?.effects ?? 0
 }
 
-const again = (story: Story, nth: number) => story.first('givenAgain', ({ fields }) => fields.attempt === nth)
+const redelivery = (story: Story, nth: number) => story.first('givenAgain', ({ fields }) => fields.attempt === nth)
 
 export const seenAgain: Scenario = {
   id: 'load/seen-again',
@@ -28,7 +28,7 @@ export const seenAgain: Scenario = {
   minutes: 3,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [{ id: 'ask', atUs: S, do: { kind: 'tell', node: 'app', order: { name: 'ask' } } }],
@@ -37,19 +37,19 @@ export const seenAgain: Scenario = {
   press: { label: 'Enqueue one job', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.intervention('ask'), 'app', []),
+      at: (story) => captionMoment(story.intervention('ask'), 'app', []),
       say: '{node} enqueues one job, and one of three idle workers picks it up.',
     },
     {
-      at: (story) => again(story, 2),
+      at: (story) => redelivery(story, 2),
       say: 'The visibility timeout expires. The queue cannot tell that the first worker is still busy, and redelivers the job to {worker}.',
     },
     {
-      at: (story) => again(story, 3),
+      at: (story) => redelivery(story, 3),
       say: 'The visibility timeout expires again, and {worker} starts the same job.',
     },
     {
-      at: (story) => (runs(story) === 3 ? story.first('deleted') : null),
+      at: (story) => (countDeliveries(story) === 3 ? story.first('deleted') : null),
       say: '{worker} finishes job {request}, and the queue deletes it. Two other workers are still running it.',
     },
     {
@@ -58,7 +58,7 @@ export const seenAgain: Scenario = {
     },
   ],
   predict: {
-    at: (story) => again(story, 2),
+    at: (story) => redelivery(story, 2),
     question: 'The queue redelivers an unfinished job after 30 seconds. How many times will this one run?',
     options: [
       {
@@ -74,7 +74,7 @@ export const seenAgain: Scenario = {
         feedback: 'The job is redelivered after 30 and 60 seconds, and the first run takes 70.',
       },
     ],
-    answer: (story) => (runs(story) >= 1 && runs(story) <= 3 ? runs(story) - 1 : null),
+    answer: (story) => (countDeliveries(story) >= 1 && countDeliveries(story) <= 3 ? countDeliveries(story) - 1 : null),
   },
   contrast: {
     say: 'This time, the worker extends the visibility timeout with a heartbeat every 10 seconds',
@@ -88,7 +88,7 @@ export const seenAgain: Scenario = {
     claims: [
       {
         text: 'The heartbeats keep the job hidden from other workers, so it runs only once',
-        holds: (story) => runs(story) === 1 && effects(story) === 1,
+        holds: (story) => countDeliveries(story) === 1 && effects(story) === 1,
       },
     ],
     tradeoff: {
@@ -101,14 +101,14 @@ export const seenAgain: Scenario = {
         },
       ],
       rows: [
-        { measure: (story) => count('Times the job ran', runs(story)) },
+        { measure: (story) => count('Times the job ran', countDeliveries(story)) },
         { measure: (story) => count('Times it took effect', effects(story)), better: 'neither' },
       ],
     },
   },
   claims: [
-    { text: 'The job runs three times', holds: (story) => runs(story) === 3 },
+    { text: 'The job runs three times', holds: (story) => countDeliveries(story) === 3 },
     { text: 'It takes effect once', holds: (story) => effects(story) === 1 },
-    promisesHold,
+    guaranteesHold,
   ],
 }

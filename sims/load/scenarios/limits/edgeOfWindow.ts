@@ -1,11 +1,11 @@
 // Lesson: a fixed window limiter resets every second, so a burst around the boundary gets twice the limit.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
 import type { Row } from '../../../../src/kit/index.ts'
 import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, planAt, tells } from '../measure.ts'
+import { nodeAt, plan, planAt, captionMoment } from '../measure.ts'
 
 const LINE = 'users(0/s, evenly) -> gate(at most 10/s, fixed window, 8 workers, 1ms)'
 /**
@@ -18,7 +18,7 @@ const UNTIL = 1.1
 const END = 2
 
 /** The numbers of requests that the gateway has admitted and received by that second. */
-function counted(story: Story, second: number): readonly [passed: number, came: number] {
+function gatewayCounts(story: Story, second: number): readonly [passed: number, came: number] {
   const memory = nodeAt(story, 'gate', story.at(second * S), 'service').memory
   return [memory?.limits.passed ?? 0, memory?.came ?? 0]
 }
@@ -27,7 +27,7 @@ function isFixed(story: Story, row: Row): boolean {
   return planAt<BoxPlan>(story, 'gate', row).limiter === 'fixed'
 }
 
-const isDoubled = (story: Story) => counted(story, EDGE)[0] >= 9 && counted(story, UNTIL + 0.05)[0] >= 19
+const isDoubled = (story: Story) => gatewayCounts(story, EDGE)[0] >= 9 && gatewayCounts(story, UNTIL + 0.05)[0] >= 19
 
 export const edgeOfWindow: Scenario = {
   id: 'load/edge-of-window',
@@ -40,7 +40,7 @@ export const edgeOfWindow: Scenario = {
   minutes: 3,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [
@@ -54,21 +54,21 @@ export const edgeOfWindow: Scenario = {
     {
       at: (story) => {
         const row = story.intervention('burst')
-        return row !== null && isFixed(story, row) ? tells(row, 'gate', [10]) : null
+        return row !== null && isFixed(story, row) ? captionMoment(row, 'gate', [10]) : null
       },
       say: '{node} allows {0} requests per fixed one-second window. Requests start arriving every 10 ms.',
     },
     {
       at: (story) => {
-        const [passed, came] = counted(story, EDGE)
-        return passed >= 9 && passed === came ? tells(story.at(EDGE * S), 'gate', [passed]) : null
+        const [passed, came] = gatewayCounts(story, EDGE)
+        return passed >= 9 && passed === came ? captionMoment(story.at(EDGE * S), 'gate', [passed]) : null
       },
       say: '{node} has admitted {0} requests in 100 ms, which uses up its allowance.',
     },
     {
       at: (story) =>
         isDoubled(story)
-          ? tells(story.at((UNTIL + 0.05) * S), 'gate', [counted(story, UNTIL + 0.05)[0]])
+          ? captionMoment(story.at((UNTIL + 0.05) * S), 'gate', [gatewayCounts(story, UNTIL + 0.05)[0]])
           : null,
       say: 'A new window starts and the count resets. {node} has now admitted {0} requests in 200 ms.',
     },
@@ -80,7 +80,7 @@ export const edgeOfWindow: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (counted(story, EDGE)[0] >= 9 ? story.at(EDGE * S) : null),
+    at: (story) => (gatewayCounts(story, EDGE)[0] >= 9 ? story.at(EDGE * S) : null),
     question:
       'The limit is reached. Ten more requests arrive just after the window ends. How many are admitted?',
     options: [
@@ -106,7 +106,7 @@ export const edgeOfWindow: Scenario = {
     claims: [
       {
         text: 'Tokens refill gradually, so at most 12 of the 20 requests get through',
-        holds: (story) => counted(story, END)[0] <= 12 && counted(story, END)[1] >= 19,
+        holds: (story) => gatewayCounts(story, END)[0] <= 12 && gatewayCounts(story, END)[1] >= 19,
       },
     ],
     tradeoff: {
@@ -120,12 +120,12 @@ export const edgeOfWindow: Scenario = {
         },
       ],
       rows: [
-        { measure: (story) => count('Requests admitted in 200 ms', counted(story, END)[0]) },
+        { measure: (story) => count('Requests admitted in 200 ms', gatewayCounts(story, END)[0]) },
         { measure: (story) => count('Requests rejected', story.count('refused')), better: 'neither' },
       ],
     },
   },
   claims: [
-    { text: 'Twenty requests are admitted within 200 ms', holds: (story) => counted(story, 1.15)[0] === 20 },
+    { text: 'Twenty requests are admitted within 200 ms', holds: (story) => gatewayCounts(story, 1.15)[0] === 20 },
   ],
 }

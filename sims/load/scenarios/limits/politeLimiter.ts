@@ -1,10 +1,10 @@
 // Lesson: by default, nginx admits an allowed burst one request at a time, which adds latency that is easy to
 // misattribute.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, nodeAt, plan, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, nodeAt, plan, captionMoment } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE =
@@ -22,7 +22,7 @@ function isIdle(story: Story, { row }: StoryNote): boolean {
   return memory !== null && memory.workers.busy <= 1 && memory.queue.items.length === 0
 }
 
-const meanMs = (story: Story) => Math.round((answers(story, 0, END)?.meanUs ?? 0) / 1000)
+const meanMs = (story: Story) => Math.round((requestStatsOf(story, 0, END)?.meanUs ?? 0) / 1000)
 
 export const politeLimiter: Scenario = {
   id: 'load/polite-limiter',
@@ -36,7 +36,7 @@ export const politeLimiter: Scenario = {
   after: 'load/edge-of-window',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [
@@ -48,7 +48,7 @@ export const politeLimiter: Scenario = {
   press: { label: 'Send 20 requests at once', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.intervention('burst'), 'users', []),
+      at: (story) => captionMoment(story.intervention('burst'), 'users', []),
       say: 'Users send 20 requests within 20 ms. Each takes the gateway 1 ms to process.',
     },
     {
@@ -65,10 +65,10 @@ export const politeLimiter: Scenario = {
     },
     {
       at: (story) => {
-        const all = answers(story, 0, END)
+        const all = requestStatsOf(story, 0, END)
         return all?.inTime !== 20 || all.failed > 0 || meanMs(story) < 500
           ? null
-          : tells(story.at(END * S), 'users', [all.inTime, meanMs(story)])
+          : captionMoment(story.at(END * S), 'users', [all.inTime, meanMs(story)])
       },
       say: 'All {0} requests succeed, but the mean latency is {1} ms.',
       show: 'chart',
@@ -97,7 +97,7 @@ export const politeLimiter: Scenario = {
     claims: [
       {
         text: 'The whole burst passes straight through, and requests complete within milliseconds',
-        holds: (story) => answers(story, 0, END)?.failed === 0 && meanMs(story) < 20,
+        holds: (story) => requestStatsOf(story, 0, END)?.failed === 0 && meanMs(story) < 20,
       },
     ],
     tradeoff: {
@@ -120,14 +120,14 @@ export const politeLimiter: Scenario = {
           measure: (story) =>
             count(
               'Requests passed in the first 100 ms',
-              doing(story, 'gate', FROM, FROM + 0.1)?.served ?? null,
+              serverStatsOf(story, 'gate', FROM, FROM + 0.1)?.served ?? null,
             ),
         },
       ],
     },
   },
   claims: [
-    { text: 'All twenty requests succeed', holds: (story) => answers(story, 0, END)?.inTime === 20 },
+    { text: 'All twenty requests succeed', holds: (story) => requestStatsOf(story, 0, END)?.inTime === 20 },
     { text: 'Mean latency is about one second', holds: (story) => Math.abs(meanMs(story) - 950) < 60 },
   ],
 }

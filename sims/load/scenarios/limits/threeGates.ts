@@ -1,10 +1,10 @@
 // Lesson: three gateways with local counters admit three times the limit. A shared counter enforces the limit, but is
 // one more component that can fail.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, inForce, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, enforceRule, captionMoment } from '../measure.ts'
 import { loadOn, p50Latency } from '../tradeoffRows.ts'
 
 const LINE = `users(240/s) -> lb -> gate*3(at most 50/s, 8 workers, 1ms) -> counter:store(counts for all, optional, 1ms, 50ms timeout); gate -> api(8 workers, 5ms)`
@@ -14,12 +14,12 @@ const GATES = ['gate1', 'gate2', 'gate3'] as const
 
 /** The request rate at the service behind the gateways. */
 function perS(story: Story): number {
-  return Math.round((doing(story, 'api', FROM, END)?.came ?? 0) / (END - FROM))
+  return Math.round((serverStatsOf(story, 'api', FROM, END)?.came ?? 0) / (END - FROM))
 }
 
 /** The rate that each gateway admits, or null unless all of them admit about 50 req/s. */
 function perGate(story: Story): number | null {
-  const each = GATES.map((gate) => Math.round((doing(story, gate, FROM, END)?.served ?? 0) / (END - FROM)))
+  const each = GATES.map((gate) => Math.round((serverStatsOf(story, gate, FROM, END)?.served ?? 0) / (END - FROM)))
   return each.every((one) => Math.abs(one - 50) <= 3) ? 50 : null
 }
 
@@ -36,7 +36,7 @@ export const threeGates: Scenario = {
   after: 'load/edge-of-window',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['countsLocally'],
   interventions: [],
@@ -45,18 +45,18 @@ export const threeGates: Scenario = {
   press: { label: 'Run for 10 seconds', does: 'next' },
   beats: [
     {
-      at: (story) => ((answers(story, 0, 1)?.inTime ?? 0) > 0 ? tells(story.at(1 * S), 'lb', []) : null),
+      at: (story) => ((requestStatsOf(story, 0, 1)?.inTime ?? 0) > 0 ? captionMoment(story.at(1 * S), 'lb', []) : null),
       say: '{node} spreads 240 req/s. The limit is 50 req/s.',
     },
     {
       at: (story) => {
         const each = perGate(story)
-        return each === null ? null : tells(story.at((END - 1) * S), 'gate1', [each])
+        return each === null ? null : captionMoment(story.at((END - 1) * S), 'gate1', [each])
       },
       say: '{node} correctly admits {0} req/s, but so do the other two gateways.',
     },
     {
-      at: (story) => (perS(story) > 100 ? tells(story.at(END * S), 'api', [perS(story)]) : null),
+      at: (story) => (perS(story) > 100 ? captionMoment(story.at(END * S), 'api', [perS(story)]) : null),
       say: '{node} receives {0} req/s, because the gateways do not share their counts.',
     },
   ],
@@ -75,13 +75,13 @@ export const threeGates: Scenario = {
   },
   contrast: {
     say: 'This time, all three gateways check a shared counter',
-    change: { add: [inForce('countsLocally')] },
+    change: { add: [enforceRule('countsLocally')] },
     claims: [
       {
         text: 'The counter sees every request, so the service receives only 50 req/s',
         holds: (story) => Math.abs(perS(story) - 50) <= 3,
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'A shared counter enforces the limit, at the cost of a round trip per request.',

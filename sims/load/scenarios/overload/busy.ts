@@ -1,10 +1,10 @@
 // Lesson: queueing delay grows much faster than utilization. At 85%, a request waits nearly six times its service time.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan, UsersPlan } from '../../../../src/design/plan.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario } from '../../system.ts'
-import { answers, doing, plan, planAt, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, plan, planAt, captionMoment } from '../measure.ts'
 import { meanLatency, p99Latency } from '../tradeoffRows.ts'
 
 const LINE = 'users(85/s, 10s timeout) -> api(1 worker, 10ms, 10000 places)'
@@ -22,7 +22,7 @@ export const busy: Scenario = {
   minutes: 3,
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [],
@@ -33,7 +33,7 @@ export const busy: Scenario = {
     {
       at: (story) => {
         const row = story.at(S)
-        return tells(row, 'users', [
+        return captionMoment(row, 'users', [
           planAt<UsersPlan>(story, 'users', row).rate,
           planAt<BoxPlan>(story, 'api', row).workUs,
         ])
@@ -42,10 +42,10 @@ export const busy: Scenario = {
     },
     {
       at: (story) => {
-        const api = doing(story, 'api', 1, END)
-        const users = answers(story, 1, END)
+        const api = serverStatsOf(story, 'api', 1, END)
+        const users = requestStatsOf(story, 1, END)
         if (api === null || users === null || users.share < 0.9) return null
-        return tells(story.at(END * S), 'api', [
+        return captionMoment(story.at(END * S), 'api', [
           percent(api.busy),
           Math.round(users.meanUs),
           planAt<BoxPlan>(story, 'api', story.at(END * S)).workUs,
@@ -73,7 +73,7 @@ export const busy: Scenario = {
       },
     ],
     answer: (story) => {
-      const users = answers(story, 1, END)
+      const users = requestStatsOf(story, 1, END)
       return users !== null && users.meanUs > 35_000 && users.meanUs < 120_000 ? 2 : null
     },
   },
@@ -83,7 +83,7 @@ export const busy: Scenario = {
     claims: [
       {
         text: 'With more headroom, queues drain quickly',
-        holds: (story) => (answers(story, 1, END)?.meanUs ?? Infinity) < 30_000,
+        holds: (story) => (requestStatsOf(story, 1, END)?.meanUs ?? Infinity) < 30_000,
       },
     ],
     tradeoff: {
@@ -96,21 +96,21 @@ export const busy: Scenario = {
         meanLatency(1, END),
         p99Latency,
         {
-          measure: (story) => share('Capacity in use', doing(story, 'api', 1, END)?.busy ?? null),
+          measure: (story) => share('Capacity in use', serverStatsOf(story, 'api', 1, END)?.busy ?? null),
           better: 'higher',
         },
       ],
     },
   },
   claims: [
-    { text: 'Every request succeeds', holds: (story) => answers(story, 1, END)?.failed === 0 },
+    { text: 'Every request succeeds', holds: (story) => requestStatsOf(story, 1, END)?.failed === 0 },
     {
       text: 'api has spare capacity',
-      holds: (story) => (doing(story, 'api', 1, END)?.busy ?? 1) < 0.93,
+      holds: (story) => (serverStatsOf(story, 'api', 1, END)?.busy ?? 1) < 0.93,
     },
     {
       text: 'Queueing takes at least 2.5 times as long as processing',
-      holds: (story) => (answers(story, 1, END)?.meanUs ?? 0) > 35_000,
+      holds: (story) => (requestStatsOf(story, 1, END)?.meanUs ?? 0) > 35_000,
     },
   ],
 }

@@ -1,10 +1,10 @@
 // Lesson: health checks mistake a busy server for a dead one. Each removed server shifts its load to the others, until
 // they are removed as well.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, percent, promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { count, percent, guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, degrade, heal, inForce, mostAnswered, serverAt, tells } from '../measure.ts'
+import { requestStatsOf, degrade, heal, enforceRule, mostSucceed, serverAt, captionMoment } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -14,15 +14,15 @@ const OVER = 8
 const END = 20
 
 /** The error rate long after the spike. */
-const failed = (story: Story) => 1 - (answers(story, OVER + 5, END)?.share ?? 1)
+const failed = (story: Story) => 1 - (requestStatsOf(story, OVER + 5, END)?.share ?? 1)
 
 /** True if, long after the spike, servers are still being marked unhealthy and over a fifth of requests fail. */
-function isUnrest(story: Story): boolean {
+function isFlapping(story: Story): boolean {
   return failed(story) > 0.2 && story.first('takenOut', undefined, (OVER + 5) * S) !== null
 }
 
 /** Matches a server that is marked unhealthy while its health checks wait in its queue. */
-const hasItsChecks =
+const hasQueuedChecks =
   (story: Story) =>
   ({ fields, row }: StoryNote<'takenOut'>) =>
     serverAt(story, fields.server, row)?.checks !== 0
@@ -39,7 +39,7 @@ export const checksTooEager: Scenario = {
   after: 'load/fast-failure',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['trustsChecks'],
   interventions: [degrade('burst', BURST, 'many more', 'users', { rate: 330 }), heal('over', OVER, 'burst')],
@@ -48,19 +48,19 @@ export const checksTooEager: Scenario = {
   press: { label: 'Start a 3-second traffic spike', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 1, 4) ? tells(story.at(4 * S), 'lb', []) : null),
+      at: (story) => (mostSucceed(story, 1, 4) ? captionMoment(story.at(4 * S), 'lb', []) : null),
       say: '{node} health-checks its five servers every 200 ms. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('burst'), 'users', []),
+      at: (story) => captionMoment(story.intervention('burst'), 'users', []),
       say: 'Traffic spikes from 190 to 330 req/s. The five servers can handle 250.',
     },
     {
-      at: (story) => story.first('takenOut', hasItsChecks(story), BURST * S),
+      at: (story) => story.first('takenOut', hasQueuedChecks(story), BURST * S),
       say: '{server} misses {checks} health checks, which are stuck in its queue. {node} marks it unhealthy.',
     },
     {
-      at: (story) => tells(story.intervention('over'), 'users', []),
+      at: (story) => captionMoment(story.intervention('over'), 'users', []),
       say: 'Traffic returns to 190 req/s, well below the capacity of 250.',
     },
     {
@@ -68,7 +68,7 @@ export const checksTooEager: Scenario = {
       say: '{node} is down to {usable} of {servers} servers for all of the traffic.',
     },
     {
-      at: (story) => (isUnrest(story) ? tells(story.at(END * S), 'lb', [percent(failed(story))]) : null),
+      at: (story) => (isFlapping(story) ? captionMoment(story.at(END * S), 'lb', [percent(failed(story))]) : null),
       say: 'Long after the spike, servers still flap between healthy and unhealthy, and {0}% of requests fail.',
       show: 'chart',
     },
@@ -102,17 +102,17 @@ export const checksTooEager: Scenario = {
         feedback: 'A server without traffic soon passes its health checks and returns to rotation.',
       },
     ],
-    answer: (story) => (isUnrest(story) ? 1 : null),
+    answer: (story) => (isFlapping(story) ? 1 : null),
   },
   contrast: {
     say: 'This time, lb has a panic threshold: it ignores health checks when most servers fail them',
-    change: { add: [inForce('trustsChecks')] },
+    change: { add: [enforceRule('trustsChecks')] },
     claims: [
       {
         text: 'The load stays spread out, so the service recovers after the spike',
-        holds: (story) => mostAnswered(story, OVER + 5, END, 0.96),
+        holds: (story) => mostSucceed(story, OVER + 5, END, 0.96),
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'A panic threshold keeps a short spike from becoming a cascading failure.',
@@ -135,6 +135,6 @@ export const checksTooEager: Scenario = {
       text: 'All servers are out of rotation at once, although all are up',
       holds: (story) => story.violations.some(({ invariant }) => invariant === 'someServe'),
     },
-    { text: 'More than 20% of requests still fail long after the spike', holds: isUnrest },
+    { text: 'More than 20% of requests still fail long after the spike', holds: isFlapping },
   ],
 }

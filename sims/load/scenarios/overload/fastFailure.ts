@@ -1,19 +1,19 @@
 // Lesson: a server that fails fast looks idle, so a least-connections balancer sends it more traffic.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, mostAnswered, plan, tells } from '../measure.ts'
+import { requestStatsOf, degrade, serverStatsOf, mostSucceed, plan, captionMoment } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(least busy) -> api*10(1 worker, 40ms)'
 const FAULTY = 4
 const END = 14
 
-const failed = (story: Story) => 1 - (answers(story, FAULTY + 1, END)?.share ?? 1)
+const failed = (story: Story) => 1 - (requestStatsOf(story, FAULTY + 1, END)?.share ?? 1)
 
-function part(story: Story, fromS: number, toS: number): number | null {
-  const [api3, lb] = ['api3', 'lb'].map((id) => doing(story, id, fromS, toS))
+function faultyServerShare(story: Story, fromS: number, toS: number): number | null {
+  const [api3, lb] = ['api3', 'lb'].map((id) => serverStatsOf(story, id, fromS, toS))
   return api3 == null || lb == null || lb.came === 0 ? null : api3.came / lb.came
 }
 
@@ -29,7 +29,7 @@ export const fastFailure: Scenario = {
   after: 'load/slow-one',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [degrade('faulty', FAULTY, 'faulty', 'api3', { errors: 1 })],
@@ -38,19 +38,19 @@ export const fastFailure: Scenario = {
   press: { label: 'Make api3 fail every request', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 1, 3) ? tells(story.at(3 * S), 'lb', []) : null),
+      at: (story) => (mostSucceed(story, 1, 3) ? captionMoment(story.at(3 * S), 'lb', []) : null),
       say: '{node} uses least connections: it picks the server with the fewest active requests. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('faulty'), 'api3', []),
+      at: (story) => captionMoment(story.intervention('faulty'), 'api3', []),
       say: '{node} breaks and starts returning an immediate error for every request.',
     },
     {
       at: (story) => {
-        const share = part(story, FAULTY + 1, END)
+        const share = faultyServerShare(story, FAULTY + 1, END)
         return share === null || share < 0.14
           ? null
-          : tells(story.at(END * S), 'lb', [percent(share), percent(failed(story))])
+          : captionMoment(story.at(END * S), 'lb', [percent(share), percent(failed(story))])
       },
       say: 'api3 always looks idle, so {node} sends it {0}% of the traffic. The error rate is {1}%.',
       show: 'chart',
@@ -75,7 +75,7 @@ export const fastFailure: Scenario = {
       },
     ],
     answer: (story) => {
-      const share = part(story, FAULTY + 1, END) ?? 0
+      const share = faultyServerShare(story, FAULTY + 1, END) ?? 0
       return share > 0.14 && share < 0.3 ? 2 : null
     },
   },
@@ -87,7 +87,7 @@ export const fastFailure: Scenario = {
     claims: [
       {
         text: 'The other nine servers absorb the load, and nearly all requests succeed',
-        holds: (story) => mostAnswered(story, FAULTY + 1, END, 0.98),
+        holds: (story) => mostSucceed(story, FAULTY + 1, END, 0.98),
       },
       {
         text: 'lb ejects api3 after five consecutive errors',
@@ -106,18 +106,18 @@ export const fastFailure: Scenario = {
       ],
       rows: [
         successRate(FAULTY + 1, END),
-        { measure: (story) => share('Traffic sent to api3', part(story, FAULTY + 1, END)) },
+        { measure: (story) => share('Traffic sent to api3', faultyServerShare(story, FAULTY + 1, END)) },
       ],
     },
   },
   claims: [
     {
       text: 'api3 gets about 10% of the traffic before the fault',
-      holds: (story) => Math.abs((part(story, 1, FAULTY) ?? 0) - 0.1) < 0.04,
+      holds: (story) => Math.abs((faultyServerShare(story, 1, FAULTY) ?? 0) - 0.1) < 0.04,
     },
     {
       text: 'It gets more than 15% afterwards',
-      holds: (story) => (part(story, FAULTY + 1, END) ?? 0) > 0.15,
+      holds: (story) => (faultyServerShare(story, FAULTY + 1, END) ?? 0) > 0.15,
     },
     { text: 'More than 15% of requests fail', holds: (story) => failed(story) > 0.15 },
   ],

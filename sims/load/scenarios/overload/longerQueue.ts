@@ -1,9 +1,9 @@
 // Lesson: a longer queue at an overloaded server rejects nearly as many requests, and makes the rest wait longer.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, plan, captionMoment } from '../measure.ts'
 
 const LINE = 'users(120/s, 10s timeout) -> api(1 worker, 10ms, 10 places)'
 const LONGER = 15
@@ -17,8 +17,8 @@ interface Queue {
 }
 
 function queue(story: Story, fromS: number, toS: number): Queue | null {
-  const api = doing(story, 'api', fromS, toS)
-  const users = answers(story, fromS, toS)
+  const api = serverStatsOf(story, 'api', fromS, toS)
+  const users = requestStatsOf(story, fromS, toS)
   if (api === null || users === null || users.inTime === 0) return null
   // The mean below assumes that every failure is an immediate rejection, which adds almost no latency.
   if (users.failed > api.refused + 10) return null
@@ -34,7 +34,7 @@ function isOnlySlower(story: Story): boolean {
   return before !== null && after !== null && after.refused > 0.05 && after.meanUs > 5 * before.meanUs
 }
 
-const said = (found: Queue | null) => (found === null ? null : [percent(found.refused), found.meanUs])
+const captionParams = (found: Queue | null) => (found === null ? null : [percent(found.refused), found.meanUs])
 
 export const longerQueue: Scenario = {
   id: 'load/longer-queue',
@@ -48,7 +48,7 @@ export const longerQueue: Scenario = {
   after: 'load/busy',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [plan('longer', LONGER, 'api to 100 places', ['api'], { places: 100 })],
@@ -61,11 +61,11 @@ export const longerQueue: Scenario = {
       say: '{node} can handle 100 req/s and receives 120. Its queue is full, so it rejects request {request}.',
     },
     {
-      at: (story) => tells(story.intervention('longer'), 'api', said(short(story))),
+      at: (story) => captionMoment(story.intervention('longer'), 'api', captionParams(short(story))),
       say: 'So far, {node} has rejected {0}% of requests, and the rest averaged {1:ms}. Now its queue size grows from 10 to 100.',
     },
     {
-      at: (story) => (isOnlySlower(story) ? tells(story.at(END * S), 'api', said(long(story))) : null),
+      at: (story) => (isOnlySlower(story) ? captionMoment(story.at(END * S), 'api', captionParams(long(story))) : null),
       say: '{node} still rejects {0}% of requests, and the rest now average {1:ms}.',
       show: 'chart',
     },

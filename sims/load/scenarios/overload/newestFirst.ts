@@ -1,18 +1,18 @@
 // Lesson: with FIFO, an overloaded server processes only requests that have already timed out. With LIFO, most requests
 // succeed.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, fewAnswered, mostAnswered, plan, serverAt, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, fewSucceed, mostSucceed, plan, serverAt, captionMoment } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(130/s, 500ms timeout, tells no deadline) -> api(1 worker, 10ms, 10000 places)'
 const NEWEST = 12
 const END = 20
 
-const isInVain = (story: Story) => fewAnswered(story, NEWEST - 3, NEWEST)
-const isBetter = (story: Story) => mostAnswered(story, NEWEST + 1, END, 0.5)
+const isAllWorkWasted = (story: Story) => fewSucceed(story, NEWEST - 3, NEWEST)
+const isBetter = (story: Story) => mostSucceed(story, NEWEST + 1, END, 0.5)
 
 function oldestAgeUs(story: Story): number | null {
   const queue = serverAt(story, 'api', story.at(END * S))?.queue
@@ -32,7 +32,7 @@ export const newestFirst: Scenario = {
   after: 'load/longer-queue',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [plan('newest', NEWEST, 'api to newest first', ['api'], { order: 'newest' })],
@@ -41,21 +41,21 @@ export const newestFirst: Scenario = {
   press: { label: 'Run the traffic', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.at(S), 'users', []),
+      at: (story) => captionMoment(story.at(S), 'users', []),
       say: 'api can handle 100 req/s and receives 130. It serves the oldest request first (FIFO).',
     },
     {
       at: (story) => {
-        const api = isInVain(story) ? doing(story, 'api', NEWEST - 3, NEWEST) : null
-        return tells(story.intervention('newest'), 'api', api === null ? null : [api.waiting])
+        const api = isAllWorkWasted(story) ? serverStatsOf(story, 'api', NEWEST - 3, NEWEST) : null
+        return captionMoment(story.intervention('newest'), 'api', api === null ? null : [api.waiting])
       },
       say: 'With {0} requests queued, they time out before {node} reaches them. It now switches to newest first (LIFO).',
       show: 'chart',
     },
     {
       at: (story) => {
-        const users = isBetter(story) ? answers(story, NEWEST + 1, END) : null
-        return tells(story.at(END * S), 'api', users === null ? null : [percent(users.share)])
+        const users = isBetter(story) ? requestStatsOf(story, NEWEST + 1, END) : null
+        return captionMoment(story.at(END * S), 'api', users === null ? null : [percent(users.share)])
       },
       say: '{node} is no faster, but {0}% of requests now succeed.',
       show: 'chart',
@@ -78,7 +78,7 @@ export const newestFirst: Scenario = {
         feedback: 'Queue order adds no capacity. api still handles only 100 of the 130 req/s.',
       },
     ],
-    answer: (story) => (isBetter(story) && !mostAnswered(story, NEWEST + 1, END, 0.95) ? 1 : null),
+    answer: (story) => (isBetter(story) && !mostSucceed(story, NEWEST + 1, END, 0.95) ? 1 : null),
   },
   contrast: {
     say: 'This time, api stays with FIFO',
@@ -86,7 +86,7 @@ export const newestFirst: Scenario = {
     claims: [
       {
         text: 'The backlog keeps growing, and requests time out before api reaches them',
-        holds: (story) => fewAnswered(story, NEWEST + 1, END),
+        holds: (story) => fewSucceed(story, NEWEST + 1, END),
       },
     ],
     tradeoff: {
@@ -102,7 +102,7 @@ export const newestFirst: Scenario = {
     },
   },
   claims: [
-    { text: 'With FIFO, almost every request times out', holds: isInVain },
+    { text: 'With FIFO, almost every request times out', holds: isAllWorkWasted },
     { text: 'With LIFO, most requests succeed', holds: isBetter },
   ],
 }

@@ -1,10 +1,10 @@
 // Lesson: with one queue per server, requests wait at one server while another is idle.
 
-import { boxes, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { S } from '../../../../src/kit/index.ts'
 import { lengthOf } from '../../parts/fifo.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan, serverAt, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, plan, serverAt, captionMoment } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(300/s) -> lb(random) -> api*8(1 worker, 20ms)'
@@ -13,7 +13,7 @@ const SHARED = 9
 const END = 16
 
 /** The first sampled moment at which one server has a queue while another is idle, or null. */
-function unfair(story: Story) {
+function unevenQueueMoment(story: Story) {
   for (let second = 3; second < SHARED; second++) {
     const row = story.at(second * S)
     const all = SERVERS.flatMap((id) => {
@@ -22,15 +22,15 @@ function unfair(story: Story) {
     })
     const most = all.reduce((best, one) => (one.waiting > best.waiting ? one : best), { id: '', waiting: 0 })
     const idle = all.find(({ busy }) => busy === 0)
-    if (most.waiting > 2 && idle !== undefined) return tells(row, most.id, [most.waiting, idle.id])
+    if (most.waiting > 2 && idle !== undefined) return captionMoment(row, most.id, [most.waiting, idle.id])
   }
   return null
 }
 
 /** The mean latency in µs with per-server queues, and after the switch to a shared queue. */
 function means(story: Story): readonly [own: number, shared: number] | null {
-  const own = answers(story, 1, SHARED)
-  const shared = answers(story, SHARED + 1, END)
+  const own = requestStatsOf(story, 1, SHARED)
+  const shared = requestStatsOf(story, SHARED + 1, END)
   return own === null || shared === null ? null : [Math.round(own.meanUs), Math.round(shared.meanUs)]
 }
 
@@ -48,7 +48,7 @@ export const oneLine: Scenario = {
   after: 'load/busy',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: { latencyMinUs: 100, latencyMaxUs: 300 },
   rules: [],
   interventions: [
@@ -62,16 +62,16 @@ export const oneLine: Scenario = {
   press: { label: 'Run the traffic', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.at(S), 'lb', []),
+      at: (story) => captionMoment(story.at(S), 'lb', []),
       say: '{node} sends each request to a random server, where it waits in that server’s queue.',
     },
-    { at: unfair, say: '{node} has {0} requests queued while {1} is idle.' },
+    { at: unevenQueueMoment, say: '{node} has {0} requests queued while {1} is idle.' },
     {
-      at: (story) => tells(story.intervention('shared'), 'lb', []),
+      at: (story) => captionMoment(story.intervention('shared'), 'lb', []),
       say: '{node} switches to one shared queue and dispatches each request to the next free server.',
     },
     {
-      at: (story) => (isShared(story) ? tells(story.at(END * S), 'lb', means(story)) : null),
+      at: (story) => (isShared(story) ? captionMoment(story.at(END * S), 'lb', means(story)) : null),
       say: 'Mean latency drops from {0:ms} to {1:ms}, with the same servers.',
       show: 'chart',
     },
@@ -93,7 +93,7 @@ export const oneLine: Scenario = {
         feedback: 'A request waits only when all eight are busy, and then only until the first one finishes.',
       },
     ],
-    answer: (story) => (isShared(story) && wait(story) !== null && wait(story)! < 0.25 ? 2 : null),
+    answer: (story) => (isShared(story) && waitRatio(story) !== null && waitRatio(story)! < 0.25 ? 2 : null),
   },
   contrast: {
     say: 'This time, each server keeps its own queue',
@@ -121,14 +121,14 @@ export const oneLine: Scenario = {
     },
   },
   claims: [
-    { text: 'Requests wait while a server is idle', holds: (story) => unfair(story) !== null },
+    { text: 'Requests wait while a server is idle', holds: (story) => unevenQueueMoment(story) !== null },
     {
       text: 'A shared queue cuts waiting time by more than 75%',
-      holds: (story) => (wait(story) ?? 1) < 0.25,
+      holds: (story) => (waitRatio(story) ?? 1) < 0.25,
     },
     {
       text: 'The servers stay busy',
-      holds: (story) => (doing(story, 'api1', SHARED, END)?.busy ?? 0) > 0.5,
+      holds: (story) => (serverStatsOf(story, 'api1', SHARED, END)?.busy ?? 0) > 0.5,
     },
   ],
 }
@@ -137,7 +137,7 @@ export const oneLine: Scenario = {
  * The ratio of the wait in a shared queue to the wait in per-server queues. The wait is the latency minus the 20 ms
  * service time.
  */
-function wait(story: Story): number | null {
+function waitRatio(story: Story): number | null {
   const found = means(story)
   return found === null ? null : (found[1] - 20_000) / (found[0] - 20_000)
 }

@@ -1,21 +1,21 @@
 // Lesson: one slow server among ten. Round robin sends it as much traffic as the others, so its queue never drains.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, mostAnswered, plan, planAt, tells } from '../measure.ts'
+import { requestStatsOf, degrade, serverStatsOf, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(by turns) -> api*10(1 worker, 40ms)'
 const SLOW = 4
 const END = 14
 
-const failed = (story: Story) => 1 - (answers(story, SLOW + 2, END)?.share ?? 1)
+const failed = (story: Story) => 1 - (requestStatsOf(story, SLOW + 2, END)?.share ?? 1)
 
 /** The slow server's share of all requests. */
-function part(story: Story): number | null {
-  const [api3, lb] = ['api3', 'lb'].map((id) => doing(story, id, SLOW + 2, END))
+function slowServerShare(story: Story): number | null {
+  const [api3, lb] = ['api3', 'lb'].map((id) => serverStatsOf(story, id, SLOW + 2, END))
   return api3 == null || lb == null || lb.came === 0 ? null : api3.came / lb.came
 }
 
@@ -31,7 +31,7 @@ export const slowOne: Scenario = {
   after: 'load/two-random',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [degrade('slower', SLOW, 'five times slower', 'api3', { slower: 5 })],
@@ -43,12 +43,12 @@ export const slowOne: Scenario = {
       at: (story) => {
         const row = story.at(3 * S)
         const isByTurns = planAt<BoxPlan>(story, 'lb', row).calls.api!.choose === 'turns'
-        return isByTurns && mostAnswered(story, 1, 3) ? tells(row, 'lb', []) : null
+        return isByTurns && mostSucceed(story, 1, 3) ? captionMoment(row, 'lb', []) : null
       },
       say: '{node} uses round robin, so each of the ten servers gets 10% of the traffic. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('slower'), 'api3', []),
+      at: (story) => captionMoment(story.intervention('slower'), 'api3', []),
       say: '{node} becomes five times slower: it takes 200 ms per request instead of 40 ms.',
     },
     {
@@ -58,10 +58,10 @@ export const slowOne: Scenario = {
     },
     {
       at: (story) => {
-        const share = part(story)
+        const share = slowServerShare(story)
         return failed(story) < 0.04 || share === null
           ? null
-          : tells(story.at(END * S), 'api3', [percent(share), percent(failed(story))])
+          : captionMoment(story.at(END * S), 'api3', [percent(share), percent(failed(story))])
       },
       say: '{node} still gets {0}% of the traffic, and {1}% of all requests fail.',
       show: 'chart',
@@ -94,9 +94,9 @@ export const slowOne: Scenario = {
     claims: [
       {
         text: 'Requests stay active longer on api3, so it gets under 6% of the traffic',
-        holds: (story) => (part(story) ?? 1) < 0.06,
+        holds: (story) => (slowServerShare(story) ?? 1) < 0.06,
       },
-      { text: 'Nearly all requests succeed', holds: (story) => mostAnswered(story, SLOW + 2, END, 0.98) },
+      { text: 'Nearly all requests succeed', holds: (story) => mostSucceed(story, SLOW + 2, END, 0.98) },
     ],
     tradeoff: {
       title: 'Round robin overloads a slow server. Least connections routes around it.',
@@ -115,7 +115,7 @@ export const slowOne: Scenario = {
       ],
       rows: [
         successRate(SLOW + 2, END),
-        { measure: (story) => share('Traffic sent to api3', part(story)) },
+        { measure: (story) => share('Traffic sent to api3', slowServerShare(story)) },
         meanLatency(SLOW + 2, END),
       ],
     },
@@ -123,7 +123,7 @@ export const slowOne: Scenario = {
   claims: [
     {
       text: 'The slow server gets 10% of the traffic',
-      holds: (story) => Math.abs((part(story) ?? 0) - 0.1) < 0.01,
+      holds: (story) => Math.abs((slowServerShare(story) ?? 0) - 0.1) < 0.01,
     },
     {
       text: 'Between 4% and 12% of requests fail',

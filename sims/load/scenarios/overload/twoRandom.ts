@@ -1,9 +1,9 @@
 // Lesson: the power of two choices. Comparing two random servers gives most of the benefit of comparing all of them.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, plan, tells } from '../measure.ts'
+import { requestStatsOf, plan, captionMoment } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(400/s, 5s timeout) -> lb(random) -> api*10(1 worker, 20ms)'
@@ -12,8 +12,8 @@ const END = 18
 
 /** The mean latency in µs with random routing, and after the policy changes. */
 function means(story: Story): readonly [random: number, then: number] | null {
-  const random = answers(story, 2, TWO)
-  const then = answers(story, TWO + 1, END)
+  const random = requestStatsOf(story, 2, TWO)
+  const then = requestStatsOf(story, TWO + 1, END)
   return random === null || then === null ? null : [Math.round(random.meanUs), Math.round(then.meanUs)]
 }
 
@@ -36,7 +36,7 @@ export const twoRandom: Scenario = {
   after: 'load/one-line',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [plan('two', TWO, 'lb to two choices', ['lb'], { calls: { api: { choose: 'two' } } })],
@@ -45,13 +45,13 @@ export const twoRandom: Scenario = {
   press: { label: 'Run the traffic', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.at(2 * S), 'lb', []),
+      at: (story) => captionMoment(story.at(2 * S), 'lb', []),
       say: '{node} sends each request to a random server, even if it is busy and others are idle.',
     },
     {
       at: (story) => {
-        const random = answers(story, 2, TWO)
-        return tells(
+        const random = requestStatsOf(story, 2, TWO)
+        return captionMoment(
           story.intervention('two'),
           'lb',
           random === null || random.share < 0.9 ? null : [Math.round(random.meanUs)],
@@ -60,7 +60,7 @@ export const twoRandom: Scenario = {
       say: 'Mean latency is {0:ms}. Now {node} samples two servers and picks the less busy one.',
     },
     {
-      at: (story) => (ratio(story) < 0.7 ? tells(story.at(END * S), 'lb', means(story)) : null),
+      at: (story) => (ratio(story) < 0.7 ? captionMoment(story.at(END * S), 'lb', means(story)) : null),
       say: '{node} now avoids long queues, and mean latency drops from {0:ms} to {1:ms}.',
       show: 'chart',
     },

@@ -1,18 +1,18 @@
 // Lesson: backoff and jitter spread retries over time but do not reduce their number, so the metastable failure
 // persists.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
+import { degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
 import { loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries, backoff 1s) -> db(1 worker, 150/s, 10000 places)'
 const HANGS = 5
-const WELL = 15
+const RECOVERS = 15
 const END = 35
 
-const isDown = (story: Story) => fewAnswered(story, END - 10, END, 0)
+const isDown = (story: Story) => fewSucceed(story, END - 10, END, 0)
 
 export const backoffNotEnough: Scenario = {
   id: 'load/backoff-not-enough',
@@ -27,19 +27,19 @@ export const backoffNotEnough: Scenario = {
   after: 'load/stays-down',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['retriesFreely', 'servesExpired'],
   interventions: [
     degrade('hangs', HANGS, 'unresponsive', 'db', { hangs: true }),
-    heal('well', WELL, 'hangs'),
+    heal('well', RECOVERS, 'hangs'),
   ],
   durationUs: END * S,
   opensAt: (story) => story.intervention('hangs'),
   press: { label: 'Hang the database for 10 seconds', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.intervention('hangs'), 'db', []),
+      at: (story) => captionMoment(story.intervention('hangs'), 'db', []),
       say: '{node} hangs for ten seconds. Requests time out after one second.',
     },
     {
@@ -47,13 +47,13 @@ export const backoffNotEnough: Scenario = {
       say: 'Request {request} is retried after a random backoff of up to one second. This jitter spreads retries out.',
     },
     {
-      at: (story) => tells(story.intervention('well'), 'db', []),
+      at: (story) => captionMoment(story.intervention('well'), 'db', []),
       say: '{node} has recovered. It can handle 150 req/s, and new traffic averages 140.',
     },
     {
       at: (story) => {
-        const db = isDown(story) ? doing(story, 'db', END - 10, END) : null
-        return tells(story.at(END * S), 'db', db === null ? null : [Math.round(db.came / 10)])
+        const db = isDown(story) ? serverStatsOf(story, 'db', END - 10, END) : null
+        return captionMoment(story.at(END * S), 'db', db === null ? null : [Math.round(db.came / 10)])
       },
       say: '{node} receives {0} req/s and answers all of them too late. Backoff only postponed the retries.',
       show: 'chart',
@@ -64,7 +64,7 @@ export const backoffNotEnough: Scenario = {
       isForChangedRuns: true,
     },
     {
-      at: (story) => story.first('expired', ({ node }) => node === 'db', WELL * S),
+      at: (story) => story.first('expired', ({ node }) => node === 'db', RECOVERS * S),
       say: '{node} drops the expired requests without processing them.',
       isForChangedRuns: true,
     },
@@ -90,13 +90,13 @@ export const backoffNotEnough: Scenario = {
   },
   contrast: {
     say: 'This time, clients have a retry budget and db drops expired requests',
-    change: { add: [inForce('retriesFreely'), inForce('servesExpired')] },
+    change: { add: [enforceRule('retriesFreely'), enforceRule('servesExpired')] },
     claims: [
       {
         text: 'With few retries and no expired work, db has caught up and most requests succeed',
-        holds: (story) => mostAnswered(story, WELL + 5, END, 0.75),
+        holds: (story) => mostSucceed(story, RECOVERS + 5, END, 0.75),
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'Backoff alone does not end this outage. A retry budget with deadlines does.',
@@ -105,7 +105,7 @@ export const backoffNotEnough: Scenario = {
     },
   },
   claims: [
-    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostAnswered(story, 1, HANGS) },
+    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostSucceed(story, 1, HANGS) },
     { text: 'The service stays down despite backoff and jitter', holds: isDown },
   ],
 }

@@ -1,11 +1,11 @@
 // Lesson: one circuit breaker covers all ten shards. A failed shard causes a 10% error rate, which a high threshold
 // ignores and a low one answers by cutting off the nine healthy shards.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
 import { percent, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, degrade, fewAnswered, mostAnswered, plan, planAt, tells } from '../measure.ts'
+import { requestStatsOf, degrade, fewSucceed, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
 import { failedRequests, successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -13,10 +13,10 @@ const LINE =
 const HANGS = 3
 const END = 14
 
-const isShut = (story: Story) => fewAnswered(story, END - 6, END, 0.5)
+const isMostlyRejected = (story: Story) => fewSucceed(story, END - 6, END, 0.5)
 
 /** The first opening of the shared breaker after the fault. Null if each shard has its own breaker. */
-function opens(story: Story): StoryNote<'breaker'> | null {
+function sharedBreakerOpening(story: Story): StoryNote<'breaker'> | null {
   const note = story.first('breaker', ({ fields }) => fields.state === 'open', HANGS * S)
   const isEach = note !== null && planAt<BoxPlan>(story, 'api', note.row).calls.shard!.breakEach
   return isEach ? null : note
@@ -34,7 +34,7 @@ export const breakerTooWide: Scenario = {
   after: 'load/stays-down',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [degrade('hangs', HANGS, 'unresponsive', 'shard4', { hangs: true })],
@@ -43,15 +43,15 @@ export const breakerTooWide: Scenario = {
   press: { label: 'Hang one shard', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 0, 2) ? tells(story.at(2 * S), 'api', []) : null),
+      at: (story) => (mostSucceed(story, 0, 2) ? captionMoment(story.at(2 * S), 'api', []) : null),
       say: '{node} routes each request by key to one of ten shards. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('hangs'), 'shard4', []),
+      at: (story) => captionMoment(story.intervention('hangs'), 'shard4', []),
       say: '{node} hangs. It serves 10% of the requests.',
     },
     {
-      at: opens,
+      at: sharedBreakerOpening,
       say: 'The failure rate reaches 10%, so {node} opens its circuit breaker and rejects calls to every shard.',
     },
     {
@@ -60,15 +60,15 @@ export const breakerTooWide: Scenario = {
     },
     {
       at: (story) => {
-        const users = isShut(story) ? answers(story, END - 6, END) : null
-        return tells(story.at(END * S), 'api', users === null ? null : [percent(users.share)])
+        const users = isMostlyRejected(story) ? requestStatsOf(story, END - 6, END) : null
+        return captionMoment(story.at(END * S), 'api', users === null ? null : [percent(users.share)])
       },
       say: 'Only {0}% of requests succeeded in the last 6 seconds, although nine of ten shards are healthy.',
       show: 'chart',
     },
     {
       at: (story) =>
-        opens(story) === null
+        sharedBreakerOpening(story) === null
           ? story.first('breaker', ({ fields }) => fields.state === 'open', HANGS * S)
           : null,
       say: '{node} opens the circuit breaker for the failing shard only. Calls to that shard now fail fast.',
@@ -76,7 +76,7 @@ export const breakerTooWide: Scenario = {
     },
   ],
   predict: {
-    at: opens,
+    at: sharedBreakerOpening,
     question: 'shard4 hangs, and the circuit breaker is open. Which requests succeed now?',
     options: [
       {
@@ -93,7 +93,7 @@ export const breakerTooWide: Scenario = {
         feedback: 'shard4 never responds, and an open circuit breaker rejects every call.',
       },
     ],
-    answer: (story) => (isShut(story) ? 1 : null),
+    answer: (story) => (isMostlyRejected(story) ? 1 : null),
   },
   contrast: {
     say: 'This time, api has one circuit breaker per shard',
@@ -107,7 +107,7 @@ export const breakerTooWide: Scenario = {
     claims: [
       {
         text: 'The nine healthy shards keep serving, so about 90% of requests succeed',
-        holds: (story) => mostAnswered(story, END - 6, END, 0.85),
+        holds: (story) => mostSucceed(story, END - 6, END, 0.85),
       },
     ],
     tradeoff: {
@@ -127,7 +127,7 @@ export const breakerTooWide: Scenario = {
     },
   },
   claims: [
-    { text: 'With a shared circuit breaker, fewer than half of the requests succeed', holds: isShut },
+    { text: 'With a shared circuit breaker, fewer than half of the requests succeed', holds: isMostlyRejected },
     {
       text: 'It opens only after the fault',
       holds: (story) => (story.first('breaker')?.atUs ?? 0) > HANGS * S,

@@ -1,11 +1,11 @@
 // Lesson: without deadline propagation, downstream services do not learn that a client has timed out. They keep
 // processing its request, which delays other requests until those time out too.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
 import { percent, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, fewAnswered, mostAnswered, plan, planAt, tells } from '../measure.ts'
+import { requestStatsOf, serverStatsOf, fewSucceed, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
 import { finalQueue, successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -15,15 +15,15 @@ const END = 20
 
 /** The number of requests that the database served, and how many of them reached a user in time. */
 function work(story: Story): { readonly served: number; readonly useful: number } | null {
-  const db = doing(story, 'db', FROM, END)
-  const users = answers(story, FROM, END)
+  const db = serverStatsOf(story, 'db', FROM, END)
+  const users = requestStatsOf(story, FROM, END)
   return db === null || users === null || db.served === 0 ? null : { served: db.served, useful: users.inTime }
 }
 
-const isForNobody = (story: Story) => fewAnswered(story, FROM, END) && (work(story)?.served ?? 0) > 0
+const isAllWorkWasted = (story: Story) => fewSucceed(story, FROM, END) && (work(story)?.served ?? 0) > 0
 
 /** The first client timeout, or null if the client propagated its deadline. */
-function firstGivesUp(story: Story): StoryNote<'gaveUp'> | null {
+function firstTimeout(story: Story): StoryNote<'gaveUp'> | null {
   const note = story.first('gaveUp', ({ fields }) => fields.why === 'timeout')
   const isTold = note !== null && planAt<UsersPlan>(story, 'users', note.row).calls.api!.deadline
   return isTold ? null : note
@@ -41,7 +41,7 @@ export const gaveUp: Scenario = {
   after: 'load/three-layers',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [],
@@ -50,11 +50,11 @@ export const gaveUp: Scenario = {
   press: { label: 'Run the traffic', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.at(S), 'users', []),
+      at: (story) => captionMoment(story.at(S), 'users', []),
       say: 'Users send 60 req/s through api to db, which can handle 50. Its queue starts to grow.',
     },
     {
-      at: firstGivesUp,
+      at: firstTimeout,
       say: 'Request {request} times out after {waitUs:ms}. Neither api nor db knows that the client gave up.',
     },
     {
@@ -63,8 +63,8 @@ export const gaveUp: Scenario = {
     },
     {
       at: (story) => {
-        const done = isForNobody(story) ? work(story) : null
-        return tells(story.at(END * S), 'db', done === null ? null : [done.served, done.useful])
+        const done = isAllWorkWasted(story) ? work(story) : null
+        return captionMoment(story.at(END * S), 'db', done === null ? null : [done.served, done.useful])
       },
       say: '{node} processed {0} requests in the last 10 seconds, and {1} of them met the client’s deadline.',
       show: 'chart',
@@ -76,7 +76,7 @@ export const gaveUp: Scenario = {
     },
   ],
   predict: {
-    at: firstGivesUp,
+    at: firstTimeout,
     question: 'db receives 60 req/s and can handle 50. How many requests per second will succeed?',
     options: [
       {
@@ -92,7 +92,7 @@ export const gaveUp: Scenario = {
         feedback: 'The queue grows until every request times out before db reaches it.',
       },
     ],
-    answer: (story) => (isForNobody(story) ? 2 : null),
+    answer: (story) => (isAllWorkWasted(story) ? 2 : null),
   },
   contrast: {
     say: 'This time, each call carries the client’s deadline',
@@ -107,7 +107,7 @@ export const gaveUp: Scenario = {
     claims: [
       {
         text: 'At least 40% of requests now succeed',
-        holds: (story) => mostAnswered(story, FROM, END, 0.4),
+        holds: (story) => mostSucceed(story, FROM, END, 0.4),
       },
       {
         text: 'Most of the database’s work is useful again',
@@ -124,10 +124,10 @@ export const gaveUp: Scenario = {
     },
   },
   claims: [
-    { text: 'db stays busy, but almost every request times out', holds: isForNobody },
+    { text: 'db stays busy, but almost every request times out', holds: isAllWorkWasted },
     {
       text: 'Nearly all requests succeed at first',
-      holds: (story) => percent(answers(story, 0, 1)?.share ?? 0) > 90,
+      holds: (story) => percent(requestStatsOf(story, 0, 1)?.share ?? 0) > 90,
     },
   ],
 }

@@ -1,20 +1,20 @@
 // Lesson: an optional dependency hangs and takes its caller down, because all threads wait for it.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, promisesHold, S } from '../../../../src/kit/index.ts'
-import { inside } from '../../parts/jobs.ts'
+import { percent, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { activeJobCount } from '../../parts/jobs.ts'
 import type { Scenario, Story } from '../../system.ts'
 import {
-  answers,
+  requestStatsOf,
   degrade,
-  fewAnswered,
-  mostAnswered,
+  fewSucceed,
+  mostSucceed,
   nodeAt,
   plan,
   planAt,
   serverAt,
-  tells,
+  captionMoment,
 } from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 
@@ -23,15 +23,15 @@ const LINE =
 const HANGS = 4
 const END = 14
 
-const isDown = (story: Story) => fewAnswered(story, HANGS + 4, END, 0.6)
+const isDown = (story: Story) => fewSucceed(story, HANGS + 4, END, 0.6)
 
 /** The first second after the fault at which the thread pool is exhausted, mostly by calls to recs. */
-function full(story: Story) {
+function threadsExhausted(story: Story) {
   for (let second = HANGS + 1; second < END; second++) {
     const row = story.at(second * S)
     const memory = nodeAt(story, 'shop', row, 'service').memory
     const waiting = memory?.calls.find(({ box }) => box === 'recs')?.active ?? 0
-    if (memory !== null && inside(memory.jobs) >= 20 && waiting >= 15) return tells(row, 'shop', [waiting])
+    if (memory !== null && activeJobCount(memory.jobs) >= 20 && waiting >= 15) return captionMoment(row, 'shop', [waiting])
   }
   return null
 }
@@ -55,7 +55,7 @@ export const hangingFriend: Scenario = {
   after: 'load/breaker-too-wide',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: [],
   interventions: [degrade('hangs', HANGS, 'unresponsive', 'recs', { hangs: true })],
@@ -64,21 +64,21 @@ export const hangingFriend: Scenario = {
   press: { label: 'Hang the recommendation service', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 1, 3) ? tells(story.at(3 * S), 'shop', []) : null),
+      at: (story) => (mostSucceed(story, 1, 3) ? captionMoment(story.at(3 * S), 'shop', []) : null),
       say: '{node} has 20 threads. It calls stock for every request and recs for 30% of them. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('hangs'), 'recs', []),
+      at: (story) => captionMoment(story.intervention('hangs'), 'recs', []),
       say: '{node} hangs. shop waits up to one second for it, then responds without recommendations.',
     },
     {
-      at: full,
+      at: threadsExhausted,
       say: '{0} threads in {node} are blocked on recs. The thread pool is exhausted, so all other requests queue.',
     },
     {
       at: (story) => {
-        const users = isDown(story) ? answers(story, HANGS + 4, END) : null
-        return tells(story.at(END * S), 'shop', users === null ? null : [percent(users.share)])
+        const users = isDown(story) ? requestStatsOf(story, HANGS + 4, END) : null
+        return captionMoment(story.at(END * S), 'shop', users === null ? null : [percent(users.share)])
       },
       say: 'Only {0}% of requests now succeed. {node} can work without recs, but not without threads.',
       show: 'chart',
@@ -117,9 +117,9 @@ export const hangingFriend: Scenario = {
     claims: [
       {
         text: 'The other threads stay free, so over 90% of requests succeed',
-        holds: (story) => mostAnswered(story, HANGS + 4, END),
+        holds: (story) => mostSucceed(story, HANGS + 4, END),
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'A bulkhead keeps one hung dependency from blocking every thread.',
@@ -128,7 +128,7 @@ export const hangingFriend: Scenario = {
     },
   },
   claims: [
-    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostAnswered(story, 1, HANGS) },
+    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostSucceed(story, 1, HANGS) },
     { text: 'Fewer than 60% succeed afterwards', holds: isDown },
   ],
 }

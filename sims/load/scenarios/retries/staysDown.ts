@@ -2,20 +2,20 @@
 // Bronson et al. 2021 at half the size: a capacity of 150 req/s, a load of 140 req/s, one retry after a second, and a
 // ten-second database outage.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { breaks, promisesHold, S } from '../../../../src/kit/index.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { breaks, guaranteesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
+import { degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
 import { finalQueue, loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries) -> db(1 worker, 150/s, 10000 places)'
 const HANGS = 5
-const WELL = 15
+const RECOVERS = 15
 const END = 35
 
 /** True if no request succeeds in the last ten seconds, long after the fault, although db is serving requests. */
 const isDown = (story: Story) =>
-  fewAnswered(story, END - 10, END, 0) && (doing(story, 'db', END - 10, END)?.served ?? 0) > 0
+  fewSucceed(story, END - 10, END, 0) && (serverStatsOf(story, 'db', END - 10, END)?.served ?? 0) > 0
 
 export const staysDown: Scenario = {
   id: 'load/stays-down',
@@ -29,23 +29,23 @@ export const staysDown: Scenario = {
   after: 'load/busy',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: { recoveryUs: 10 * S },
   rules: ['retriesFreely', 'servesExpired'],
   interventions: [
     degrade('hangs', HANGS, 'unresponsive', 'db', { hangs: true }),
-    heal('well', WELL, 'hangs'),
+    heal('well', RECOVERS, 'hangs'),
   ],
   durationUs: END * S,
   opensAt: (story) => story.at(4 * S),
   press: { label: 'Hang the database for 10 seconds', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 1, 4) ? tells(story.at(4 * S), 'db', []) : null),
+      at: (story) => (mostSucceed(story, 1, 4) ? captionMoment(story.at(4 * S), 'db', []) : null),
       say: '{node} can handle 150 req/s. Traffic varies from second to second and averages 140. Nearly all requests succeed.',
     },
     {
-      at: (story) => tells(story.intervention('hangs'), 'db', []),
+      at: (story) => captionMoment(story.intervention('hangs'), 'db', []),
       say: '{node} hangs: it accepts requests but does not process them.',
     },
     {
@@ -54,15 +54,15 @@ export const staysDown: Scenario = {
     },
     {
       at: (story) => {
-        const db = doing(story, 'db', WELL - 1, WELL)
-        return tells(story.intervention('well'), 'db', db === null ? null : [db.waiting])
+        const db = serverStatsOf(story, 'db', RECOVERS - 1, RECOVERS)
+        return captionMoment(story.intervention('well'), 'db', db === null ? null : [db.waiting])
       },
       say: '{node} has recovered, with {0:number} requests in its queue.',
     },
     {
       at: (story) => {
-        const db = isDown(story) ? doing(story, 'db', END - 10, END) : null
-        return tells(story.at(END * S), 'db', db === null ? null : [db.served, db.came])
+        const db = isDown(story) ? serverStatsOf(story, 'db', END - 10, END) : null
+        return captionMoment(story.at(END * S), 'db', db === null ? null : [db.served, db.came])
       },
       say: 'In 10 seconds, {node} answered {0:number} requests, all too late. Including retries, {1:number} more arrived.',
       show: 'chart',
@@ -73,7 +73,7 @@ export const staysDown: Scenario = {
       isForChangedRuns: true,
     },
     {
-      at: (story) => story.first('expired', ({ node }) => node === 'db', WELL * S),
+      at: (story) => story.first('expired', ({ node }) => node === 'db', RECOVERS * S),
       say: '{node} drops the expired requests without processing them.',
       isForChangedRuns: true,
     },
@@ -99,13 +99,13 @@ export const staysDown: Scenario = {
   },
   contrast: {
     say: 'This time, clients have a retry budget and db drops expired requests',
-    change: { add: [inForce('retriesFreely'), inForce('servesExpired')] },
+    change: { add: [enforceRule('retriesFreely'), enforceRule('servesExpired')] },
     claims: [
       {
         text: 'With few retries and no expired work, db has caught up and most requests succeed',
-        holds: (story) => mostAnswered(story, WELL + 5, END, 0.75),
+        holds: (story) => mostSucceed(story, RECOVERS + 5, END, 0.75),
       },
-      promisesHold,
+      guaranteesHold,
     ],
     tradeoff: {
       title: 'Unchecked retries sustain the outage. A retry budget and deadlines end it.',
@@ -114,7 +114,7 @@ export const staysDown: Scenario = {
     },
   },
   claims: [
-    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostAnswered(story, 1, HANGS) },
+    { text: 'Nearly all requests succeed before the fault', holds: (story) => mostSucceed(story, 1, HANGS) },
     { text: 'No request succeeds ten seconds after the fault', holds: isDown },
     breaks('comesBack', 'the service does not recover after the fault is healed'),
   ],

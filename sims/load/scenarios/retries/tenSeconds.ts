@@ -1,24 +1,24 @@
 // Lesson: an outage leaves a backlog. Only spare capacity drains it, and a busy system has little.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
+import { requestStatsOf, degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE = 'users(28/s, evenly) -> db(1 worker, 30/s, always the same, 10000 places)'
 const HANGS = 5
-const WELL = 15
+const RECOVERS = 15
 const END = 150
 
 /** The start of the first five-second window in which most requests succeed again, or null if there is none. */
-function backAt(story: Story): number | null {
-  for (let second = WELL; second + 5 <= END; second += 5)
-    if ((answers(story, second, second + 5)?.share ?? 0) > 0.5) return second
+function recoveredAtS(story: Story): number | null {
+  for (let second = RECOVERS; second + 5 <= END; second += 5)
+    if ((requestStatsOf(story, second, second + 5)?.share ?? 0) > 0.5) return second
   return null
 }
 
-const isLong = (story: Story) => fewAnswered(story, WELL, 120) && (backAt(story) ?? 0) > 120
+const isLong = (story: Story) => fewSucceed(story, RECOVERS, 120) && (recoveredAtS(story) ?? 0) > 120
 
 export const tenSeconds: Scenario = {
   id: 'load/ten-seconds',
@@ -33,50 +33,50 @@ export const tenSeconds: Scenario = {
   after: 'load/stays-down',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['servesExpired'],
   interventions: [
     degrade('hangs', HANGS, 'unresponsive', 'db', { hangs: true }),
-    heal('well', WELL, 'hangs'),
+    heal('well', RECOVERS, 'hangs'),
   ],
   durationUs: END * S,
   opensAt: (story) => story.at(4 * S),
   press: { label: 'Hang the database for 10 seconds', does: 'next' },
   beats: [
     {
-      at: (story) => (mostAnswered(story, 1, 4, 1) ? tells(story.at(4 * S), 'db', []) : null),
+      at: (story) => (mostSucceed(story, 1, 4, 1) ? captionMoment(story.at(4 * S), 'db', []) : null),
       say: '{node} can handle 30 req/s and receives 28. Every request succeeds.',
     },
     {
-      at: (story) => tells(story.intervention('hangs'), 'db', []),
+      at: (story) => captionMoment(story.intervention('hangs'), 'db', []),
       say: '{node} hangs for ten seconds. Clients time out after one second, but their requests stay queued.',
     },
     {
       at: (story) => {
-        const db = doing(story, 'db', WELL - 1, WELL)
-        return tells(story.intervention('well'), 'db', db === null ? null : [db.waiting])
+        const db = serverStatsOf(story, 'db', RECOVERS - 1, RECOVERS)
+        return captionMoment(story.intervention('well'), 'db', db === null ? null : [db.waiting])
       },
       say: '{node} has recovered with a backlog of {0} requests, and 28 more arrive every second.',
     },
     {
       at: (story) => {
-        const db = isLong(story) ? doing(story, 'db', 74, 75) : null
-        return tells(story.at(75 * S), 'db', db === null ? null : [db.waiting])
+        const db = isLong(story) ? serverStatsOf(story, 'db', 74, 75) : null
+        return captionMoment(story.at(75 * S), 'db', db === null ? null : [db.waiting])
       },
       say: 'A minute later, {0} requests are still queued. {node} has only 2 req/s of spare capacity.',
       show: 'chart',
     },
     {
       at: (story) => {
-        const back = isLong(story) ? backAt(story) : null
-        return back === null ? null : tells(story.at((back + 5) * S), 'users', [back - WELL])
+        const back = isLong(story) ? recoveredAtS(story) : null
+        return back === null ? null : captionMoment(story.at((back + 5) * S), 'users', [back - RECOVERS])
       },
       say: 'Requests finally succeed again, {0} seconds after db recovered.',
       show: 'chart',
     },
     {
-      at: (story) => story.first('expired', ({ node }) => node === 'db', WELL * S),
+      at: (story) => story.first('expired', ({ node }) => node === 'db', RECOVERS * S),
       say: '{node} drops the expired requests without processing them.',
       isForChangedRuns: true,
     },
@@ -99,11 +99,11 @@ export const tenSeconds: Scenario = {
   },
   contrast: {
     say: 'This time, db drops requests whose deadline has passed',
-    change: { add: [inForce('servesExpired')] },
+    change: { add: [enforceRule('servesExpired')] },
     claims: [
       {
         text: 'Dropping the expired backlog restored service within five seconds of the outage ending',
-        holds: (story) => mostAnswered(story, WELL + 5, END),
+        holds: (story) => mostSucceed(story, RECOVERS + 5, END),
       },
     ],
     tradeoff: {

@@ -1,17 +1,17 @@
 // Lesson: retries multiply, because each layer repeats all attempts of the layers behind it. One request is enough to
 // show this.
 
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, S } from '../../../../src/kit/index.ts'
 import { isServer } from '../../parts/roles.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { degrade, nodeAt, plan, tells } from '../measure.ts'
+import { degrade, nodeAt, plan, captionMoment } from '../measure.ts'
 
 const LINE =
   'users(0/s, 10s timeout) -> web(1ms) -> orders(1ms, 4 tries) -> stock(1ms, 4 tries) -> db(1ms, 4 tries)'
 
 /** The number of requests that a server received in the whole run. */
-function asked(story: Story, box: string): number {
+function requestsReceived(story: Story, box: string): number {
   const memory = story.nodes.filter(isServer).find(({ id }) => id === box)?.memory ?? null
   return memory?.came ?? 0
 }
@@ -45,7 +45,7 @@ export const threeLayers: Scenario = {
   after: 'load/stays-down',
   seed: '1',
   line: LINE,
-  topology: boxes(LINE),
+  topology: nodesFromLine(LINE),
   settings: {},
   rules: ['retriesFreely'],
   interventions: [
@@ -57,7 +57,7 @@ export const threeLayers: Scenario = {
   press: { label: 'Follow the request', does: 'next' },
   beats: [
     {
-      at: (story) => tells(story.intervention('request'), 'users', []),
+      at: (story) => captionMoment(story.intervention('request'), 'users', []),
       say: 'A user sends one request. web calls orders, orders calls stock, and stock calls db.',
     },
     {
@@ -75,7 +75,7 @@ export const threeLayers: Scenario = {
       show: 'sequence',
     },
     {
-      at: (story) => tells(gaveUp(story)?.row ?? null, 'users', [asked(story, 'db'), asked(story, 'stock')]),
+      at: (story) => captionMoment(gaveUp(story)?.row ?? null, 'users', [requestsReceived(story, 'db'), requestsReceived(story, 'stock')]),
       say: 'The user gets an error. This one request called stock {1:times} and db {0:times}.',
     },
   ],
@@ -91,7 +91,7 @@ export const threeLayers: Scenario = {
           'web makes 4 attempts, orders makes 4 for each of those, and stock makes 4 for each of those.',
       },
     ],
-    answer: (story) => (asked(story, 'db') === 64 ? 2 : null),
+    answer: (story) => (requestsReceived(story, 'db') === 64 ? 2 : null),
   },
   contrast: {
     say: 'This time, only stock retries',
@@ -104,14 +104,14 @@ export const threeLayers: Scenario = {
     claims: [
       {
         text: 'db fails stock’s fourth attempt. orders and web will pass the error up instead of retrying',
-        holds: (story) => asked(story, 'db') === 4,
+        holds: (story) => requestsReceived(story, 'db') === 4,
       },
     ],
     tradeoff: {
       title: 'Retrying in every layer multiplies the load on a failing database.',
       sides: [{ name: 'Every layer retries' }, { name: 'One layer retries' }],
       rows: [
-        { measure: (story) => count('Calls to db', asked(story, 'db')) },
+        { measure: (story) => count('Calls to db', requestsReceived(story, 'db')) },
         {
           measure: (story) =>
             duration('Time until the user sees the error', gaveUp(story)?.fields.waitUs ?? null),
@@ -120,7 +120,7 @@ export const threeLayers: Scenario = {
     },
   },
   claims: [
-    { text: 'db receives 64 calls', holds: (story) => asked(story, 'db') === 64 },
+    { text: 'db receives 64 calls', holds: (story) => requestsReceived(story, 'db') === 64 },
     { text: 'The request still fails', holds: (story) => gaveUp(story) !== null },
   ],
 }

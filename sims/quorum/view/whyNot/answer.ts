@@ -3,21 +3,21 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type Message,
   noAnswerQuestions,
   nodesRunning,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
-import { needsOf, type Request } from '../../protocol/state.ts'
-import { readsOf, writesOf } from '../../protocol/tally.ts'
-import { obstacle, type Replica, type Scene } from './scene.ts'
+import { quorumSizesOf, type Request } from '../../protocol/state.ts'
+import { tallyReads, tallyWrites } from '../../protocol/tally.ts'
+import { unreachableReason, type Replica, type Scene } from './scene.ts'
 
 export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {
   return noAnswerQuestions(scene.view.history, (operation) => answerOf(scene, operation))
@@ -28,11 +28,11 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
   const memory = nodesRunning(view.nodes, 'client').find((node) => node.id === client)?.memory ?? null
   if (memory === null || memory.operation !== id) {
     const text =
-      memory === null ? `${client} ${haltOf(view, client) ?? 'is down'}` : `${client} has restarted`
+      memory === null ? `${client} ${haltText(view, client) ?? 'is down'}` : `${client} has restarted`
     const say = `${text}, and no longer waits for the answer: clients save nothing on disk`
     return { say, facts: [{ holds: false, text }], rule: null }
   }
-  const patience = timerIn(view, client, 'answer')
+  const patience = timeUntilTimerText(view, client, 'answer')
   const last: readonly Fact[] =
     patience === null ? [] : [{ holds: false, text: `${client} gives up ${patience} and never retries` }]
   const coordinator = scene.replicas.find((replica) => replica.id === memory.coordinator)
@@ -41,44 +41,44 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
   const request = coordinator.memory?.requests.find(
     (each) => each.client === client && each.serial === memory.serial && each.stage !== 'done',
   )
-  if (request === undefined || isComing(scene, coordinator, client, memory)) {
-    const say = onTheWay(scene, coordinator, client, memory)
+  if (request === undefined || isReplyInFlight(scene, coordinator, client, memory)) {
+    const say = explainClientLink(scene, coordinator, client, memory)
     return { say, facts: last, rule: null }
   }
-  const { say, facts } = waiting(scene, coordinator, request)
+  const { say, facts } = explainQuorumWait(scene, coordinator, request)
   return { say, facts: [...facts, ...last], rule: '§4.5' }
 }
 
-const isIts = (message: Message, { serial }: ClientMemory) =>
+const isForCurrentRequest = (message: Message, { serial }: ClientMemory) =>
   (message as unknown as { readonly serial?: number }).serial === serial
 
-function isComing({ view }: Scene, { id }: Replica, client: string, memory: ClientMemory): boolean {
-  return isOnTheWay(view, id, client, (message) => isIts(message, memory))
+function isReplyInFlight({ view }: Scene, { id }: Replica, client: string, memory: ClientMemory): boolean {
+  return isMessageInFlight(view, id, client, (message) => isForCurrentRequest(message, memory))
 }
 
 /** Explains a wait that is caused by the coordinator being down or by the link between it and the client. */
-function onTheWay(scene: Scene, coordinator: Replica, client: string, memory: ClientMemory): string {
+function explainClientLink(scene: Scene, coordinator: Replica, client: string, memory: ClientMemory): string {
   const { view } = scene
   const { id } = coordinator
-  if (isComing(scene, coordinator, client, memory)) return `The reply from ${id} is in flight`
-  const halt = haltOf(view, id)
+  if (isReplyInFlight(scene, coordinator, client, memory)) return `The reply from ${id} is in flight`
+  const halt = haltText(view, id)
   if (halt !== null) return `${client} asked ${id}, which ${halt}`
-  if (isOnTheWay(view, client, id, (message) => isIts(message, memory)))
+  if (isMessageInFlight(view, client, id, (message) => isForCurrentRequest(message, memory)))
     return `${client}’s request is in flight to ${id}`
-  if (isApart(view, client, id)) return `${client} is cut off from ${id}, which it asked`
+  if (isDisconnected(view, client, id)) return `${client} is cut off from ${id}, which it asked`
   return `${client}’s request to ${id}, or the answer, was lost in the network`
 }
 
 /** Explains a wait for the coordinator's quorum. */
-function waiting(scene: Scene, { id }: Replica, request: Request): { say: string; facts: readonly Fact[] } {
+function explainQuorumWait(scene: Scene, { id }: Replica, request: Request): { say: string; facts: readonly Fact[] } {
   const { view, replicas } = scene
   const { settings } = view
-  const needs = needsOf(request.level, replicas.length, settings)
+  const needs = quorumSizesOf(request.level, replicas.length, settings)
   const isReading = request.stage === 'reading'
-  const has = isReading ? readsOf(request).home : writesOf(request).home
+  const has = isReading ? tallyReads(request).home : tallyWrites(request).home
   const need = isReading ? needs.r : needs.w
   const what = isReading ? 'been told of' : 'stored'
-  const due = timerIn(view, id, 'patience')
+  const due = timeUntilTimerText(view, id, 'patience')
   const then = request.hasStandIns
     ? needs.isStrict
       ? 'refuses'
@@ -100,10 +100,10 @@ function factOf({ view }: Scene, id: string, request: Request, node: string, wha
   if (has) return { holds: true, text: `${node} has ${what === 'stored' ? 'it on disk' : 'answered'}` }
   const between = (message: Message) =>
     (message as QuorumMessage as Partial<ReadReply>).request === request.id
-  if (isOnTheWay(view, node, id, between)) return { holds: true, text: `The reply from ${node} is in flight` }
-  const why = obstacle(view, id, node)
+  if (isMessageInFlight(view, node, id, between)) return { holds: true, text: `The reply from ${node} is in flight` }
+  const why = unreachableReason(view, id, node)
   if (why !== null) return { holds: false, text: `${node} ${why}` }
-  if (isOnTheWay(view, id, node, between)) return { holds: true, text: `The request to ${node} is in flight` }
+  if (isMessageInFlight(view, id, node, between)) return { holds: true, text: `The request to ${node} is in flight` }
   return {
     holds: false,
     text: `${node} has not responded: the request or the answer was lost, or waits for a disk`,

@@ -1,15 +1,15 @@
 // Explains why a replica is stale (it was down, or the write was lost), and which mechanism will update it: the write
 // itself, a hint (§4.6), read repair (§5) or anti-entropy (§4.7).
 
-import { type Fact, haltOf, isOnTheWay, timerIn, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import { type Fact, haltText, isMessageInFlight, timeUntilTimerText, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { Write } from '../../protocol/messages.ts'
-import { glimpse, versionsAt } from '../../protocol/state.ts'
+import { summarizeVersions, versionsAt } from '../../protocol/state.ts'
 import { hasAll, type Version } from '../../protocol/versions.ts'
 import { newestOf } from '../copiesTable.ts'
 import { keysIn } from '../keysShown.ts'
-import { homeIn, obstacle, type Replica, type Scene } from './scene.ts'
+import { homeIn, unreachableReason, type Replica, type Scene } from './scene.ts'
 
-export function behindQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function staleReplicaQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const nodes = scene.view.nodes.filter((node) => node.process === 'replica')
   const { conflicts } = scene.view.settings
   return keysIn(nodes).flatMap((key) => {
@@ -21,7 +21,7 @@ export function behindQuestions(scene: Scene): readonly WhyNotQuestion[] {
       )
       .map((replica) => ({
         id: `behind ${replica.id} ${key}`,
-        ask: `Why does ${replica.id} not have ${key}=${glimpse(newest).shows}?`,
+        ask: `Why does ${replica.id} not have ${key}=${summarizeVersions(newest).shows}?`,
         about: { node: replica.id },
         answer: answerOf(scene, replica, key, newest),
       }))
@@ -38,12 +38,12 @@ function answerOf(
   const { id, disk } = replica
   const { conflicts } = view.settings
   const own = versionsAt(disk, key)
-  const has = own.length === 0 ? 'nothing' : glimpse(own).shows
-  const halt = haltOf(view, id)
+  const has = own.length === 0 ? 'nothing' : summarizeVersions(own).shows
+  const halt = haltText(view, id)
   const holders = scene.replicas.filter((each) => hasAll(versionsAt(each.disk, key), newest, conflicts))
-  const apart = holders.filter((each) => obstacle(view, each.id, id) !== null)
-  const coming = isComing(scene, replica, key)
-  const ways = waysOf(scene, replica, key)
+  const apart = holders.filter((each) => unreachableReason(view, each.id, id) !== null)
+  const coming = isWriteInFlight(scene, replica, key)
+  const ways = repairMechanismsOf(scene, replica, key)
   const say = coming
     ? `It is in flight to ${id}`
     : halt !== null
@@ -58,9 +58,9 @@ function answerOf(
   }
 }
 
-function isComing({ view, replicas }: Scene, { id }: Replica, key: string): boolean {
+function isWriteInFlight({ view, replicas }: Scene, { id }: Replica, key: string): boolean {
   return replicas.some((from) =>
-    isOnTheWay(
+    isMessageInFlight(
       view,
       from.id,
       id,
@@ -71,15 +71,15 @@ function isComing({ view, replicas }: Scene, { id }: Replica, key: string): bool
 }
 
 /** Lists the mechanisms that could update the replica, and whether each is available. */
-function waysOf({ view, replicas }: Scene, { id }: Replica, key: string): readonly Fact[] {
+function repairMechanismsOf({ view, replicas }: Scene, { id }: Replica, key: string): readonly Fact[] {
   const { exchangeEveryUs, hints } = view.settings
   const keepers = replicas.filter(({ disk }) =>
     disk.hints.some((hint) => hint.owner === id && hint.key === key),
   )
   const kept = keepers.map((keeper): Fact => {
-    const due = timerIn(view, keeper.id, 'handoff')
+    const due = timeUntilTimerText(view, keeper.id, 'handoff')
     const when = due === null ? '' : `, and tries again ${due}`
-    const isReached = obstacle(view, keeper.id, id) === null && haltOf(view, keeper.id) === null
+    const isReached = unreachableReason(view, keeper.id, id) === null && haltText(view, keeper.id) === null
     return { holds: isReached, text: `${keeper.id} holds a hint for ${id}${when}` }
   })
   return [

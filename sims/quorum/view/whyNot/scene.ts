@@ -1,6 +1,6 @@
 // Shared input for the "why not" explanations: the nodes with their state, and key placement.
 
-import { haltOf, isApart, type NodeId } from '../../../../src/kit/index.ts'
+import { haltText, isDisconnected, type NodeId } from '../../../../src/kit/index.ts'
 import { preferenceList } from '../../protocol/ring.ts'
 import type { Disk, Memory } from '../../protocol/state.ts'
 import type { PictureView } from '../../system.ts'
@@ -35,6 +35,6 @@ export function homeIn({ view, replicas }: Scene, key: string): readonly NodeId[
 }
 
 /** Why `from` cannot reach `to`, such as "has crashed" or "is cut off from n1". Null if it can. */
-export function obstacle(view: PictureView, from: NodeId, to: NodeId): string | null {
-  return haltOf(view, to) ?? (isApart(view, from, to) ? `is cut off from ${from}` : null)
+export function unreachableReason(view: PictureView, from: NodeId, to: NodeId): string | null {
+  return haltText(view, to) ?? (isDisconnected(view, from, to) ? `is cut off from ${from}` : null)
 }

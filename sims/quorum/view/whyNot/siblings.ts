@@ -2,7 +2,7 @@
 // (§4.4).
 
 import type { Fact, WhyNotQuestion } from '../../../../src/kit/index.ts'
-import { covers, nameOf, textOf, type Version } from '../../protocol/versions.ts'
+import { covers, versionName, valueText, type Version } from '../../protocol/versions.ts'
 import type { Scene } from './scene.ts'
 
 export function siblingQuestions(scene: Scene): readonly WhyNotQuestion[] {
@@ -20,7 +20,7 @@ function question(node: string, key: string, versions: readonly Version[]): WhyN
   const [a, b] = [versions[0]!, versions.at(-1)!]
   return {
     id: `siblings ${key}`,
-    ask: `Why does ${key}=${textOf(b.value)} not replace ${key}=${textOf(a.value)}?`,
+    ask: `Why does ${key}=${valueText(b.value)} not replace ${key}=${valueText(a.value)}?`,
     about: { node },
     answer: {
       say: 'Neither writer had seen the other’s version, so both stay until a client that has seen both writes a new value',
@@ -37,7 +37,7 @@ function factsOf(version: Version, all: readonly Version[]): readonly Fact[] {
       const has = covers(version, other)
       return {
         holds: has,
-        text: `${version.writer}, who wrote ${textOf(version.value)}, had ${has ? '' : 'not '}seen ${nameOf(other)}, which is ${textOf(other.value)}`,
+        text: `${version.writer}, who wrote ${valueText(version.value)}, had ${has ? '' : 'not '}seen ${versionName(other)}, which is ${valueText(other.value)}`,
       }
     })
 }

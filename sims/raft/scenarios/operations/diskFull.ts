@@ -1,33 +1,33 @@
 // The disks of two followers fill up, one after the other. Writes stop only when the second is full, and resume after a
 // snapshot frees space.
 
-import { MS, nodeNamed, promisesHold, type ToldMoment, tell, write } from '../../../../src/kit/index.ts'
+import { MS, nodeNamed, guaranteesHold, type NarratedMoment, tell, write } from '../../../../src/kit/index.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { isServer, n1Stands, topology } from '../cluster.ts'
+import { isServer, n1Campaigns, topology } from '../cluster.ts'
 import { slowestWrite, snapshotsTaken } from '../measures.ts'
 import {
-  acknowledged,
+  findWriteAck,
   commitsNothing,
-  countsByTheBook,
+  followsQuorumRules,
   n1LeadsAt,
-  noted,
-  provided,
+  firstNoteAt,
+  momentIf,
   valuesOf,
 } from '../moments.ts'
 
 const OPENS_MS = 190
 const COMPACT_MS = 950
-const ROOM: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
+const LOG_LIMITS: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
 
-const n3Full = (story: Story) => noted(story, 'n3', 'diskFull')
+const n3Full = (story: Story) => firstNoteAt(story, 'n3', 'diskFull')
 
 /** The commit of the entry that n3 had no room for, or null. */
 function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   const full = n3Full(story)
-  if (full === null || !countsByTheBook(story)) return null
+  if (full === null || !followsQuorumRules(story)) return null
   const commit = story.first('committed', ({ fields }) => fields.index === full.fields.index)
-  return provided(
+  return momentIf(
     commit,
     ({ row, fields }) => row > full.row && lastLogIndex(story.node('n3', row, 'server').disk) < fields.index,
   )
@@ -35,21 +35,21 @@ function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
 
 /** The note at which n2's disk also fills up, if nothing is then committed until the scheduled snapshot. */
 function bothFull(story: Story): StoryNote<'diskFull'> | null {
-  return provided(
-    noted(story, 'n2', 'diskFull'),
+  return momentIf(
+    firstNoteAt(story, 'n2', 'diskFull'),
     ({ row, atUs }) =>
       story.count('elected') === 1 &&
       (n3Full(story)?.row ?? row) < row &&
-      countsByTheBook(story) &&
+      followsQuorumRules(story) &&
       commitsNothing(story, atUs, COMPACT_MS * MS),
   )
 }
 
-const snapshot = (story: Story) => provided(noted(story, 'n2', 'compacted'), ({ fields }) => fields.count > 0)
+const snapshot = (story: Story) => momentIf(firstNoteAt(story, 'n2', 'compacted'), ({ fields }) => fields.count > 0)
 
-function answerAfterSnapshot(story: Story): ToldMoment | null {
-  return provided(
-    acknowledged(story, 5),
+function answerAfterSnapshot(story: Story): NarratedMoment | null {
+  return momentIf(
+    findWriteAck(story, 5),
     ({ row }) => bothFull(story) !== null && (snapshot(story)?.row ?? row) < row,
   )
 }
@@ -65,12 +65,12 @@ export const diskFull: Scenario = {
   minutes: 4,
   seed: '1',
   topology: topology(3, 1).map((node) =>
-    node.id in ROOM ? { ...node, plan: { logLimit: ROOM[node.id]! } } : node,
+    node.id in LOG_LIMITS ? { ...node, plan: { logLimit: LOG_LIMITS[node.id]! } } : node,
   ),
   settings: { clientTimeoutUs: 1_000 * MS },
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     ...[1, 2, 3, 4, 5].map((value) => write(`x${value}`, 100 + 100 * value, 'c1', 'x', value)),
     tell('compact', COMPACT_MS, 'n2', { name: 'compact' }),
   ],
@@ -126,7 +126,7 @@ export const diskFull: Scenario = {
     say: 'Now each server takes a snapshot every two entries',
     change: { settings: { snapshotAfter: 2 }, without: ['compact'] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'No disk fills up, and no log ends with more than two entries',
         holds: (story) =>
@@ -135,7 +135,7 @@ export const diskFull: Scenario = {
       },
       {
         text: 'x=5 is acknowledged within 100 ms',
-        holds: (story) => Number(acknowledged(story, 5)?.fields.elapsedUs) < 100 * MS,
+        holds: (story) => Number(findWriteAck(story, 5)?.fields.elapsedUs) < 100 * MS,
       },
     ],
     tradeoff: {
@@ -152,10 +152,10 @@ export const diskFull: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'With one full disk, x=4 is acknowledged within 100 ms',
-      holds: (story) => Number(acknowledged(story, 4)?.fields.elapsedUs) < 100 * MS,
+      holds: (story) => Number(findWriteAck(story, 4)?.fields.elapsedUs) < 100 * MS,
     },
     {
       text: 'With two full disks, x=5 waits for the snapshot',

@@ -1,32 +1,32 @@
 // A client reads from a follower that missed a write, and still gets the new value. Then four reads share two heartbeat
 // rounds.
 
-import { cut, deaf, heal, MS, operation, promisesHold, read, write } from '../../../../src/kit/index.ts'
+import { cut, cutInboundLinks, heal, MS, operation, guaranteesHold, read, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { isCommitted, n1Stands, servers, topology, violates } from '../cluster.ts'
+import { isCommitted, n1Campaigns, servers, topology, violates } from '../cluster.ts'
 import { readLatency, staleReads } from '../measures.ts'
-import { acknowledged, n1LeadsAt, noted, provided, readAs } from '../moments.ts'
+import { findWriteAck, n1LeadsAt, firstNoteAt, momentIf, findReadOf } from '../moments.ts'
 
 const OPENS_MS = 290
 const BURST_MS = 600
 const READERS = ['c1', 'c2', 'c3', 'c4']
 
 /** Returns the note only if it precedes the burst, so that it belongs to the single read. */
-const early = <Note extends StoryNote>(note: Note | null) =>
-  provided(note, ({ atUs }) => atUs < BURST_MS * MS)
+const beforeBurst = <Note extends StoryNote>(note: Note | null) =>
+  momentIf(note, ({ atUs }) => atUs < BURST_MS * MS)
 
 /** The note at which n3 requests a read index while its own copy is stale. */
-function asksBehind(story: Story): StoryNote<'asksReadIndex'> | null {
-  return provided(
-    early(noted(story, 'n3', 'asksReadIndex')),
+function staleFollowerRequestsIndex(story: Story): StoryNote<'asksReadIndex'> | null {
+  return momentIf(
+    beforeBurst(firstNoteAt(story, 'n3', 'asksReadIndex')),
     ({ row }) =>
-      (acknowledged(story, 2)?.row ?? row) < row &&
+      (findWriteAck(story, 2)?.row ?? row) < row &&
       story.node('n3', row, 'server').memory?.machine.values.x === 1,
   )
 }
 
 export function freshFromN3(story: Story): StoryNote | null {
-  return provided(early(readAs(story, 2)), ({ node, fields }) => node === 'c2' && fields.server === 'n3')
+  return momentIf(beforeBurst(findReadOf(story, 2)), ({ node, fields }) => node === 'c2' && fields.server === 'n3')
 }
 
 const batch = (story: Story) => story.first('readsBatched', ({ fields }) => fields.count > 1)
@@ -62,9 +62,9 @@ export const followerReads: Scenario = {
   },
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     write('x1', 100, 'c1', 'x', 1),
-    cut('cut', 300, deaf('n3', servers(3))),
+    cut('cut', 300, cutInboundLinks('n3', servers(3))),
     write('x2', 305, 'c1', 'x', 2),
     read('read', 385, 'c2', 'x', { to: 'n3' }),
     heal('heal', 400, 'cut'),
@@ -78,23 +78,23 @@ export const followerReads: Scenario = {
   beats: [
     {
       at: (story) =>
-        provided(n1LeadsAt(story, OPENS_MS), (row) => isCommitted(story.node('n3', row, 'server'), 'x', 1)),
+        momentIf(n1LeadsAt(story, OPENS_MS), (row) => isCommitted(story.node('n3', row, 'server'), 'x', 1)),
       say: 'n1 is the leader, and the follower n3 has x=1.',
     },
     {
-      at: (story) => provided(acknowledged(story, 2), ({ row }) => row < (story.intervention('heal') ?? row)),
+      at: (story) => momentIf(findWriteAck(story, 2), ({ row }) => row < (story.intervention('heal') ?? row)),
       say: '{node} gets an OK for x=2. n3 is briefly cut off and misses that write.',
     },
     {
-      at: asksBehind,
+      at: staleFollowerRequestsIndex,
       say: '{client} reads from n3, which still has x=1. n3 asks the leader for its commit index (the read index).',
     },
     {
-      at: (story) => early(story.first('readIndexGiven')),
+      at: (story) => beforeBurst(story.first('readIndexGiven')),
       say: '{node} confirms its leadership with a heartbeat round, then sends {follower} the read index {index}, but no data.',
     },
     {
-      at: (story) => early(noted(story, 'n3', 'followerRead')),
+      at: (story) => beforeBurst(firstNoteAt(story, 'n3', 'followerRead')),
       say: 'n3 has now applied its log up to entry {index}, so it answers from its own copy.',
     },
     { at: freshFromN3, say: 'c2 gets x=2 from n3: the latest value.' },
@@ -113,7 +113,7 @@ export const followerReads: Scenario = {
     },
   ],
   predict: {
-    at: asksBehind,
+    at: staleFollowerRequestsIndex,
     question: 'x=2 is committed, but n3 has x=1. What does c2 get?',
     options: [
       {
@@ -139,7 +139,7 @@ export const followerReads: Scenario = {
     claims: [
       {
         text: 'c2 gets x=1 from n3',
-        holds: (story) => readAs(story, 1)?.fields.server === 'n3',
+        holds: (story) => findReadOf(story, 1)?.fields.server === 'n3',
       },
       violates('freshReads', 'That read is stale, because x=2 was already acknowledged'),
     ],
@@ -158,10 +158,10 @@ export const followerReads: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n3 is behind when it is asked, and returns the latest value',
-      holds: (story) => asksBehind(story) !== null && freshFromN3(story) !== null,
+      holds: (story) => staleFollowerRequestsIndex(story) !== null && freshFromN3(story) !== null,
     },
     { text: 'The leader answers none of the five reads', holds: (story) => allAnswered(story) !== null },
     {

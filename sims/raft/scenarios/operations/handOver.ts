@@ -4,18 +4,18 @@
 import {
   crash,
   MS,
-  promisesHold,
+  guaranteesHold,
   restart,
-  type ToldMoment,
+  type NarratedMoment,
   tell,
   withFields,
   write,
 } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { leads, n1Stands, onLeader, topology } from '../cluster.ts'
+import { leads, n1Campaigns, onLeader, topology } from '../cluster.ts'
 import { slowestWrite } from '../measures.ts'
 import type { TimedMoment } from '../moments.ts'
-import { acknowledged, n1LeadsAt, noted, provided } from '../moments.ts'
+import { findWriteAck, n1LeadsAt, firstNoteAt, momentIf } from '../moments.ts'
 
 const OPENS_MS = 290
 const CRASH_MS = 850
@@ -28,17 +28,17 @@ function pauseFrom(story: Story, fromUs: number): TimedMoment | null {
   return commit && withFields({ row: commit.row, node: commit.node }, { elapsedUs: commit.atUs - fromUs })
 }
 
-const begins = (story: Story) =>
-  provided(noted(story, 'n1', 'transferBegins'), () => story.follows('transfersEarly'))
+const transferStart = (story: Story) =>
+  momentIf(firstNoteAt(story, 'n1', 'transferBegins'), () => story.follows('transfersEarly'))
 
-function successorStands(story: Story): StoryNote<'candidate'> | null {
+function successorCampaigns(story: Story): StoryNote<'candidate'> | null {
   return story.first('candidate', ({ fields }) => fields.why === 'handedOver')
 }
 
 function transferPause(story: Story): TimedMoment | null {
-  const begun = begins(story)
-  if (begun === null || successorStands(story) === null) return null
-  return provided(pauseFrom(story, begun.atUs), ({ node }) => node === begun.fields.target)
+  const begun = transferStart(story)
+  if (begun === null || successorCampaigns(story) === null) return null
+  return momentIf(pauseFrom(story, begun.atUs), ({ node }) => node === begun.fields.target)
 }
 
 function crashPause(story: Story): TimedMoment | null {
@@ -58,7 +58,7 @@ function isCrashTwiceAsLong(story: Story): boolean {
 /**
  * The moment at which `server` is shut down, if another server is the leader then. The moment's `node` is that leader.
  */
-export function stopsAsFollower(story: Story, intervention: string, server: string): ToldMoment | null {
+export function stopsAsFollower(story: Story, intervention: string, server: string): NarratedMoment | null {
   const row = story.intervention(intervention)
   if (row === null || leads(story.node(server, row - 1))) return null
   const elected = story.last('elected', (note) => note.row < row)
@@ -80,7 +80,7 @@ export const handOver: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     tell('transfer', 300, 'c1', { name: 'transfer', server: 'n2' }),
     write('x1', 340, 'c1', 'x', 1),
     crash('stop', 520, 'n1'),
@@ -94,18 +94,18 @@ export const handOver: Scenario = {
   beats: [
     { at: (story) => n1LeadsAt(story, OPENS_MS), say: 'n1 leads five servers, and needs a restart.' },
     {
-      at: begins,
+      at: transferStart,
       say: 'n1 begins a leadership transfer. It accepts no more writes, and sends TimeoutNow as soon as {target} has its whole log.',
     },
     {
-      at: successorStands,
+      at: successorCampaigns,
       say: '{node} gets TimeoutNow. It becomes a candidate in term {term} without waiting for its election timeout.',
     },
     {
       at: transferPause,
       say: 'The new leader {node} commits its first entry {elapsedUs:ms} after the transfer began.',
     },
-    { at: (story) => acknowledged(story, 1), say: '{node} gets an OK for x=1 after {elapsedUs:ms}.' },
+    { at: (story) => findWriteAck(story, 1), say: '{node} gets an OK for x=1 after {elapsedUs:ms}.' },
     {
       at: (story) => stopsAsFollower(story, 'stop', 'n1'),
       say: 'n1 shuts down for its restart. {node} leads, so no election is needed.',
@@ -118,7 +118,7 @@ export const handOver: Scenario = {
       at: bothPauses,
       say: 'The new leader {node} commits its first entry {elapsedUs:ms} after the crash. With the transfer, the pause was {transferUs:ms}.',
     },
-    { at: (story) => acknowledged(story, 2), say: '{node} gets an OK for x=2 after {elapsedUs:ms}.' },
+    { at: (story) => findWriteAck(story, 2), say: '{node} gets an OK for x=2 after {elapsedUs:ms}.' },
   ],
   predict: {
     at: (story) => onLeader(story, 'crash', 'n2'),
@@ -144,14 +144,14 @@ export const handOver: Scenario = {
     say: 'Now n2 also transfers leadership before it shuts down',
     change: { add: [tell('transfer-again', 720, 'c1', { name: 'transfer', server: 'n3' })] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'n3 already leads when n2 shuts down',
         holds: (story) => stopsAsFollower(story, 'crash', 'n2')?.node === 'n3',
       },
       {
         text: 'That is less than an election timeout',
-        holds: (story) => Number(acknowledged(story, 2)?.fields.elapsedUs) < 100 * MS,
+        holds: (story) => Number(findWriteAck(story, 2)?.fields.elapsedUs) < 100 * MS,
       },
     ],
     tradeoff: {
@@ -162,7 +162,7 @@ export const handOver: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'The transfer pauses commits for less than 80 ms',
       holds: (story) => Number(transferPause(story)?.fields.elapsedUs) < 80 * MS,

@@ -6,32 +6,32 @@ import {
   isSameJson,
   MS,
   nodeNamed,
-  promisesHold,
+  guaranteesHold,
   restart,
   tell,
   withFields,
 } from '../../../../src/kit/index.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
 import type { Claim, Scenario, Story, StoryNote } from '../../system.ts'
-import { entry, n1Stands, topology } from '../cluster.ts'
+import { entry, n1Campaigns, topology } from '../cluster.ts'
 import { snapshotsTaken, tally, timeUntil } from '../measures.ts'
-import { n1LeadsAt, noted, provided, valuesOf } from '../moments.ts'
+import { n1LeadsAt, firstNoteAt, momentIf, valuesOf } from '../moments.ts'
 
 const OPENS_MS = 190
-const KEPT = 3
+const N3_LOG_LENGTH = 3
 /** Includes the new leader's no-op entry. */
-const LAST_INDEX = KEPT + 500
+const LAST_INDEX = N3_LOG_LENGTH + 500
 const history = Array.from({ length: LAST_INDEX - 1 }, (_, i) => entry(1, 'xyz'[i % 3]!, i + 1, i + 1))
 const diskOf = (id: string) => ({
   currentTerm: 1,
   votedFor: null,
-  log: id === 'n3' ? history.slice(0, KEPT) : history,
+  log: id === 'n3' ? history.slice(0, N3_LOG_LENGTH) : history,
 })
 
 const installed = (story: Story) =>
-  provided(noted(story, 'n3', 'snapshotInstalled'), ({ fields }) => fields.index >= LAST_INDEX)
+  momentIf(firstNoteAt(story, 'n3', 'snapshotInstalled'), ({ fields }) => fields.index >= LAST_INDEX)
 const compacted = (story: Story) =>
-  provided(noted(story, 'n1', 'compacted'), ({ fields }) => fields.count > KEPT)
+  momentIf(firstNoteAt(story, 'n1', 'compacted'), ({ fields }) => fields.count > N3_LOG_LENGTH)
 
 /** The moment at which n3 stores the last entry that it missed, if it catches up without a snapshot. */
 function caughtUpByEntries(story: Story) {
@@ -74,7 +74,7 @@ export const installSnapshot: Scenario = {
   rules: [],
   interventions: [
     crash('away', 1, 'n3'),
-    n1Stands,
+    n1Campaigns,
     tell('compact', 200, 'n1', { name: 'compact' }),
     restart('back', 300, 'n3'),
   ],
@@ -84,7 +84,7 @@ export const installSnapshot: Scenario = {
   beats: [
     {
       at: (story) =>
-        provided(
+        momentIf(
           n1LeadsAt(story, OPENS_MS),
           (row) => lastLogIndex(story.node('n1', row, 'server').disk) === LAST_INDEX,
         ),
@@ -96,12 +96,12 @@ export const installSnapshot: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => provided(noted(story, 'n3', 'restarted', 300), ({ fields }) => fields.count === KEPT),
+      at: (story) => momentIf(firstNoteAt(story, 'n3', 'restarted', 300), ({ fields }) => fields.count === N3_LOG_LENGTH),
       say: 'n3 restarts. Its log ends at entry 3.',
     },
     {
       at: (story) =>
-        provided(
+        momentIf(
           story.last('sendsSnapshot', ({ fields }) => fields.follower === 'n3'),
           ({ atUs, fields }) => atUs > 300 * MS && fields.index >= LAST_INDEX,
         ),
@@ -119,7 +119,7 @@ export const installSnapshot: Scenario = {
     },
   ],
   predict: {
-    at: (story) => provided(story.intervention('back'), (row) => (compacted(story)?.row ?? row) < row),
+    at: (story) => momentIf(story.intervention('back'), (row) => (compacted(story)?.row ?? row) < row),
     question: 'n3 needs entry 4, and n1 has discarded it. How does n3 catch up?',
     options: [
       {
@@ -141,7 +141,7 @@ export const installSnapshot: Scenario = {
     say: 'Now n1 keeps its whole log instead of taking a snapshot',
     change: { without: ['compact'] },
     claims: [
-      promisesHold,
+      guaranteesHold,
       {
         text: 'That is more than 30 round trips instead of one',
         holds: (story) => Number(caughtUpByEntries(story)?.fields.messages) > 30,
@@ -168,13 +168,13 @@ export const installSnapshot: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n3 catches up by one message, and stores no entry',
       holds: (story) =>
         story.count('snapshotInstalled') === 1 &&
         story.count('chunkStored') === 0 &&
-        noted(story, 'n3', 'appended') === null,
+        firstNoteAt(story, 'n3', 'appended') === null,
     },
     sameValues,
   ],

@@ -3,12 +3,12 @@
 // a new id.
 
 import {
-  alone,
+  isolateFromServers,
   crash,
   cut,
   heal,
   MS,
-  promisesHold,
+  guaranteesHold,
   read,
   restart,
   tell,
@@ -18,13 +18,13 @@ import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { servers, stores, violates, withSpares } from '../cluster.ts'
 import { lostWrites, timeWithoutLeader } from '../measures.ts'
 import {
-  acknowledged,
-  committedBy,
+  findWriteAck,
+  findConfigurationCommit,
   n1LeadsAt,
-  n1LeadsFounders,
-  noted,
-  provided,
-  readAs,
+  n1LeadsInitialVoters,
+  firstNoteAt,
+  momentIf,
+  findReadOf,
   valuesOf,
 } from '../moments.ts'
 
@@ -34,8 +34,8 @@ const BACK_MS = 1_000
 
 /** The acknowledgement of x=1, if it precedes the disk loss and only n1 and n2 have the write. */
 const onTwoDisks = (story: Story) =>
-  provided(
-    acknowledged(story, 1),
+  momentIf(
+    findWriteAck(story, 1),
     ({ row }) =>
       row < (story.intervention('disk') ?? row) &&
       ['n1', 'n2'].every((id) => stores(story.node(id, row, 'server'), 'x', 1)) &&
@@ -46,14 +46,14 @@ const electedMeanwhile = (story: Story) =>
   story.first('elected', ({ atUs }) => atUs < BACK_MS * MS, EMPTY_MS * MS)
 
 /** The note at which n2 ignores n3's vote request, provided that no leader is elected before n1 restarts. */
-function staysOut(story: Story): StoryNote<'barred'> | null {
-  const candidate = noted(story, 'n3', 'candidate', EMPTY_MS)
+function n2IgnoresElection(story: Story): StoryNote<'barred'> | null {
+  const candidate = firstNoteAt(story, 'n3', 'candidate', EMPTY_MS)
   if (candidate === null || electedMeanwhile(story) !== null) return null
   return story.first('barred', ({ atUs }) => atUs < BACK_MS * MS, candidate.atUs)
 }
 
 const replaced = (story: Story) =>
-  committedBy(story, (voters) => voters.includes('n4') && !voters.includes('n2'))
+  findConfigurationCommit(story, (voters) => voters.includes('n4') && !voters.includes('n2'))
 
 export const newDisk: Scenario = {
   id: 'raft/new-disk',
@@ -70,8 +70,8 @@ export const newDisk: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    ...n1LeadsFounders(3),
-    cut('cut', 300, alone('n3', servers(3))),
+    ...n1LeadsInitialVoters(3),
+    cut('cut', 300, isolateFromServers('n3', servers(3))),
     write('x1', 305, 'c1', 'x', 1),
     { id: 'disk', atUs: 390 * MS, do: { kind: 'crash', node: 'n2', loseDisk: true } },
     crash('crash', 410, 'n1'),
@@ -97,7 +97,7 @@ export const newDisk: Scenario = {
       say: 'n2 restarts with an empty disk, and n3 can reach it again.',
     },
     {
-      at: staysOut,
+      at: n2IgnoresElection,
       say: 'n2 ignores n3’s vote request, because it no longer knows what it acknowledged. No leader is elected.',
     },
     {
@@ -107,7 +107,7 @@ export const newDisk: Scenario = {
     },
     {
       at: (story) =>
-        provided(noted(story, 'n1', 'elected', BACK_MS), ({ row }) =>
+        momentIf(firstNoteAt(story, 'n1', 'elected', BACK_MS), ({ row }) =>
           stores(story.node('n1', row, 'server'), 'x', 1),
         ),
       say: 'n1 has restarted with x=1 on its disk, and is elected.',
@@ -116,7 +116,7 @@ export const newDisk: Scenario = {
       at: (story) => (electedMeanwhile(story) === null ? replaced(story) : null),
       say: '{node} has replaced n2 with n4. A new ID is safe because it has never voted or acknowledged a write.',
     },
-    { at: (story) => readAs(story, 1), say: '{node} reads x=1. The write has survived.' },
+    { at: (story) => findReadOf(story, 1), say: '{node} reads x=1. The write has survived.' },
     {
       at: (story) =>
         onTwoDisks(story) && story.first('foundNothing', ({ fields }) => fields.key === 'x', BACK_MS * MS),
@@ -155,8 +155,8 @@ export const newDisk: Scenario = {
     },
   },
   claims: [
-    promisesHold,
-    { text: 'Nobody is elected until n1 is back', holds: (story) => staysOut(story) !== null },
+    guaranteesHold,
+    { text: 'Nobody is elected until n1 is back', holds: (story) => n2IgnoresElection(story) !== null },
     {
       text: 'n4 replaces n2, and has x=1',
       holds: (story) => replaced(story) !== null && valuesOf(story, 'n4')?.x === 1,

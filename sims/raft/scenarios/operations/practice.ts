@@ -1,19 +1,19 @@
 // Practice tasks based on the lessons about operating a cluster.
 
-import { broken, crash, MS, until } from '../../../../src/kit/index.ts'
+import { violationGoal, crash, MS, holdsUntilGoal } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'
 import type { GoalPart, Practice } from '../../system.ts'
-import { acknowledged, committedBy, provided } from '../moments.ts'
+import { findWriteAck, findConfigurationCommit, momentIf } from '../moments.ts'
 import { freshFromN3 } from './followerReads.ts'
 import { stopsAsFollower } from './handOver.ts'
 import { caughtUp } from './installSnapshot.ts'
 import { isUndisturbed } from './removedServer.ts'
-import { replaced } from './replaceServer.ts'
+import { findReplacementCommit } from './replaceServer.ts'
 
-function answered(value: number): GoalPart {
+function writeAckGoal(value: number): GoalPart {
   return {
     missing: `x=${value} is not acknowledged yet.`,
-    at: (story) => acknowledged(story, value),
+    at: (story) => findWriteAck(story, value),
     say: `{node} gets an OK for x=${value}.`,
   }
 }
@@ -26,7 +26,7 @@ export const operationPractice: readonly Practice[] = [
     allowed: {},
     start: { without: ['compact'] },
     fromMs: 700,
-    goal: [answered(5)],
+    goal: [writeAckGoal(5)],
     hints: [
       'The leader has room. It needs one follower that can store the entry.',
       'Let n2 take a snapshot.',
@@ -42,7 +42,7 @@ export const operationPractice: readonly Practice[] = [
     goal: [
       {
         missing: 'n3 has not caught up before 700 ms.',
-        at: (story) => provided(caughtUp(story), ({ atUs }) => atUs < 700 * MS),
+        at: (story) => momentIf(caughtUp(story), ({ atUs }) => atUs < 700 * MS),
         say: 'n3 has caught up in time.',
       },
     ],
@@ -102,7 +102,7 @@ export const operationPractice: readonly Practice[] = [
       {
         missing: 'Nothing is committed after 2,000 ms with n2 and n3 down.',
         at: (story) =>
-          provided(
+          momentIf(
             story.first('committed', undefined, 2_000 * MS),
             ({ row }) => !story.node('n2', row).up && !story.node('n3', row).up,
           ),
@@ -131,7 +131,7 @@ export const operationPractice: readonly Practice[] = [
           ),
         say: 'n2 is a member.',
       },
-      answered(2),
+      writeAckGoal(2),
     ],
     hints: ['Not every member counts toward the majority.', 'Add n2 as a learner.'],
   },
@@ -145,7 +145,7 @@ export const operationPractice: readonly Practice[] = [
     goal: [
       {
         missing: 'No configuration with n4 and without n3 is committed yet.',
-        at: replaced,
+        at: findReplacementCommit,
         say: '{node} commits a configuration in which n4 votes, and n3 does not.',
       },
     ],
@@ -159,7 +159,7 @@ export const operationPractice: readonly Practice[] = [
     start: { rules: ['removedDisturbs'] },
     fromMs: 700,
     goal: [
-      until(
+      holdsUntilGoal(
         2_200,
         'The run is not over, or n1 has been deposed.',
         'n1 has remained the leader throughout.',
@@ -182,8 +182,8 @@ export const operationPractice: readonly Practice[] = [
       {
         missing: 'n4 is not yet a voter that has x=1.',
         at: (story) =>
-          provided(
-            committedBy(story, (voters) => voters.includes('n4')),
+          momentIf(
+            findConfigurationCommit(story, (voters) => voters.includes('n4')),
             ({ row }) => story.node('n4', row, 'server').memory?.machine.values.x === 1,
           ),
         say: 'n4 is a voter, and has x=1.',
@@ -201,7 +201,7 @@ export const operationPractice: readonly Practice[] = [
     allowed: { rules: 1 },
     start: { without: ['n1-again'] },
     fromMs: 490,
-    goal: [broken(invariants, 'noLostWrite', 'No acknowledged write is lost yet.')],
+    goal: [violationGoal(invariants, 'noLostWrite', 'No acknowledged write is lost yet.')],
     hints: [
       'n2 must commit x=1 with n3 alone. Then a server without x=1 must win.',
       'Switch on “Single-server changes as first published” before n2 is asked to remove n1.',

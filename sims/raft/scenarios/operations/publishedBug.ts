@@ -7,7 +7,7 @@ import {
   cut,
   heal,
   MS,
-  promisesHold,
+  guaranteesHold,
   type Row,
   read,
   split,
@@ -18,35 +18,35 @@ import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { servers, stores, timeout, violates, withSpares } from '../cluster.ts'
 import { lostWrites } from '../measures.ts'
 import {
-  acknowledged,
-  configured,
-  countsByTheBook,
+  findWriteAck,
+  findConfiguration,
+  followsQuorumRules,
   n1LeadsAt,
-  n1LeadsFounders,
-  noted,
-  proposed,
-  provided,
+  n1LeadsInitialVoters,
+  firstNoteAt,
+  findProposal,
+  momentIf,
 } from '../moments.ts'
 
 const OPENS_MS = 290
 const ALL = servers(5)
 
 const n5Promoted = (story: Story) =>
-  provided(configured(story, 'n1, n2, n3, n4, n5'), ({ node, atUs }) => node === 'n1' && atUs < 500 * MS)
+  momentIf(findConfiguration(story, 'n1, n2, n3, n4, n5'), ({ node, atUs }) => node === 'n1' && atUs < 500 * MS)
 const n2Elected = (story: Story) =>
-  provided(
-    noted(story, 'n2', 'elected', 500),
+  momentIf(
+    firstNoteAt(story, 'n2', 'elected', 500),
     ({ fields }) => fields.votes === 3 && n5Promoted(story) !== null,
   )
 const n1Elected = (story: Story) =>
-  provided(
-    noted(story, 'n1', 'elected', 700),
+  momentIf(
+    firstNoteAt(story, 'n1', 'elected', 700),
     ({ fields, atUs }) => fields.votes === 3 && n5Promoted(story) !== null && atUs < 1_100 * MS,
   )
 const waits = (story: Story) =>
-  provided(
-    noted(story, 'n2', 'changeWaits'),
-    ({ fields }) => fields.why === 'noopUncommitted' && countsByTheBook(story),
+  momentIf(
+    firstNoteAt(story, 'n2', 'changeWaits'),
+    ({ fields }) => fields.why === 'noopUncommitted' && followsQuorumRules(story),
   )
 
 /**
@@ -54,17 +54,17 @@ const waits = (story: Story) =>
  * received an OK.
  */
 function overwritten(story: Story, isAcknowledged: boolean): StoryNote<'truncated'> | null {
-  return provided(
-    noted(story, 'n2', 'truncated'),
+  return momentIf(
+    firstNoteAt(story, 'n2', 'truncated'),
     ({ row }) =>
-      (acknowledged(story, 1)?.row ?? row) < row === isAcknowledged &&
+      (findWriteAck(story, 1)?.row ?? row) < row === isAcknowledged &&
       stores(story.node('n2', row - 1, 'server'), 'x', 1) &&
       !stores(story.node('n2', row, 'server'), 'x', 1),
   )
 }
 
 function n4MissesNoop(story: Story): Row | null {
-  return provided(
+  return momentIf(
     story.intervention('second-cut'),
     (row) =>
       (n2Elected(story)?.row ?? row) < row &&
@@ -92,7 +92,7 @@ export const publishedBug: Scenario = {
   },
   rules: [],
   interventions: [
-    ...n1LeadsFounders(4),
+    ...n1LeadsInitialVoters(4),
     tell('learner', 200, 'c1', { name: 'learner', server: 'n5' }),
     cut('first-cut', 300, split(['n1', 'n5'], ALL)),
     tell('promote', 310, 'c1', { name: 'promote', server: 'n5' }),
@@ -111,7 +111,7 @@ export const publishedBug: Scenario = {
   beats: [
     {
       at: (story) =>
-        provided(n1LeadsAt(story, OPENS_MS), (row) =>
+        momentIf(n1LeadsAt(story, OPENS_MS), (row) =>
           story.node('n1', row, 'server').memory!.configuration.learners.includes('n5'),
         ),
       say: 'n1 leads four voters. n5 is a learner.',
@@ -134,21 +134,21 @@ export const publishedBug: Scenario = {
       say: 'c2 asks n2 to remove n1. n2 waits until its no-op entry is committed: this is the rule that was added in 2015.',
     },
     {
-      at: (story) => provided(configured(story, 'n2, n3, n4', 'n5'), by('n2')),
+      at: (story) => momentIf(findConfiguration(story, 'n2, n3, n4', 'n5'), by('n2')),
       say: 'n2 removes n1, and now counts three voters. So n2 and n3 are a majority.',
       isForChangedRuns: true,
     },
     {
       at: (story) =>
-        provided(
-          proposed(story, 1),
-          ({ node }) => node === 'n2' && waits(story) !== null && noted(story, 'n2', 'committed') === null,
+        momentIf(
+          findProposal(story, 1),
+          ({ node }) => node === 'n2' && waits(story) !== null && firstNoteAt(story, 'n2', 'committed') === null,
         ),
       say: 'n2 appends x=1, but cannot commit it: n2 and n3 are only two of four voters.',
       show: 'log',
     },
     {
-      at: (story) => provided(acknowledged(story, 1), ({ row }) => row < story.at(1_000 * MS)),
+      at: (story) => momentIf(findWriteAck(story, 1), ({ row }) => row < story.at(1_000 * MS)),
       say: 'x=1 is committed, and {node} gets an OK.',
       isForChangedRuns: true,
     },
@@ -158,7 +158,7 @@ export const publishedBug: Scenario = {
     },
     {
       at: (story) =>
-        provided(n1Elected(story), ({ row }) => !stores(story.node('n1', row, 'server'), 'x', 1)),
+        momentIf(n1Elected(story), ({ row }) => !stores(story.node('n1', row, 'server'), 'x', 1)),
       say: 'n1 wins term {term} with n4 and n5: three of its five voters. Its log lacks x=1.',
     },
     {
@@ -173,7 +173,7 @@ export const publishedBug: Scenario = {
       isForChangedRuns: true,
     },
     {
-      at: (story) => (overwritten(story, true) === null ? null : noted(story, 'c1', 'foundNothing')),
+      at: (story) => (overwritten(story, true) === null ? null : firstNoteAt(story, 'c1', 'foundNothing')),
       say: 'c1 reads x, and finds nothing.',
       isForChangedRuns: true,
     },
@@ -207,11 +207,11 @@ export const publishedBug: Scenario = {
       violates('leaderCompleteness', 'That entry was committed'),
       {
         text: 'The two majorities had no server in common',
-        holds: (story) => noted(story, 'n2', 'committed') !== null && n1Elected(story) !== null,
+        holds: (story) => firstNoteAt(story, 'n2', 'committed') !== null && n1Elected(story) !== null,
       },
       {
         text: 'The write is permanently lost',
-        holds: (story) => overwritten(story, true) !== null && noted(story, 'c1', 'foundNothing') !== null,
+        holds: (story) => overwritten(story, true) !== null && firstNoteAt(story, 'c1', 'foundNothing') !== null,
       },
     ],
     tradeoff: {
@@ -221,7 +221,7 @@ export const publishedBug: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'n2 waits with the removal', holds: (story) => waits(story) !== null },
     {
       text: 'x=1 is overwritten before any client got an OK for it',

@@ -2,34 +2,34 @@
 // ever higher terms.
 
 import {
-  alone,
+  isolateFromServers,
   by,
   cut,
   heal,
   MS,
   nodeNamed,
-  promisesHold,
-  type ToldMoment,
+  guaranteesHold,
+  type NarratedMoment,
   tell,
   withFields,
 } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { leads, onLeader, servers, violates, withSpares } from '../cluster.ts'
 import { leadersDeposed } from '../measures.ts'
-import { committedBy, n1LeadsAt, n1LeadsFounders, noted, provided } from '../moments.ts'
+import { findConfigurationCommit, n1LeadsAt, n1LeadsInitialVoters, firstNoteAt, momentIf } from '../moments.ts'
 
 const OPENS_MS = 290
 const HEAL_MS = 800
 
 function removal(story: Story): StoryNote | null {
-  return provided(
-    committedBy(story, (voters) => !voters.includes('n4')),
+  return momentIf(
+    findConfigurationCommit(story, (voters) => !voters.includes('n4')),
     ({ atUs }) => atUs < HEAL_MS * MS,
   )
 }
 
 /** The moment of the heal, if the removed n4 is then in a higher term than the leader n1. */
-function comesBack(story: Story): ToldMoment | null {
+function n4ReturnsWithHigherTerm(story: Story): NarratedMoment | null {
   const row = onLeader(story, 'heal', 'n1')
   if (row === null || removal(story) === null) return null
   const termOf = (id: string) => story.node(id, row, 'server').disk.currentTerm
@@ -64,8 +64,8 @@ export const removedServer: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    ...n1LeadsFounders(4),
-    cut('cut', 300, alone('n4', servers(4))),
+    ...n1LeadsInitialVoters(4),
+    cut('cut', 300, isolateFromServers('n4', servers(4))),
     tell('remove', 310, 'c1', { name: 'remove', server: 'n4' }),
     heal('heal', HEAL_MS, 'cut'),
   ],
@@ -78,11 +78,11 @@ export const removedServer: Scenario = {
     { at: removal, say: '{node} commits the removal of n4. That entry does not reach n4.' },
     {
       at: (story) =>
-        provided(noted(story, 'n4', 'candidate', 300), ({ row }) => row > (removal(story)?.row ?? row)),
+        momentIf(firstNoteAt(story, 'n4', 'candidate', 300), ({ row }) => row > (removal(story)?.row ?? row)),
       say: 'n4 still believes that it is a voter. It gets no heartbeats, and becomes a candidate in term {term}.',
     },
     {
-      at: comesBack,
+      at: n4ReturnsWithHigherTerm,
       say: 'The partition heals. n4 has reached term {term}, and n1 still leads term {leaderTerm}.',
     },
     {
@@ -96,7 +96,7 @@ export const removedServer: Scenario = {
     },
     {
       at: (story) =>
-        provided(
+        momentIf(
           story.last('candidate', by('n4')),
           ({ row }) => isUndisturbed(story) && row > (ignored(story)?.row ?? row),
         ),
@@ -104,7 +104,7 @@ export const removedServer: Scenario = {
     },
   ],
   predict: {
-    at: comesBack,
+    at: n4ReturnsWithHigherTerm,
     question: 'n4 is back, with a higher term than the leader. What happens when it asks for votes?',
     options: [
       {
@@ -123,7 +123,7 @@ export const removedServer: Scenario = {
       },
     ],
     answer: (story) =>
-      isUndisturbed(story) ? ignored(story) && 1 : noted(story, 'n1', 'steppedDown', HEAL_MS) && 0,
+      isUndisturbed(story) ? ignored(story) && 1 : firstNoteAt(story, 'n1', 'steppedDown', HEAL_MS) && 0,
   },
   contrast: {
     say: 'Now servers respond to candidates even when they have an active leader',
@@ -143,7 +143,7 @@ export const removedServer: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     {
       text: 'n4 starts at least five elections, and is ignored',
       holds: (story) => story.count('candidate', by('n4')) >= 5 && ignored(story) !== null,

@@ -1,19 +1,19 @@
 // n4 replaces n3, and n2 crashes between the add and the remove. Whether the cluster stays available depends on the
 // order of those two steps.
 
-import { crash, MS, promisesHold, tell, write } from '../../../../src/kit/index.ts'
+import { crash, MS, guaranteesHold, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { withSpares } from '../cluster.ts'
 import { acknowledgedWrites } from '../measures.ts'
 import {
-  acknowledged,
+  findWriteAck,
   commitsNothing,
-  committedBy,
-  configured,
-  countsByTheBook,
+  findConfigurationCommit,
+  findConfiguration,
+  followsQuorumRules,
   n1LeadsAt,
-  n1LeadsFounders,
-  proposed,
+  n1LeadsInitialVoters,
+  findProposal,
 } from '../moments.ts'
 
 const OPENS_MS = 290
@@ -23,17 +23,17 @@ const REMOVE = { name: 'remove', server: 'n3' }
 
 /** Whether only two voters are left when n2 crashes, and nothing is committed after that. */
 function isStuck(story: Story): boolean {
-  const removal = committedBy(story, (voters) => voters.join() === 'n1,n2')
+  const removal = findConfigurationCommit(story, (voters) => voters.join() === 'n1,n2')
   return (
     removal !== null &&
-    countsByTheBook(story) &&
+    followsQuorumRules(story) &&
     story.intervention('crash') !== null &&
     commitsNothing(story, CRASH_MS * MS)
   )
 }
 
-export function replaced(story: Story): StoryNote | null {
-  return committedBy(story, (voters) => voters.includes('n4') && !voters.includes('n3'))
+export function findReplacementCommit(story: Story): StoryNote | null {
+  return findConfigurationCommit(story, (voters) => voters.includes('n4') && !voters.includes('n3'))
 }
 
 export const replaceServer: Scenario = {
@@ -51,7 +51,7 @@ export const replaceServer: Scenario = {
   settings: { clientTimeoutUs: 1_000 * MS },
   rules: [],
   interventions: [
-    ...n1LeadsFounders(3),
+    ...n1LeadsInitialVoters(3),
     tell('remove', 300, 'c1', REMOVE),
     crash('crash', CRASH_MS, 'n2'),
     tell('add', 600, 'c1', ADD),
@@ -66,25 +66,25 @@ export const replaceServer: Scenario = {
       say: 'n1, n2 and n3 are the voters, and n1 is the leader. The spare server n4 is meant to replace n3.',
     },
     {
-      at: (story) => configured(story, 'n1, n2'),
+      at: (story) => findConfiguration(story, 'n1, n2'),
       say: '{node} removes n3. Two voters are left, and a majority of two is both.',
     },
     {
-      at: (story) => configured(story, 'n1, n2, n3, n4'),
+      at: (story) => findConfiguration(story, 'n1, n2, n3, n4'),
       say: 'n4 becomes the fourth voter. A majority is three, so one server may fail.',
       isForChangedRuns: true,
     },
     { at: (story) => story.intervention('crash'), say: 'n2 crashes.' },
     {
-      at: (story) => (isStuck(story) ? configured(story, 'n1, n2', 'n4') : null),
+      at: (story) => (isStuck(story) ? findConfiguration(story, 'n1, n2', 'n4') : null),
       say: '{node} appends the entry that adds n4 as a learner. Without n2 it cannot be committed, so n4 cannot become a voter.',
     },
     {
-      at: (story) => (isStuck(story) ? proposed(story, 1) : null),
+      at: (story) => (isStuck(story) ? findProposal(story, 1) : null),
       say: 'x=1 cannot be committed either. Three servers are up, but only n1 is a voter.',
     },
     {
-      at: (story) => acknowledged(story, 1),
+      at: (story) => findWriteAck(story, 1),
       say: '{node} gets an OK for x=1 after {elapsedUs:ms}.',
       isForChangedRuns: true,
     },
@@ -115,9 +115,9 @@ export const replaceServer: Scenario = {
       add: [tell('add-first', 300, 'c1', ADD), tell('remove-last', 600, 'c1', REMOVE)],
     },
     claims: [
-      promisesHold,
-      { text: 'n4 has replaced n3', holds: (story) => replaced(story) !== null },
-      { text: 'The cluster stayed available', holds: (story) => acknowledged(story, 1) !== null },
+      guaranteesHold,
+      { text: 'n4 has replaced n3', holds: (story) => findReplacementCommit(story) !== null },
+      { text: 'The cluster stayed available', holds: (story) => findWriteAck(story, 1) !== null },
     ],
     tradeoff: {
       title: 'Add before you remove, so the cluster can still survive a crash.',
@@ -133,8 +133,8 @@ export const replaceServer: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'After the crash nothing is committed', holds: isStuck },
-    { text: 'The write is not answered', holds: (story) => acknowledged(story, 1) === null },
+    { text: 'The write is not answered', holds: (story) => findWriteAck(story, 1) === null },
   ],
 }

@@ -1,10 +1,10 @@
 // Two empty servers join a busy cluster while an existing one crashes. A learner does not count toward a majority until
 // it has caught up. An empty server that is a voter from the start has the same effect as a second crash.
 
-import { crash, duration, MS, promisesHold, type Row, tell, withFields } from '../../../../src/kit/index.ts'
+import { crash, duration, MS, guaranteesHold, type Row, tell, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { diskWith, violates, withSpares } from '../cluster.ts'
-import { committedBy, configured, n1LeadsAt, n1LeadsFounders, provided } from '../moments.ts'
+import { findConfigurationCommit, findConfiguration, n1LeadsAt, n1LeadsInitialVoters, momentIf } from '../moments.ts'
 
 const OPENS_MS = 590
 const NOTICEABLE_US = 250 * MS
@@ -17,14 +17,14 @@ function longestPauseUs(story: Story): number {
   return times.reduce((most, atUs, i) => Math.max(most, atUs - (times[i - 1] ?? atUs)), 0)
 }
 
-const n4Learns = (story: Story) => configured(story, 'n1, n2, n3', 'n4')
-const n4Votes = (story: Story) => configured(story, 'n1, n2, n3, n4')
+const n4BecomesLearner = (story: Story) => findConfiguration(story, 'n1, n2, n3', 'n4')
+const n4BecomesVoter = (story: Story) => findConfiguration(story, 'n1, n2, n3, n4')
 
 /** The row at which n3 crashes, if n4 is a learner at that point. */
 function crashMeanwhile(story: Story): Row | null {
-  return provided(
+  return momentIf(
     story.intervention('crash'),
-    (row) => (n4Learns(story)?.row ?? row) < row && row < (n4Votes(story)?.row ?? row),
+    (row) => (n4BecomesLearner(story)?.row ?? row) < row && row < (n4BecomesVoter(story)?.row ?? row),
   )
 }
 
@@ -52,7 +52,7 @@ export const threeBecomeFive: Scenario = {
   settings: { maxEntriesPerMessage: 8, workloadEveryUs: 30 * MS, workloadReads: 0 },
   rules: [],
   interventions: [
-    ...n1LeadsFounders(3),
+    ...n1LeadsInitialVoters(3),
     tell('add-n4', 600, 'c1', { name: 'add', server: 'n4' }),
     crash('crash', 680, 'n3'),
     tell('add-n5', 900, 'c1', { name: 'add', server: 'n5' }),
@@ -66,11 +66,11 @@ export const threeBecomeFive: Scenario = {
       say: 'n1 leads a three-server cluster with a long log. n4 and n5 are empty and have not joined yet.',
     },
     {
-      at: n4Learns,
+      at: n4BecomesLearner,
       say: '{node} adds n4 as a learner: n4 gets the log, but does not count toward a majority.',
     },
     {
-      at: (story) => (n4Learns(story) === null ? n4Votes(story) : null),
+      at: (story) => (n4BecomesLearner(story) === null ? n4BecomesVoter(story) : null),
       say: '{node} makes the empty n4 a voter immediately. A majority is now three of four.',
       isForChangedRuns: true,
     },
@@ -80,11 +80,11 @@ export const threeBecomeFive: Scenario = {
       say: '{node} commits entry {index} without waiting for n4. Two of the three voters are a majority.',
     },
     {
-      at: (story) => (crashMeanwhile(story) === null ? null : n4Votes(story)),
+      at: (story) => (crashMeanwhile(story) === null ? null : n4BecomesVoter(story)),
       say: 'n4 has caught up, and becomes a voter. A majority of four is three: with n3 down, no other voter may fail.',
     },
     {
-      at: (story) => n4Learns(story) && configured(story, 'n1, n2, n3, n4, n5'),
+      at: (story) => n4BecomesLearner(story) && findConfiguration(story, 'n1, n2, n3, n4, n5'),
       say: 'n5 becomes a voter too. A majority of five is still three, so the cluster now tolerates two crashed servers.',
     },
     {
@@ -129,11 +129,11 @@ export const threeBecomeFive: Scenario = {
     },
   },
   claims: [
-    promisesHold,
+    guaranteesHold,
     { text: 'Commits never pause for 250 ms', holds: (story) => longestPauseUs(story) < NOTICEABLE_US },
     {
       text: 'A configuration of five voters is committed',
-      holds: (story) => committedBy(story, (voters) => voters.length === 5) !== null,
+      holds: (story) => findConfigurationCommit(story, (voters) => voters.length === 5) !== null,
     },
   ],
 }

@@ -1,18 +1,18 @@
 // A single-server cluster adds an unreachable voter. From then on every commit needs both servers, including the one
 // that would undo the change.
 
-import { alone, cut, MS, promisesHold, tell, write } from '../../../../src/kit/index.ts'
+import { isolateFromServers, cut, MS, guaranteesHold, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { n1Stands, servers, violates, withSpares } from '../cluster.ts'
+import { n1Campaigns, servers, violates, withSpares } from '../cluster.ts'
 import { acknowledgedWrites } from '../measures.ts'
-import { acknowledged, commitsNothing, configured, n1LeadsAt, noted, proposed, provided } from '../moments.ts'
+import { findWriteAck, commitsNothing, findConfiguration, n1LeadsAt, firstNoteAt, findProposal, momentIf } from '../moments.ts'
 
 const OPENS_MS = 590
 
-const n2Votes = (story: Story) => configured(story, 'n1, n2')
+const n2Votes = (story: Story) => findConfiguration(story, 'n1, n2')
 
 function isStuck(story: Story): boolean {
-  return provided(n2Votes(story), ({ atUs }) => commitsNothing(story, atUs)) !== null
+  return momentIf(n2Votes(story), ({ atUs }) => commitsNothing(story, atUs)) !== null
 }
 
 function removalRefused(story: Story): StoryNote<'operatorAnswered'> | null {
@@ -36,9 +36,9 @@ export const wrongAddress: Scenario = {
   settings: { clientTimeoutUs: 1_000 * MS },
   rules: [],
   interventions: [
-    n1Stands,
+    n1Campaigns,
     write('x1', 100, 'c1', 'x', 1),
-    cut('typo', 500, alone('n2', servers(2))),
+    cut('typo', 500, isolateFromServers('n2', servers(2))),
     { id: 'no-learners', atUs: 550 * MS, do: { kind: 'rule', rule: 'addsUnprepared', broken: true } },
     tell('add', 600, 'c1', { name: 'add', server: 'n2' }),
     write('x2', 700, 'c1', 'x', 2),
@@ -57,12 +57,12 @@ export const wrongAddress: Scenario = {
       say: 'n1 adds n2 as a voter. The configuration takes effect immediately, so a majority now means both servers.',
     },
     {
-      at: (story) => configured(story, 'n1', 'n2'),
+      at: (story) => findConfiguration(story, 'n1', 'n2'),
       say: 'n1 adds n2 as a learner, and remains the only voter.',
       isForChangedRuns: true,
     },
     {
-      at: (story) => (isStuck(story) ? proposed(story, 2) : null),
+      at: (story) => (isStuck(story) ? findProposal(story, 2) : null),
       say: 'n1 appends x=2. The entry gets no second copy, so it cannot be committed.',
     },
     {
@@ -76,7 +76,7 @@ export const wrongAddress: Scenario = {
     },
   ],
   predict: {
-    at: (story) => proposed(story, 2),
+    at: (story) => findProposal(story, 2),
     question: 'Writes have stopped. Does removing n2 help?',
     options: [
       {
@@ -98,11 +98,11 @@ export const wrongAddress: Scenario = {
     say: 'Now the unreachable n2 joins as a learner',
     change: { without: ['no-learners'] },
     claims: [
-      promisesHold,
-      { text: 'x=2 is committed, and c1 gets an OK', holds: (story) => acknowledged(story, 2) !== null },
+      guaranteesHold,
+      { text: 'x=2 is committed, and c1 gets an OK', holds: (story) => findWriteAck(story, 2) !== null },
       {
         text: 'Removing n2 succeeds, because n1 alone is still a majority',
-        holds: (story) => noted(story, 'c2', 'operatorDone') !== null,
+        holds: (story) => firstNoteAt(story, 'c2', 'operatorDone') !== null,
       },
     ],
     tradeoff: {

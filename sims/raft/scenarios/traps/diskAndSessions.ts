@@ -3,12 +3,12 @@
 import { MS } from '../../../../src/kit/index.ts'
 import { topology } from '../cluster.ts'
 import { append, at, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
-import { on, type Trap, upon } from './trap.ts'
+import { onNote, type Trap, onIntervention } from './trap.ts'
 
 const LOSES_ENTRY = [
-  upon('crash-320', 'n1 crashes.'),
-  upon('crash-325', 'n2 crashes too.'),
-  on('n1', 'noop', { index: 2 }, 'n1 has restarted without x=1, and is elected again.'),
+  onIntervention('crash-320', 'n1 crashes.'),
+  onIntervention('crash-325', 'n2 crashes too.'),
+  onNote('n1', 'noop', { index: 2 }, 'n1 has restarted without x=1, and is elected again.'),
 ]
 
 export const diskAndSessionTraps: readonly Trap[] = [
@@ -29,28 +29,28 @@ export const diskAndSessionTraps: readonly Trap[] = [
     ],
     durationMs: 1_100,
     before: [
-      upon('slowDisk-245', 'n1’s disk becomes slow: a sync takes 200 ms.'),
-      upon('cut-248', 'The link between n1 and n3 fails.'),
-      on('n2', 'appended', { index: 2 }, 'n2 stores x=1.'),
+      onIntervention('slowDisk-245', 'n1’s disk becomes slow: a sync takes 200 ms.'),
+      onIntervention('cut-248', 'The link between n1 and n3 fails.'),
+      onNote('n2', 'appended', { index: 2 }, 'n2 stores x=1.'),
     ],
     right: [
-      on(
+      onNote(
         'n1',
         'matched',
         { follower: 'n2', index: 2, copies: 1 },
         'n1 counts one copy, because its own is not on disk yet. c1 must wait.',
       ),
       ...LOSES_ENTRY,
-      on('c1', 'completed', { status: 'writeDone' }, 'c1 has retried, and only now gets an OK.'),
+      onNote('c1', 'completed', { status: 'writeDone' }, 'c1 has retried, and only now gets an OK.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n1',
         'committed',
         { index: 2, term: 1 },
         'n1 commits x=1, although its own copy is not on disk yet.',
       ),
-      on('c1', 'completed', { status: 'writeDone' }, 'c1 gets an OK.'),
+      onNote('c1', 'completed', { status: 'writeDone' }, 'c1 gets an OK.'),
       ...LOSES_ENTRY,
     ],
     outcome: 'The write is not acknowledged while only one disk has it',
@@ -66,34 +66,34 @@ export const diskAndSessionTraps: readonly Trap[] = [
     schedule: [at(250, append(1)), during(300, 400, cutOneWay('n1', 'c1')), at(505, write(1, 'c2'))],
     durationMs: 800,
     before: [
-      on('c1', 'registered', { session: '#2' }, 'c1 has opened a session.'),
-      upon('cut-300', 'For a while n1’s replies do not reach c1.'),
-      on(
+      onNote('c1', 'registered', { session: '#2' }, 'c1 has opened a session.'),
+      onIntervention('cut-300', 'For a while n1’s replies do not reach c1.'),
+      onNote(
         'n1',
         'applied',
         { index: 3, key: 'list' },
         'n1 executes c1’s request: it appends {value} to a list.',
       ),
-      on(
+      onNote(
         'n1',
         'sessionExpired',
         { session: '#2' },
         'c1’s session expires, and with it the record of that request.',
       ),
-      on('c1', 'retries', {}, 'c1 times out and retries.'),
+      onNote('c1', 'retries', {}, 'c1 times out and retries.'),
     ],
     right: [
-      on('n1', 'noSession', { session: '#2' }, 'n1 finds no session, and does not execute the request.'),
-      on('c1', 'sessionLost', {}, 'c1 is told that its session has expired.'),
+      onNote('n1', 'noSession', { session: '#2' }, 'n1 finds no session, and does not execute the request.'),
+      onNote('c1', 'sessionLost', {}, 'c1 is told that its session has expired.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n1',
         'applied',
         { index: 6, key: 'list' },
         'n1 finds no session, opens one, and executes the request again.',
       ),
-      on('c1', 'completed', { status: 'appendDone' }, 'c1 gets a reply: the list is {value}.'),
+      onNote('c1', 'completed', { status: 'appendDone' }, 'c1 gets a reply: the list is {value}.'),
     ],
     outcome: 'The retry is not executed, and c1 is told that its session has expired',
     conclusion: 'Reopening an expired session runs a request twice.',
@@ -111,9 +111,9 @@ export const diskAndSessionTraps: readonly Trap[] = [
     ],
     durationMs: 1_700,
     before: [
-      upon('clock-245', 'n2’s clock begins to run 5% fast.'),
-      on('c1', 'registered', {}, 'c1 has opened a session, which expires if it is not used.'),
-      on(
+      onIntervention('clock-245', 'n2’s clock begins to run 5% fast.'),
+      onNote('c1', 'registered', {}, 'c1 has opened a session, which expires if it is not used.'),
+      onNote(
         'n1',
         'applied',
         { index: 4 },
@@ -121,9 +121,9 @@ export const diskAndSessionTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      on('n2', 'applied', { index: 4 }, 'n2 uses the timestamp in the entry and also executes the write.'),
+      onNote('n2', 'applied', { index: 4 }, 'n2 uses the timestamp in the entry and also executes the write.'),
     ],
-    wrong: [on('n2', 'noSession', {}, 'By n2’s clock the session has expired, so n2 skips the write.')],
+    wrong: [onNote('n2', 'noSession', {}, 'By n2’s clock the session has expired, so n2 skips the write.')],
     outcome: 'n2 executes the write as its leader does',
     conclusion: 'Expiring sessions by local clocks makes replicas diverge.',
   },

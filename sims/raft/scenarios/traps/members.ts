@@ -2,8 +2,8 @@
 
 import { MS } from '../../../../src/kit/index.ts'
 import { withSpares } from '../cluster.ts'
-import { at, crash, cut, during, operate, tell, timeout, write } from './schedule.ts'
-import { on, type Trap, upon } from './trap.ts'
+import { at, crash, cut, during, adminRequest, tell, timeout, write } from './schedule.ts'
+import { onNote, type Trap, onIntervention } from './trap.ts'
 
 /** Two voters promote a learner, and the leader crashes as soon as that is committed. */
 const PROMOTION = {
@@ -11,29 +11,29 @@ const PROMOTION = {
   // A short timeout keeps the run short: the liveness check allows 20 maximum election timeouts without a leader.
   settings: { electionMaxUs: 200 * MS },
   schedule: [
-    at(175, operate('learner', 'n3')),
-    at(270, operate('promote', 'n3')),
+    at(175, adminRequest('learner', 'n3')),
+    at(270, adminRequest('promote', 'n3')),
     at(305, crash('n1')),
     at(430, timeout('n2')),
   ],
   durationMs: 4_500,
   before: [
-    on(
+    onNote(
       'n1',
       'configurationProposed',
       { index: 3 },
       'n1 and n2 are the voters. n1 appends entry 3, which promotes the learner n3.',
     ),
-    on(
+    onNote(
       'n1',
       'committed',
       { index: 3 },
       'n1 commits the promotion. Nobody else knows yet that it is committed.',
     ),
-    upon('crash-305', 'n1 crashes.'),
+    onIntervention('crash-305', 'n1 crashes.'),
   ],
 }
-const N2_WINS = on('n2', 'elected', {}, 'n2 is elected by two of the three voters.')
+const N2_WINS = onNote('n2', 'elected', {}, 'n2 is elected by two of the three voters.')
 
 export const memberTraps: readonly Trap[] = [
   {
@@ -43,18 +43,18 @@ export const memberTraps: readonly Trap[] = [
       'Majorities are only guaranteed to overlap if configurations differ by one server, so each change waits for the previous one to commit.',
     topology: withSpares(3, 2, 2),
     schedule: [
-      at(175, operate('learner', 'n4')),
-      at(220, operate('learner', 'n5')),
+      at(175, adminRequest('learner', 'n4')),
+      at(220, adminRequest('learner', 'n5')),
       at(340, cut(['n1', 'n4', 'n5'], ['n2', 'n3'])),
-      at(345, operate('promote', 'n4')),
-      at(385, operate('promote', 'n5', 'c2')),
+      at(345, adminRequest('promote', 'n4')),
+      at(385, adminRequest('promote', 'n5', 'c2')),
       at(425, write(1)),
       at(460, timeout('n2')),
     ],
     durationMs: 900,
     before: [
-      upon('cut-340', 'A partition separates n1 and the learners n4 and n5 from the voters n2 and n3.'),
-      on(
+      onIntervention('cut-340', 'A partition separates n1 and the learners n4 and n5 from the voters n2 and n3.'),
+      onNote(
         'n1',
         'configurationProposed',
         { index: 4 },
@@ -62,15 +62,15 @@ export const memberTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      on(
+      onNote(
         'n1',
         'operatorAnswered',
         { client: 'c2', status: 'BUSY' },
         'c2 asks to promote n5 too. n1 refuses: the first change is not committed.',
       ),
-      on('n1', 'proposed', {}, 'n1 appends {key}={value}.'),
-      on('n2', 'elected', {}, 'n2 is elected by two of the three old voters.'),
-      on(
+      onNote('n1', 'proposed', {}, 'n1 appends {key}={value}.'),
+      onNote('n2', 'elected', {}, 'n2 is elected by two of the three old voters.'),
+      onNote(
         'c1',
         'completed',
         { status: 'writeDone', key: 'x', value: 1, server: 'n2' },
@@ -78,19 +78,19 @@ export const memberTraps: readonly Trap[] = [
       ),
     ],
     wrong: [
-      on(
+      onNote(
         'n1',
         'configurationProposed',
         { index: 5 },
         'n1 promotes n5 without waiting. Now n1, n4 and n5 are three of five voters.',
       ),
-      on(
+      onNote(
         'c1',
         'completed',
         { status: 'writeDone', key: 'x', value: 1, server: 'n1' },
         'They commit x=1, and c1 gets an OK.',
       ),
-      on('n2', 'elected', {}, 'n2 is elected by two of the three old voters, without x=1.'),
+      onNote('n2', 'elected', {}, 'n2 is elected by two of the three old voters, without x=1.'),
     ],
     outcome: 'The second change waits, and only n2 acknowledges the write',
     conclusion: 'Overlapping membership changes can create two disjoint majorities.',
@@ -102,11 +102,11 @@ export const memberTraps: readonly Trap[] = [
     learnt:
       'A server uses the latest configuration in its log, committed or not. It may never learn of the commit.',
     right: [
-      on('n2', 'candidate', {}, 'n2 starts an election. It has stored the promotion, so it asks n3 too.'),
+      onNote('n2', 'candidate', {}, 'n2 starts an election. It has stored the promotion, so it asks n3 too.'),
       N2_WINS,
     ],
     wrong: [
-      on('n2', 'candidate', {}, 'n2 starts an election. It still counts two voters, so it needs n1’s vote.'),
+      onNote('n2', 'candidate', {}, 'n2 starts an election. It still counts two voters, so it needs n1’s vote.'),
     ],
     outcome: 'n2 and n3 elect a leader',
     conclusion: 'Waiting for a configuration to commit can leave the cluster leaderless.',
@@ -118,13 +118,13 @@ export const memberTraps: readonly Trap[] = [
     learnt:
       'A server votes without checking its own configuration. It may have been promoted without knowing.',
     schedule: [...PROMOTION.schedule, during(275, 310, cut(['n1'], ['n3']))],
-    before: [upon('cut-275', 'The link between n1 and n3 fails.'), ...PROMOTION.before],
+    before: [onIntervention('cut-275', 'The link between n1 and n3 fails.'), ...PROMOTION.before],
     right: [
-      on('n3', 'voteGranted', { candidate: 'n2' }, 'n3 has missed its promotion. It votes for n2 anyway.'),
+      onNote('n3', 'voteGranted', { candidate: 'n2' }, 'n3 has missed its promotion. It votes for n2 anyway.'),
       N2_WINS,
     ],
     wrong: [
-      on(
+      onNote(
         'n3',
         'voteRefused',
         { candidate: 'n2', why: 'believesLearner' },
@@ -140,11 +140,11 @@ export const memberTraps: readonly Trap[] = [
     learnt:
       'A leader that removes itself leads until the change is committed, but does not count its own copy.',
     topology: withSpares(2, 0, 1),
-    schedule: [during(245, 340, cut(['n1'], ['n2'])), at(250, operate('remove', 'n1'))],
+    schedule: [during(245, 340, cut(['n1'], ['n2'])), at(250, adminRequest('remove', 'n1'))],
     durationMs: 900,
     before: [
-      upon('cut-245', 'The link between n1 and n2 fails.'),
-      on(
+      onIntervention('cut-245', 'The link between n1 and n2 fails.'),
+      onNote(
         'n1',
         'configurationProposed',
         { index: 2 },
@@ -152,19 +152,19 @@ export const memberTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      upon('heal-340', 'The link is restored.'),
-      on('n2', 'appended', { index: 2 }, 'n2 stores the entry.'),
-      on('n1', 'steppedDown', { why: 'removed' }, 'Only now is it committed, and n1 steps down.'),
-      on('n2', 'elected', {}, 'n2 elects itself.'),
+      onIntervention('heal-340', 'The link is restored.'),
+      onNote('n2', 'appended', { index: 2 }, 'n2 stores the entry.'),
+      onNote('n1', 'steppedDown', { why: 'removed' }, 'Only now is it committed, and n1 steps down.'),
+      onNote('n2', 'elected', {}, 'n2 elects itself.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n1',
         'steppedDown',
         { why: 'removed' },
         'n1 commits the entry with its own copy alone, and steps down.',
       ),
-      on(
+      onNote(
         'n1',
         'voteRefused',
         { candidate: 'n2', why: 'logShorter' },
@@ -186,27 +186,27 @@ export const memberTraps: readonly Trap[] = [
     ],
     durationMs: 800,
     before: [
-      upon('change-250', 'c1 asks to replace n2 and n3 with n4 and n5.'),
-      on(
+      onIntervention('change-250', 'c1 asks to replace n2 and n3 with n4 and n5.'),
+      onNote(
         'n1',
         'configurationProposed',
         { index: 3, why: 'entersJoint' },
         'n1 appends the joint configuration. Decisions now need majorities of both the old and new voters.',
       ),
-      upon('crash-320', 'n1 crashes.'),
-      on('n4', 'noop', { index: 4 }, 'n4 is elected by both majorities.'),
+      onIntervention('crash-320', 'n1 crashes.'),
+      onNote('n4', 'noop', { index: 4 }, 'n4 is elected by both majorities.'),
     ],
     right: [
-      on(
+      onNote(
         'n4',
         'configurationProposed',
         { index: 5, why: 'leavesJoint' },
         'n4 commits an entry of its own term, and appends the new configuration.',
       ),
-      on('n4', 'committed', { index: 5 }, 'That is committed. n2 and n3 are no longer needed.'),
+      onNote('n4', 'committed', { index: 5 }, 'That is committed. n2 and n3 are no longer needed.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n4',
         'committed',
         { index: 4 },

@@ -38,7 +38,7 @@ export function write(value: number, client: NodeId = 'c1', to: NodeId = 'n1'): 
 }
 
 /** A command that makes a client send an admin request to n1. */
-export function operate(name: string, server: NodeId, client: NodeId = 'c1'): Command {
+export function adminRequest(name: string, server: NodeId, client: NodeId = 'c1'): Command {
   return tell(client, { name, server, to: 'n1' })
 }
 

@@ -3,23 +3,23 @@
 import { MS } from '../../../../src/kit/index.ts'
 import { diskWith, topology } from '../cluster.ts'
 import { append, at, compact, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
-import { on, type Trap, upon } from './trap.ts'
+import { onNote, type Trap, onIntervention } from './trap.ts'
 
 /** n3 misses the write at 250 ms, so n1 sends it a snapshot with the heartbeat at 311 ms. */
 const N3_LAGS = [...during(245, 305, cut(['n1'], ['n3'])), at(300, compact('n1'))]
-const SENDS_SNAPSHOT = on(
+const SENDS_SNAPSHOT = onNote(
   'n1',
   'sendsSnapshot',
   { follower: 'n3' },
   'n3 needs entry {nextIndex}, which n1 has compacted. So n1 sends its snapshot.',
 )
-const SENDS_AGAIN = on(
+const SENDS_AGAIN = onNote(
   'n1',
   'snapshotUnanswered',
   { follower: 'n3' },
   'After {elapsedUs:ms} without a reply, n1 sends the snapshot again.',
 )
-const INSTALLS = on('n3', 'snapshotInstalled', {}, 'n3 installs the snapshot, which ends at entry {index}.')
+const INSTALLS = onNote('n3', 'snapshotInstalled', {}, 'n3 installs the snapshot, which ends at entry {index}.')
 
 export const snapshotTraps: readonly Trap[] = [
   {
@@ -45,27 +45,27 @@ export const snapshotTraps: readonly Trap[] = [
       SENDS_SNAPSHOT,
       SENDS_AGAIN,
       INSTALLS,
-      upon('cut-625', 'The link between n1 and n2 fails.'),
-      on('n1', 'committed', { index: 3, term: 1, copies: 2 }, 'n1 commits entry 3, x=2, with two copies.'),
-      upon('crash-700', 'n1 crashes.'),
+      onIntervention('cut-625', 'The link between n1 and n2 fails.'),
+      onNote('n1', 'committed', { index: 3, term: 1, copies: 2 }, 'n1 commits entry 3, x=2, with two copies.'),
+      onIntervention('crash-700', 'n1 crashes.'),
     ],
     right: [
-      on(
+      onNote(
         'n3',
         'snapshotOld',
         {},
         'The first copy of the snapshot finally arrives. n3 ignores it and keeps entry 3.',
       ),
-      on('n3', 'noop', { index: 4 }, 'n3 is elected, with x=2 in its log.'),
+      onNote('n3', 'noop', { index: 4 }, 'n3 is elected, with x=2 in its log.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n3',
         'snapshotInstalled',
         { leader: 'n1', index: 2 },
         'The first copy of the snapshot finally arrives. n3 installs it and deletes entry 3.',
       ),
-      on('n3', 'noop', { index: 3 }, 'n3 is elected without x=2.'),
+      onNote('n3', 'noop', { index: 3 }, 'n3 is elected without x=2.'),
     ],
     outcome: 'n3 keeps x=2 and wins the election',
     conclusion: 'Installing a stale snapshot deletes acknowledged writes.',
@@ -82,7 +82,7 @@ export const snapshotTraps: readonly Trap[] = [
     schedule: [at(100, crash('n3')), at(280, compact('n1')), at(300, restart('n3')), at(340, write(1))],
     durationMs: 2_000,
     before: [
-      on(
+      onNote(
         'n3',
         'restarted',
         { term: 2 },
@@ -91,28 +91,28 @@ export const snapshotTraps: readonly Trap[] = [
       SENDS_SNAPSHOT,
     ],
     right: [
-      on(
+      onNote(
         'n3',
         'snapshotInstalled',
         { leader: 'n1', index: 7, count: 7 },
         'Its own entry 7 has another term, so n3 deletes its whole log and installs the snapshot.',
       ),
-      on('n3', 'applied', { index: 8 }, 'n3 applies the next write, {key}={value}.'),
+      onNote('n3', 'applied', { index: 8 }, 'n3 applies the next write, {key}={value}.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n3',
         'rivalTailKept',
         {},
         'The snapshot says that entry {index} has term {term}. n3 loads it, but keeps term {ownTerm} for that entry.',
       ),
-      on(
+      onNote(
         'n3',
         'appendRefused',
         { leader: 'n1', why: 'otherTerm' },
         'So n3 rejects what follows entry {theirs}.',
       ),
-      on(
+      onNote(
         'n1',
         'sendsSnapshot',
         { follower: 'n3' },
@@ -135,28 +135,28 @@ export const snapshotTraps: readonly Trap[] = [
     ],
     durationMs: 2_000,
     before: [
-      upon('cut-245', 'From now on n2’s replies do not reach n1.'),
-      on('n2', 'appended', { index: 2 }, 'n2 stores entry 2.'),
-      on(
+      onIntervention('cut-245', 'From now on n2’s replies do not reach n1.'),
+      onNote('n2', 'appended', { index: 2 }, 'n2 stores entry 2.'),
+      onNote(
         'n2',
         'compacted',
         { index: 2 },
         'n2 has learned that entry 2 is committed, and compacts it into a snapshot.',
       ),
-      upon('heal-350', 'The link is restored.'),
+      onIntervention('heal-350', 'The link is restored.'),
     ],
     right: [
-      on('n1', 'matched', { follower: 'n2', index: 2 }, 'n1 has sent entry 2 again, and n2 acknowledges it.'),
-      on('n2', 'applied', { index: 3 }, 'n2 applies the next write, {key}={value}.'),
+      onNote('n1', 'matched', { follower: 'n2', index: 2 }, 'n1 has sent entry 2 again, and n2 acknowledges it.'),
+      onNote('n2', 'applied', { index: 3 }, 'n2 applies the next write, {key}={value}.'),
     ],
     wrong: [
-      on(
+      onNote(
         'n2',
         'appendRefused',
         { leader: 'n1', why: 'covered' },
         'n1 sends entry 2 again. n2 cannot find the entry before it, and rejects it.',
       ),
-      on('n1', 'committed', { index: 3 }, 'n1 commits entry 3 without n2.'),
+      onNote('n1', 'committed', { index: 3 }, 'n1 commits entry 3 without n2.'),
     ],
     outcome: 'n2 acknowledges the compacted entry and catches up',
     conclusion: 'A follower that rejects compacted entries never catches up.',
@@ -174,21 +174,21 @@ export const snapshotTraps: readonly Trap[] = [
     ],
     durationMs: 800,
     before: [
-      upon('cut-245', 'n1 is cut off from the other servers.'),
-      on('n1', 'proposed', { index: 2 }, 'n1 appends {key}={value} as entry 2.'),
-      on('n2', 'committed', { index: 2, term: 2 }, 'n2 leads term 2, and commits another entry 2.'),
-      on(
+      onIntervention('cut-245', 'n1 is cut off from the other servers.'),
+      onNote('n1', 'proposed', { index: 2 }, 'n1 appends {key}={value} as entry 2.'),
+      onNote('n2', 'committed', { index: 2, term: 2 }, 'n2 leads term 2, and commits another entry 2.'),
+      onNote(
         'n2',
         'sendsSnapshot',
         { follower: 'n1' },
         'n2 has compacted its log and sends n1 the snapshot. Until it is acked, heartbeats to n1 carry no entries.',
       ),
-      on('n1', 'follows', { leader: 'n2' }, 'n1 hears from n2, whose commit index is 2.'),
+      onNote('n1', 'follows', { leader: 'n2' }, 'n1 hears from n2, whose commit index is 2.'),
     ],
     right: [
-      on('n1', 'snapshotInstalled', {}, 'n1 has not applied its own entry 2. Now the snapshot replaces it.'),
+      onNote('n1', 'snapshotInstalled', {}, 'n1 has not applied its own entry 2. Now the snapshot replaces it.'),
     ],
-    wrong: [on('n1', 'applied', { index: 2 }, 'It applies its own entry 2, {key}={value}.')],
+    wrong: [onNote('n1', 'applied', { index: 2 }, 'It applies its own entry 2, {key}={value}.')],
     outcome: 'n1 never applies its own entry 2',
     conclusion: 'Committing unverified entries makes replicas diverge.',
   },
@@ -206,26 +206,26 @@ export const snapshotTraps: readonly Trap[] = [
     ],
     durationMs: 800,
     before: [
-      upon('cut-248', 'From now on n1’s replies do not reach c1.'),
-      on(
+      onIntervention('cut-248', 'From now on n1’s replies do not reach c1.'),
+      onNote(
         'n1',
         'applied',
         { index: 2, key: 'list' },
         'n1 executes c1’s request: it appends {value} to a list.',
       ),
       INSTALLS,
-      upon('crash-350', 'n1 crashes.'),
-      on('n3', 'elected', {}, 'n3 is elected.'),
-      on('c1', 'retries', {}, 'c1 times out and retries.'),
+      onIntervention('crash-350', 'n1 crashes.'),
+      onNote('n3', 'elected', {}, 'n3 is elected.'),
+      onNote('c1', 'retries', {}, 'c1 times out and retries.'),
     ],
     right: [
-      on(
+      onNote(
         'n3',
         'duplicateRequest',
         { client: 'c1' },
         'n3 finds the request in the snapshot’s sessions and returns the cached reply.',
       ),
-      on(
+      onNote(
         'c1',
         'completed',
         { status: 'appendDone', key: 'list', value: '[1]' },
@@ -233,13 +233,13 @@ export const snapshotTraps: readonly Trap[] = [
       ),
     ],
     wrong: [
-      on(
+      onNote(
         'n3',
         'applied',
         { index: 4, key: 'list' },
         'The snapshot had no sessions, so n3 executes the request again.',
       ),
-      on('c1', 'completed', { status: 'appendDone' }, 'c1 gets a reply: the list is {value}.'),
+      onNote('c1', 'completed', { status: 'appendDone' }, 'c1 gets a reply: the list is {value}.'),
     ],
     outcome: 'n3 recognizes the retry, and the list has one element',
     conclusion: 'A snapshot without sessions lets a request execute twice.',
@@ -256,22 +256,22 @@ export const snapshotTraps: readonly Trap[] = [
       at(400, restart('n2')),
     ],
     durationMs: 600,
-    before: [on('n2', 'applied', { index: 2 }, 'n2 applies {key}={value}.')],
+    before: [onNote('n2', 'applied', { index: 2 }, 'n2 applies {key}={value}.')],
     right: [
-      on('n2', 'compacted', {}, 'n2 saves a snapshot and discards {count} entries, both in one sync.'),
-      upon('crash-370', 'n2 crashes.'),
-      on('n2', 'snapshotLoaded', { index: 2 }, 'n2 restarts from its snapshot, with its state intact.'),
+      onNote('n2', 'compacted', {}, 'n2 saves a snapshot and discards {count} entries, both in one sync.'),
+      onIntervention('crash-370', 'n2 crashes.'),
+      onNote('n2', 'snapshotLoaded', { index: 2 }, 'n2 restarts from its snapshot, with its state intact.'),
     ],
     wrong: [
-      on('n2', 'discardedFirst', {}, 'n2 compacts its log. First it discards {count} entries.'),
-      on(
+      onNote('n2', 'discardedFirst', {}, 'n2 compacts its log. First it discards {count} entries.'),
+      onNote(
         'n2',
         'snapshotSavedLate',
         {},
         'The truncation is durable. Only now does n2 begin to save the snapshot.',
       ),
-      upon('crash-370', 'n2 crashes.'),
-      on('n2', 'restarted', {}, 'n2 restarts with neither the entries nor the snapshot.'),
+      onIntervention('crash-370', 'n2 crashes.'),
+      onNote('n2', 'restarted', {}, 'n2 restarts with neither the entries nor the snapshot.'),
     ],
     outcome: 'n2 restarts with its state intact',
     conclusion: 'Discarding the log before the snapshot is durable loses state.',
@@ -283,10 +283,10 @@ export const snapshotTraps: readonly Trap[] = [
       'A snapshot can be lost like any message. The leader sends it again when an election timeout passes without a reply.',
     schedule: [N3_LAGS, at(250, write(1)), at(315, crash('n3')), at(340, restart('n3'))],
     durationMs: 2_000,
-    before: [SENDS_SNAPSHOT, upon('crash-315', 'n3 crashes.'), on('n3', 'restarted', {}, 'n3 restarts.')],
+    before: [SENDS_SNAPSHOT, onIntervention('crash-315', 'n3 crashes.'), onNote('n3', 'restarted', {}, 'n3 restarts.')],
     right: [SENDS_AGAIN, INSTALLS],
     wrong: [
-      on(
+      onNote(
         'n3',
         'follows',
         { leader: 'n1' },

@@ -1,16 +1,16 @@
 // Implementation pitfalls in leadership transfer, and in reads just after one.
 
 import { topology } from '../cluster.ts'
-import { at, cut, cutOneWay, during, operate, read, write } from './schedule.ts'
-import { on, type Trap, upon } from './trap.ts'
+import { at, cut, cutOneWay, during, adminRequest, read, write } from './schedule.ts'
+import { onNote, type Trap, onIntervention } from './trap.ts'
 
-const HANDS_OVER = on(
+const HANDS_OVER = onNote(
   'n1',
   'timeoutNowSent',
   { target: 'n2' },
   'n1 hands over: it sends TimeoutNow to n2, whose log is up to date.',
 )
-const N2_WINS = on('n2', 'elected', { term: 2 }, 'n2 is elected for term 2.')
+const N2_WINS = onNote('n2', 'elected', { term: 2 }, 'n2 is elected for term 2.')
 
 export const transferTraps: readonly Trap[] = [
   {
@@ -22,7 +22,7 @@ export const transferTraps: readonly Trap[] = [
     schedule: [
       at(185, { kind: 'set', key: 'reads', value: 'lease' }),
       at(190, write(1)),
-      at(280, operate('transfer', 'n2')),
+      at(280, adminRequest('transfer', 'n2')),
       at(298, cut(['n1'], ['n2', 'n3'])),
       at(315, write(2, 'c2', 'n2')),
       at(360, read('c1', 'n1')),
@@ -30,9 +30,9 @@ export const transferTraps: readonly Trap[] = [
     durationMs: 800,
     before: [
       HANDS_OVER,
-      upon('cut-298', 'n1 is cut off from the other servers.'),
+      onIntervention('cut-298', 'n1 is cut off from the other servers.'),
       N2_WINS,
-      on(
+      onNote(
         'c2',
         'completed',
         { status: 'writeDone', key: 'x', value: 2, server: 'n2' },
@@ -40,13 +40,13 @@ export const transferTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      on(
+      onNote(
         'n1',
         'readWaits',
         { client: 'c1' },
         'c1 reads x from n1. n1 has given up its lease, so it must ask a majority first.',
       ),
-      on(
+      onNote(
         'c1',
         'completed',
         { status: 'readDone', key: 'x', value: 2, server: 'n2' },
@@ -54,13 +54,13 @@ export const transferTraps: readonly Trap[] = [
       ),
     ],
     wrong: [
-      on(
+      onNote(
         'n1',
         'leaseRead',
         { client: 'c1' },
         'c1 reads x from n1. n1’s lease has not expired, so it replies immediately.',
       ),
-      on('c1', 'completed', { status: 'readDone', key: 'x', value: 1 }, 'c1 gets the old value, x=1.'),
+      onNote('c1', 'completed', { status: 'readDone', key: 'x', value: 1 }, 'c1 gets the old value, x=1.'),
     ],
     outcome: 'n1 does not answer by its lease, and c1 reads x=2',
     conclusion: 'Keeping the lease during a transfer allows stale reads.',
@@ -73,23 +73,23 @@ export const transferTraps: readonly Trap[] = [
     schedule: [
       during(245, 275, cutOneWay('n1', 'n2')),
       at(250, write(1)),
-      at(275, operate('transfer', 'n2')),
+      at(275, adminRequest('transfer', 'n2')),
     ],
     durationMs: 900,
     before: [
-      on('n3', 'appended', { index: 2 }, 'n3 stores entry 2.'),
-      on(
+      onNote('n3', 'appended', { index: 2 }, 'n3 stores entry 2.'),
+      onNote(
         'n1',
         'transferBegins',
         { target: 'n2', count: 1 },
         'n1 is asked to hand over to n2, which has not acknowledged that entry.',
       ),
     ],
-    right: [on('n2', 'appended', { index: 2 }, 'First n2 gets the entry.'), HANDS_OVER, N2_WINS],
+    right: [onNote('n2', 'appended', { index: 2 }, 'First n2 gets the entry.'), HANDS_OVER, N2_WINS],
     wrong: [
-      on('n1', 'timeoutNowEarly', {}, 'It sends TimeoutNow immediately.'),
-      on('n2', 'candidate', {}, 'n2 starts an election. Its higher term will depose n1.'),
-      on(
+      onNote('n1', 'timeoutNowEarly', {}, 'It sends TimeoutNow immediately.'),
+      onNote('n2', 'candidate', {}, 'n2 starts an election. Its higher term will depose n1.'),
+      onNote(
         'n3',
         'voteRefused',
         { candidate: 'n2', why: 'logShorter' },
@@ -104,11 +104,11 @@ export const transferTraps: readonly Trap[] = [
     title: 'Does a leadership transfer work with PreVote?',
     learnt:
       'PreVote protects an active leader. A successor skips it, because the leader asked to be replaced.',
-    schedule: [at(245, { kind: 'set', key: 'preVote', value: true }), at(270, operate('transfer', 'n2'))],
+    schedule: [at(245, { kind: 'set', key: 'preVote', value: true }), at(270, adminRequest('transfer', 'n2'))],
     durationMs: 1_900,
-    before: [upon('set-245', 'PreVote is enabled.'), HANDS_OVER],
+    before: [onIntervention('set-245', 'PreVote is enabled.'), HANDS_OVER],
     right: [
-      on(
+      onNote(
         'n2',
         'candidate',
         { term: 2, why: 'handedOver' },
@@ -117,14 +117,14 @@ export const transferTraps: readonly Trap[] = [
       N2_WINS,
     ],
     wrong: [
-      on('n2', 'preCandidate', {}, 'n2 starts with a PreVote round.'),
-      on(
+      onNote('n2', 'preCandidate', {}, 'n2 starts with a PreVote round.'),
+      onNote(
         'n3',
         'preVoteRefused',
         { candidate: 'n2', why: 'heardLeader' },
         'n3 refuses: it still gets heartbeats from n1.',
       ),
-      on('n1', 'transferAbandoned', {}, 'n1 aborts the transfer and remains leader.'),
+      onNote('n1', 'transferAbandoned', {}, 'n1 aborts the transfer and remains leader.'),
     ],
     outcome: 'n2 starts its election immediately, and wins',
     conclusion: 'PreVote blocks a leadership transfer unless the successor skips it.',
@@ -139,13 +139,13 @@ export const transferTraps: readonly Trap[] = [
     schedule: [
       during(272, 330, cut(['n1'], ['n3'])),
       at(265, write(1)),
-      at(288, operate('transfer', 'n2', 'c2')),
+      at(288, adminRequest('transfer', 'n2', 'c2')),
       at(325, cutOneWay('n2', 'n1')),
       at(335, read('c1', 'n3')),
     ],
     durationMs: 600,
     before: [
-      on(
+      onNote(
         'n1',
         'committed',
         { index: 2 },
@@ -153,7 +153,7 @@ export const transferTraps: readonly Trap[] = [
       ),
       HANDS_OVER,
       N2_WINS,
-      on(
+      onNote(
         'n3',
         'asksReadIndex',
         { client: 'c1', key: 'x', leader: 'n2' },
@@ -161,19 +161,19 @@ export const transferTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      on(
+      onNote(
         'n2',
         'readIndexWaits',
         { follower: 'n3', client: 'c1', why: 'termUncommitted' },
         'n2 has committed nothing in its term yet, so it waits.',
       ),
-      on(
+      onNote(
         'n2',
         'readIndexGiven',
         { follower: 'n3' },
         'After its first commit, n2 returns the read index {index}.',
       ),
-      on(
+      onNote(
         'c1',
         'completed',
         { status: 'readDone', key: 'x', value: 1, server: 'n3' },
@@ -181,8 +181,8 @@ export const transferTraps: readonly Trap[] = [
       ),
     ],
     wrong: [
-      on('n2', 'readIndexGiven', { follower: 'n3', index: 1 }, 'n2 returns its outdated commit index: 1.'),
-      on('c1', 'foundNothing', {}, 'n3 answers without entry 2, so c1 does not see its own write.'),
+      onNote('n2', 'readIndexGiven', { follower: 'n3', index: 1 }, 'n2 returns its outdated commit index: 1.'),
+      onNote('c1', 'foundNothing', {}, 'n3 answers without entry 2, so c1 does not see its own write.'),
     ],
     outcome: 'n2 waits for its first commit, and c1 reads x=1',
     conclusion: 'A leader that serves reads before its first commit can return stale data.',

@@ -7,11 +7,11 @@ import {
   type Intervention,
   MS,
   type NodeId,
-  promisesHold,
+  guaranteesHold,
   type Row,
   type ScenarioNode,
   type Settings,
-  type ToldMoment,
+  type NarratedMoment,
 } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'
 import { traps } from '../../moreRules.ts'
@@ -20,8 +20,8 @@ import { leads, topology } from '../cluster.ts'
 import { duplicateWrites, lostWrites, staleReads } from '../measures.ts'
 import { at, STEADY_NETWORK, timeout } from './schedule.ts'
 
-export interface Sentence {
-  readonly find: (story: Story, fromRow: Row) => ToldMoment | null
+export interface TrapCaption {
+  readonly find: (story: Story, fromRow: Row) => NarratedMoment | null
   readonly say: string
   readonly show?: 'log'
 }
@@ -38,11 +38,11 @@ export interface Trap {
   /** Must be long enough for the violation to be detected. Some liveness checks allow several seconds. */
   readonly durationMs: number
   /** Captions for the events that happen with or without the bug. */
-  readonly before: readonly Sentence[]
+  readonly before: readonly TrapCaption[]
   /** The captions that follow in the correct run. */
-  readonly right: readonly Sentence[]
+  readonly right: readonly TrapCaption[]
   /** The captions that follow in the run with the bug. */
-  readonly wrong: readonly Sentence[]
+  readonly wrong: readonly TrapCaption[]
   /** What the events of `right` prove. */
   readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
@@ -75,7 +75,7 @@ const OPENS_US = 240 * MS
  * n1's vote requests arrive at 150 ms, before any other election timeout can expire and just as the startup period of
  * leader stickiness ends.
  */
-const N1_STANDS = at(139, timeout('n1'))
+const N1_CAMPAIGNS = at(139, timeout('n1'))
 
 const LOG_NOTES: readonly NoteCode[] = [
   'appended',
@@ -91,22 +91,22 @@ const LOG_NOTES: readonly NoteCode[] = [
 ]
 
 /** A caption shown at this node's next note with this code and these field values. */
-export function on<Code extends NoteCode>(
+export function onNote<Code extends NoteCode>(
   node: NodeId,
   code: Code,
   wanted: Partial<RaftSystem['notes'][Code]['fields']>,
   say: string,
-): Sentence {
-  const matches = (note: ToldMoment) =>
+): TrapCaption {
+  const matches = (note: NarratedMoment) =>
     note.node === node && Object.entries(wanted).every(([name, value]) => note.fields?.[name] === value)
-  const find: Sentence['find'] = (story, fromRow) =>
+  const find: TrapCaption['find'] = (story, fromRow) =>
     story.first(code, (note) => note.row >= fromRow && matches(note))
   return { find, say, ...(LOG_NOTES.includes(code) && { show: 'log' }) }
 }
 
 /** A caption shown at the intervention with this id. */
-export function upon(id: string, say: string): Sentence {
-  const find: Sentence['find'] = (story, fromRow) => {
+export function onIntervention(id: string, say: string): TrapCaption {
+  const find: TrapCaption['find'] = (story, fromRow) => {
     const row = story.intervention(id)
     return row === null || row < fromRow ? null : { row }
   }
@@ -132,7 +132,7 @@ export function scenarioOf(trap: Trap): Scenario {
     topology: trap.topology ?? topology(3, 1),
     settings: { ...STEADY_NETWORK, ...trap.settings },
     rules: [],
-    interventions: [N1_STANDS, ...trap.schedule.flat()].sort((a, b) => a.atUs - b.atUs),
+    interventions: [N1_CAMPAIGNS, ...trap.schedule.flat()].sort((a, b) => a.atUs - b.atUs),
     durationUs: trap.durationMs * MS,
     opensAt: (story) => story.at(OPENS_US),
     press: { label: 'Next', does: 'next' },
@@ -148,7 +148,7 @@ export function scenarioOf(trap: Trap): Scenario {
       },
     },
     claims: [
-      promisesHold,
+      guaranteesHold,
       { text: trap.outcome, holds: (story) => lastOf([...before, ...right], story) !== null },
     ],
   }
@@ -165,14 +165,14 @@ function beatsOf({ rule, before, right, wrong }: Trap, isBroken: (story: Story) 
   const without = chain(before, wrong, (story) => !story.follows(rule) && isBroken(story))
   return [
     ...chain([], before, () => true),
-    ...chain(before, right, (story) => story.follows(rule) && promisesHold.holds(story)),
+    ...chain(before, right, (story) => story.follows(rule) && guaranteesHold.holds(story)),
     ...without.map((beat): Beat => ({ ...beat, isForChangedRuns: true })),
   ]
 }
 
 function chain(
-  earlier: readonly Sentence[],
-  sentences: readonly Sentence[],
+  earlier: readonly TrapCaption[],
+  sentences: readonly TrapCaption[],
   isTold: (story: Story) => boolean,
 ): Beat[] {
   return sentences.map(({ say, show }, i) => ({
@@ -183,8 +183,8 @@ function chain(
 }
 
 /** The moment of the last caption if the events of all captions happen in order, otherwise null. */
-function lastOf(sentences: readonly Sentence[], story: Story): ToldMoment | null {
-  let moment: ToldMoment | null = { row: story.at(OPENS_US) }
+function lastOf(sentences: readonly TrapCaption[], story: Story): NarratedMoment | null {
+  let moment: NarratedMoment | null = { row: story.at(OPENS_US) }
   for (const { find } of sentences) moment = moment && find(story, moment.row)
   return moment
 }

@@ -3,14 +3,14 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type Message,
   noAnswerQuestions,
   nodeNamed,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
 import { isSameEntry } from '../../observer/truth.ts'
@@ -20,12 +20,12 @@ import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/mes
 import {
   hasEntry,
   type Leader,
-  lacking,
-  needs,
+  limitingTally,
+  neededText,
   type Scene,
   type Server,
   serverOf,
-  stoppedBy,
+  unresponsiveReason,
   talliesOf,
 } from './scene.ts'
 
@@ -48,7 +48,7 @@ export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {
 
 function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answer'] {
   const { memory } = nodeNamed(scene.view, client, 'client')
-  const halt = haltOf(scene.view, client)
+  const halt = haltText(scene.view, client)
   if (memory === null || memory.operation !== id) {
     const text = memory === null ? `${client} ${halt ?? 'is down'}` : `${client} has restarted`
     return {
@@ -58,7 +58,7 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
     }
   }
   const request = { client, memory, isRead: memory.task?.op === 'read' }
-  const { text, rule } = finding(scene, request)
+  const { text, rule } = diagnoseRequest(scene, request)
   const facts = [
     ...(halt === null ? [] : [{ holds: false, text: `${client} ${halt}` }]),
     ...factsOf(scene, request),
@@ -69,13 +69,13 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
 function factsOf(scene: Scene, { client, memory, isRead }: Request): readonly Fact[] {
   const server = scene.servers.find(({ id }) => id === memory.server)
   return [
-    ...(server === undefined ? [] : [askedFact(scene, server, isRead)]),
-    ...whenAgain(scene, client, memory),
+    ...(server === undefined ? [] : [contactedServerFact(scene, server, isRead)]),
+    ...retryFacts(scene, client, memory),
   ]
 }
 
-function askedFact({ view, leader }: Scene, { id, memory }: Server, isRead: boolean): Fact {
-  const halt = haltOf(view, id)
+function contactedServerFact({ view, leader }: Scene, { id, memory }: Server, isRead: boolean): Fact {
+  const halt = haltText(view, id)
   if (halt !== null) return { holds: false, text: `It asked ${id}, which ${halt}` }
   if (id === leader?.id) return { holds: true, text: `It asked ${id}, the leader` }
   if (isRead && view.settings.reads === 'follower' && memory?.role === 'follower' && memory.leader !== null)
@@ -87,8 +87,8 @@ function askedFact({ view, leader }: Scene, { id, memory }: Server, isRead: bool
   }
 }
 
-function whenAgain({ view }: Scene, client: string, memory: ClientMemory): readonly Fact[] {
-  const due = timerIn(view, client, 'retry')
+function retryFacts({ view }: Scene, client: string, memory: ClientMemory): readonly Fact[] {
+  const due = timeUntilTimerText(view, client, 'retry')
   const { clientRetries } = view.settings
   if (due === null) return []
   const isLast = memory.attempts > clientRetries
@@ -100,33 +100,33 @@ function whenAgain({ view }: Scene, client: string, memory: ClientMemory): reado
   ]
 }
 
-function finding(scene: Scene, request: Request): Finding {
+function diagnoseRequest(scene: Scene, request: Request): Finding {
   const { view, servers } = scene
   const { client, memory } = request
   const server = servers.find(({ id }) => id === memory.server)
-  if (server === undefined) return found(`There is no server ${memory.server}`)
+  if (server === undefined) return makeFinding(`There is no server ${memory.server}`)
   const { id } = server
   if (memory.isBackingOff)
-    return found(
+    return makeFinding(
       `${id} ${server.memory?.role === 'leader' ? '' : 'is not the leader and '}refused, so ${client} waits before it retries`,
       '§8',
     )
-  if (isOnTheWay(view, id, client, (message) => isReplyTo(message, memory)))
-    return found(`${id}’s reply is in flight`)
-  const halt = haltOf(view, id)
-  if (halt !== null) return found(`${client} asked ${id}, which ${halt}`)
-  if (isOnTheWay(view, client, id, (message) => isRequest(message, memory)))
-    return found(`${client}’s request is on the way to ${id}`)
+  if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
+    return makeFinding(`${id}’s reply is in flight`)
+  const halt = haltText(view, id)
+  if (halt !== null) return makeFinding(`${client} asked ${id}, which ${halt}`)
+  if (isMessageInFlight(view, client, id, (message) => isRequest(message, memory)))
+    return makeFinding(`${client}’s request is on the way to ${id}`)
   const isHere = request.isRead
     ? (readAt(scene, server, request) ?? readAtFollower(scene, server, request))
     : writeAt(scene, server, request)
   if (isHere !== null) return isHere
-  if (isApart(view, client, id)) return found(`${client} is cut off from ${id}, which it asked`)
-  if (server.unsyncedWrites > 0) return found(`${id} answers when its disk has the write`, 'Figure 2')
-  return found(`${client}’s request to ${id}, or the answer, was lost in the network`)
+  if (isDisconnected(view, client, id)) return makeFinding(`${client} is cut off from ${id}, which it asked`)
+  if (server.unsyncedWrites > 0) return makeFinding(`${id} answers when its disk has the write`, 'Figure 2')
+  return makeFinding(`${client}’s request to ${id}, or the answer, was lost in the network`)
 }
 
-const found = (text: string, rule: string | null = null): Finding => ({ text, rule })
+const makeFinding = (text: string, rule: string | null = null): Finding => ({ text, rule })
 
 function isReplyTo(message: Message, memory: ClientMemory): boolean {
   return message.type === 'ClientReply' && numberOf(message) === memory.sequenceNum
@@ -153,20 +153,20 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const what = entry.op === 'register' ? 'registration' : 'write'
   const other = scene.committed[index - 1]?.entry
   if (other !== undefined && !isSameEntry(entry, other))
-    return found(
+    return makeFinding(
       `${id} has the ${what} as entry ${index}, but another entry ${index}, from term ${other.term}, is committed`,
       '§5.3',
     )
   if (other !== undefined && index > server.memory.commitIndex)
-    return found(
+    return makeFinding(
       `${id} has the ${what} as entry ${index}, and does not know yet that it is committed`,
       '§5.4.2',
     )
-  const copies = lacking(
+  const copies = limitingTally(
     talliesOf(scene, server, (each) => hasEntry(scene, serverOf(scene, each), index, entry.term)),
   )
-  return found(
-    `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${needs(copies)} to answer ${client}`,
+  return makeFinding(
+    `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${neededText(copies)} to answer ${client}`,
     '§5.3, §8',
   )
 }
@@ -180,20 +180,20 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   const { id } = server
   const leader = server as Leader
   if (read.readIndex < 0)
-    return found(
+    return makeFinding(
       `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,
       '§8',
     )
   if (read.round > leader.memory.round)
-    return found(
+    return makeFinding(
       `${id} batches reads: this one waits for the next heartbeat round, which starts when the current one ends`,
       'dissertation §6.4',
     )
-  const { ids, needed, age } = lacking(
+  const { ids, needed, age } = limitingTally(
     talliesOf(scene, server, (each) => each === id || (leader.memory.ackedRound[each] ?? 0) >= read.round),
   )
   const whose = age === '' ? '' : ` of the ${age}voters`
-  return found(
+  return makeFinding(
     `${id} must first confirm with a majority${whose} that it is still the leader: ${ids.length} of ${needed} so far${ids.includes(id) ? ', itself included' : ''}`,
     '§8',
   )
@@ -208,14 +208,14 @@ function readAtFollower(scene: Scene, { id, memory }: Server, request: Request):
   const { leader, lastApplied } = memory
   const rule = 'dissertation §6.4'
   if (read.readIndex >= 0)
-    return found(
+    return makeFinding(
       `${id} may answer when it has applied entry ${read.readIndex}, the read index; it has applied ${lastApplied} so far`,
       rule,
     )
   if (leader === null)
-    return found(`${id} needs a read index from the leader, and does not know the leader`, rule)
-  const obstacle = stoppedBy(scene, leader) ?? (isApart(scene.view, id, leader) ? 'it cannot reach' : null)
+    return makeFinding(`${id} needs a read index from the leader, and does not know the leader`, rule)
+  const obstacle = unresponsiveReason(scene, leader) ?? (isDisconnected(scene.view, id, leader) ? 'it cannot reach' : null)
   const waits = `${id} waits for a read index from ${leader}`
-  if (obstacle !== null) return found(`${waits}, which ${obstacle}`, rule)
-  return readAt(scene, serverOf(scene, leader), request) ?? found(waits, rule)
+  if (obstacle !== null) return makeFinding(`${waits}, which ${obstacle}`, rule)
+  return readAt(scene, serverOf(scene, leader), request) ?? makeFinding(waits, rule)
 }

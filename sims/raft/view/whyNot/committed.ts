@@ -3,11 +3,11 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
+  haltText,
+  isDisconnected,
   isCut,
-  isOnTheWay,
-  listed,
+  isMessageInFlight,
+  joinWithAnd,
   type Message,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
@@ -19,12 +19,12 @@ import { latestLog } from '../members.ts'
 import {
   hasEntry,
   type Leader,
-  lacking,
-  needs,
+  limitingTally,
+  neededText,
   type Scene,
   type Server,
   serverOf,
-  stoppedBy,
+  unresponsiveReason,
   type Tally,
   talliesOf,
   termOf,
@@ -40,18 +40,18 @@ export function commitQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const questions: WhyNotQuestion[] = []
   const first = scene.committed.length + 1
   for (let index = first; index <= lastLogIndex(holder.disk) && questions.length < MAX_OPEN; index++)
-    questions.push(openEntry(scene, holder, index))
-  return [...questions, ...scene.servers.flatMap((server) => rivalEntry(scene, server))]
+    questions.push(uncommittedEntryQuestion(scene, holder, index))
+  return [...questions, ...scene.servers.flatMap((server) => conflictingEntryQuestions(scene, server))]
 }
 
-function openEntry(scene: Scene, holder: Server, index: number): WhyNotQuestion {
+function uncommittedEntryQuestion(scene: Scene, holder: Server, index: number): WhyNotQuestion {
   const term = termAt(holder.disk, index)!
   const { leader } = scene
   return {
     id: `commit ${index}/${term}`,
     ask: `Why is entry ${index} not committed?`,
     about: { node: holder.id, index },
-    answer: leader === null ? withoutLeader(scene, index, term) : counted(scene, leader, index, term),
+    answer: leader === null ? answerWithoutLeader(scene, index, term) : answerWithLeader(scene, leader, index, term),
   }
 }
 
@@ -60,18 +60,18 @@ function copies(scene: Scene, counter: Server, index: number, term: number): rea
 }
 
 function copiesFact(tally: Tally): Fact {
-  return { holds: tally.holds, text: `It is on ${tally.of}; ${needs(tally)}` }
+  return { holds: tally.holds, text: `It is on ${tally.of}; ${neededText(tally)}` }
 }
 
-function withoutLeader(scene: Scene, index: number, term: number): WhyNotQuestion['answer'] {
+function answerWithoutLeader(scene: Scene, index: number, term: number): WhyNotQuestion['answer'] {
   const { servers, view } = scene
   const facts = servers.map((server): Fact => {
     const holds = hasEntry(scene, server, index, term)
-    const halt = haltOf(view, server.id)
+    const halt = haltText(view, server.id)
     const text = `${server.id} ${holds ? 'has' : 'does not have'} entry ${index}`
     return { holds, text: halt === null ? text : `${text}, and ${halt}` }
   })
-  const { of } = lacking(copies(scene, latestLog(servers), index, term))
+  const { of } = limitingTally(copies(scene, latestLog(servers), index, term))
   return {
     say: `Only a leader commits entries, and there is none; entry ${index} is on ${of}`,
     facts,
@@ -79,7 +79,7 @@ function withoutLeader(scene: Scene, index: number, term: number): WhyNotQuestio
   }
 }
 
-function counted(scene: Scene, leader: Leader, index: number, term: number): WhyNotQuestion['answer'] {
+function answerWithLeader(scene: Scene, leader: Leader, index: number, term: number): WhyNotQuestion['answer'] {
   const stored = copies(scene, leader, index, term)
   const heard = talliesOf(scene, leader, (id) => isCounted(leader, serverOf(scene, id), index))
   const isOwnTerm = term === leader.disk.currentTerm
@@ -98,7 +98,7 @@ function counted(scene: Scene, leader: Leader, index: number, term: number): Why
       },
       ...servers.map((server) => copyFact(scene, leader, server, index, term)),
     ],
-    rule: lacking(heard).holds && !isOwnTerm ? '§5.4.2' : stored.length > 1 ? '§6' : '§5.3',
+    rule: limitingTally(heard).holds && !isOwnTerm ? '§5.4.2' : stored.length > 1 ? '§6' : '§5.3',
   }
 }
 
@@ -113,16 +113,16 @@ interface Count {
 function verdict({ view }: Scene, leader: Leader, { index, term, stored, heard }: Count): string {
   const { id } = leader
   const { currentTerm } = leader.disk
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   if (halt !== null)
     return `${id}, which leads term ${currentTerm}, ${halt} and cannot count the copies of entry ${index}`
-  const [has, told] = [lacking(stored), lacking(heard)]
-  if (!has.holds) return `Entry ${index} is on ${has.of}; ${needs(has)}`
+  const [has, told] = [limitingTally(stored), limitingTally(heard)]
+  if (!has.holds) return `Entry ${index} is on ${has.of}; ${neededText(has)}`
   const own = told.voters.includes(id) ? 1 : 0
   if (!told.holds)
     return `Entry ${index} is on ${stored[heard.indexOf(told)]!.of}, but only ${told.ids.length - own} of the ${told.needed - own} others it needs have told ${id}`
   if (leader.syncedIndex < index) return `Entry ${index} is not on ${id}’s disk yet`
-  const who = has.ids.length > MAX_NAMED ? has.of : listed(has.ids)
+  const who = has.ids.length > MAX_NAMED ? has.of : joinWithAnd(has.ids)
   if (term !== currentTerm && view.broken.commitsOldTerms !== true)
     return `Entry ${index} is on ${who}: a majority, but it is from term ${term} and ${id} leads term ${currentTerm}`
   return `Entry ${index} is on ${who}: a majority; ${id} counts again with the next answer`
@@ -146,18 +146,18 @@ function copyFact(scene: Scene, leader: Leader, server: Server, index: number, t
         ? `${id} has it, and ${leader.id} knows`
         : `${id} had it, and ${leader.id} still counts its copy`,
     }
-  const why = has ? whyUnheard(scene, leader, server, index) : whyMissing(scene, leader, server, index)
+  const why = has ? whyUnacknowledged(scene, leader, server, index) : whyMissing(scene, leader, server, index)
   return { holds: false, text: `${id} ${has ? 'has it, but' : 'does not have it:'} ${why}` }
 }
 
-function whyUnheard({ view }: Scene, leader: Leader, { id, syncedIndex }: Server, index: number): string {
-  const halt = haltOf(view, id)
+function whyUnacknowledged({ view }: Scene, leader: Leader, { id, syncedIndex }: Server, index: number): string {
+  const halt = haltText(view, id)
   if (halt !== null) return `it ${halt}`
   if (syncedIndex < index) return 'its disk has not finished writing it'
   if (isCut(view, id, leader.id)) return `the link to ${leader.id} is down`
   const tells = (message: Message) =>
     message.type === 'AppendEntriesReply' && (message as unknown as AppendEntriesReply).matchIndex >= index
-  if (isOnTheWay(view, id, leader.id, tells)) return 'its reply is in flight'
+  if (isMessageInFlight(view, id, leader.id, tells)) return 'its reply is in flight'
   return isCut(view, leader.id, id)
     ? `${leader.id} cannot ask it`
     : `${leader.id} does not know; it asks with the next heartbeat`
@@ -165,13 +165,13 @@ function whyUnheard({ view }: Scene, leader: Leader, { id, syncedIndex }: Server
 
 function whyMissing(scene: Scene, leader: Leader, { id, isFull }: Server, index: number): string {
   const { view } = scene
-  const halt = stoppedBy(scene, id)
+  const halt = unresponsiveReason(scene, id)
   if (halt !== null) return `it ${halt}`
   if (isFull) return 'its disk is full'
   if (leader.syncedIndex < index && !leader.memory.isAheadOfDisk && view.broken.answersBeforeSync !== true)
     return `${leader.id} sends it when its own disk has it`
-  if (isApart(view, leader.id, id)) return `it is cut off from ${leader.id}`
-  if (isOnTheWay(view, leader.id, id, (message) => carries(message, index))) return 'it is on the way'
+  if (isDisconnected(view, leader.id, id)) return `it is cut off from ${leader.id}`
+  if (isMessageInFlight(view, leader.id, id, (message) => carries(message, index))) return 'it is on the way'
   const { nextIndex, matchIndex, sentIndex, progress } = leader.memory
   if (progress[id]?.mode === 'snapshot') return `${leader.id} first sends it a snapshot`
   if (progress[id]?.mode === 'replicate')
@@ -192,7 +192,7 @@ function carries(message: Message, index: number): boolean {
 }
 
 /** Explains the first entry in this server's log that the leader does not have, which will be overwritten. */
-function rivalEntry(scene: Scene, server: Server): readonly WhyNotQuestion[] {
+function conflictingEntryQuestions(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []
   const first = compactedIndex(server.disk) + 1
@@ -226,7 +226,7 @@ function rivalFacts(
 ): readonly Fact[] {
   const theirs = termOf(scene, leader, index)
   const length = lastLogIndex(leader.disk)
-  const halt = haltOf(scene.view, server.id)
+  const halt = haltText(scene.view, server.id)
   return [
     ...copies(scene, leader, index, term).map(copiesFact),
     {
@@ -237,7 +237,7 @@ function rivalFacts(
           : `${leader.id}’s entry ${index} is from term ${theirs}, that of ${server.id} from term ${term}`,
     },
     ...(halt === null ? [] : [{ holds: false, text: `${server.id} ${halt}` }]),
-    ...(isApart(scene.view, leader.id, server.id)
+    ...(isDisconnected(scene.view, leader.id, server.id)
       ? [{ holds: false, text: `${server.id} is cut off from ${leader.id}` }]
       : []),
   ]

@@ -3,9 +3,9 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   type Message,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
@@ -14,7 +14,7 @@ import type { AppendEntries } from '../../protocol/messages.ts'
 import { latestLog } from '../members.ts'
 import { hasEntry, type Scene, type Server } from './scene.ts'
 
-export function heardQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function commitKnowledgeQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const index = scene.committed.length
   const { configuration } = latestLog(scene.servers)
   const members = scene.servers.filter(
@@ -28,14 +28,14 @@ export function heardQuestions(scene: Scene): readonly WhyNotQuestion[] {
         id: `heard ${id} ${index}`,
         ask: `Why doesn’t ${id} know that entry ${index} is committed?`,
         about: { node: id, index },
-        answer: memory.role === 'leader' ? ofLeader(scene, server, index) : ofFollower(scene, server, index),
+        answer: memory.role === 'leader' ? answerForLeader(scene, server, index) : answerForFollower(scene, server, index),
       },
     ]
   })
 }
 
 /** §8: a new leader has every committed entry, but does not yet know which entries are committed. */
-function ofLeader(
+function answerForLeader(
   { leader, view, committed }: Scene,
   server: Server,
   index: number,
@@ -55,7 +55,7 @@ function ofLeader(
         holds: !isDeposed,
         text: isDeposed ? `${leader.id} leads term ${leader.disk.currentTerm}` : `${id} leads term ${term}`,
       },
-      ...(isDeposed && isApart(view, id, leader.id)
+      ...(isDeposed && isDisconnected(view, id, leader.id)
         ? [{ holds: false, text: `${id} is cut off from ${leader.id}` }]
         : []),
     ],
@@ -63,7 +63,7 @@ function ofLeader(
   }
 }
 
-function ofFollower(
+function answerForFollower(
   { leader, view, committed }: Scene,
   server: Server,
   index: number,
@@ -71,7 +71,7 @@ function ofFollower(
   const { id } = server
   const has = hasEntry({ committed }, server, index, committed[index - 1]!.entry.term)
   const facts: Fact[] = [{ holds: has, text: `${id} ${has ? 'has' : 'does not have'} entry ${index}` }]
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   if (halt !== null) facts.push({ holds: false, text: `${id} ${halt}` })
   if (leader === null) {
     facts.push({ holds: false, text: 'There is no leader' })
@@ -88,14 +88,14 @@ function ofFollower(
       ? `${leader.id} knows that it is committed`
       : `${leader.id} does not know yet that it is committed`,
   })
-  if (isApart(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (isDisconnected(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
   if (leader.memory.progress[id]?.mode === 'snapshot')
     facts.push({
       holds: false,
       text: `${leader.id} has discarded entries that ${id} needs, and sends its snapshot`,
     })
   if (server.isFull) facts.push({ holds: false, text: `${id}’s disk is full` })
-  const isTold = isOnTheWay(view, leader.id, id, (message) => tellsCommit(message, index))
+  const isTold = isMessageInFlight(view, leader.id, id, (message) => tellsCommit(message, index))
   if (isTold) facts.push({ holds: true, text: `A message from ${leader.id} that says so is on the way` })
   return {
     say: has

@@ -3,20 +3,20 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
-  listed,
-  timerIn,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
+  joinWithAnd,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
 import { isVoter } from '../../protocol/configuration.ts'
 import { lastLogIndex, lastLogTerm } from '../../protocol/log.ts'
 import type { Memory } from '../../protocol/state.ts'
 import { latestLog } from '../members.ts'
-import { lacking, needs, type Scene, type Server, stoppedBy, type Tally, talliesOf } from './scene.ts'
+import { limitingTally, neededText, type Scene, type Server, unresponsiveReason, type Tally, talliesOf } from './scene.ts'
 
-type Up = Server & { readonly memory: Memory }
+type UpServer = Server & { readonly memory: Memory }
 type Answer = WhyNotQuestion['answer']
 
 export function notLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
@@ -36,11 +36,11 @@ export function notLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
 
 function notLeader(scene: Scene, server: Server): Answer {
   const { id, memory } = server
-  const halt = haltOf(scene.view, id)
+  const halt = haltText(scene.view, id)
   if (memory === null)
     return {
       say: `${id} ${halt ?? 'is down'}: it can neither be a candidate nor vote`,
-      facts: [{ holds: false, text: `${id} ${halt ?? 'is down'}` }, ...whoLeads(scene)],
+      facts: [{ holds: false, text: `${id} ${halt ?? 'is down'}` }, ...leaderFacts(scene)],
       rule: null,
     }
   const up = { ...server, memory }
@@ -50,7 +50,7 @@ function notLeader(scene: Scene, server: Server): Answer {
   return { ...answer, facts: [paused, ...answer.facts] }
 }
 
-function byRole(scene: Scene, up: Up): Answer {
+function byRole(scene: Scene, up: UpServer): Answer {
   switch (up.memory.role) {
     case 'leader':
       return deposed(scene, up)
@@ -61,19 +61,19 @@ function byRole(scene: Scene, up: Up): Answer {
   }
 }
 
-function whoLeads({ leader }: Scene): readonly Fact[] {
+function leaderFacts({ leader }: Scene): readonly Fact[] {
   return leader === null ? [] : [{ holds: false, text: `${leader.id} leads term ${leader.disk.currentTerm}` }]
 }
 
 /** The explanation for a deposed leader that has not yet learned of the newer term. */
-function deposed(scene: Scene, { id, disk }: Up): Answer {
+function deposed(scene: Scene, { id, disk }: UpServer): Answer {
   const { leader, view } = scene
   if (leader === null) throw new Error('assertion failed: only another leader deposes one')
   const facts: Fact[] = [
     { holds: false, text: `${id} leads term ${disk.currentTerm}` },
     { holds: false, text: `${leader.id} leads term ${leader.disk.currentTerm}` },
   ]
-  if (isApart(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (isDisconnected(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
   return {
     say: `${leader.id} was elected in the later term ${leader.disk.currentTerm}; ${id} steps down when it hears of that term`,
     facts,
@@ -81,31 +81,31 @@ function deposed(scene: Scene, { id, disk }: Up): Answer {
   }
 }
 
-function nonVoter(scene: Scene, { id, standing, configuration }: Up): Answer {
+function nonVoter(scene: Scene, { id, standing, configuration }: UpServer): Answer {
   const isBarred = standing === 'barred'
   const text = isBarred
     ? 'Another server must replace it'
-    : `Its configuration has the voters ${listed(configuration.voters)}`
+    : `Its configuration has the voters ${joinWithAnd(configuration.voters)}`
   return {
     say: isBarred
       ? `${id} lost its votes and its log with its disk, so it cannot participate under this ID`
       : `${id} is ${standing === 'learner' ? 'a learner' : 'not a member in its own configuration'}, and the leader is chosen among the voters`,
-    facts: [...whoLeads(scene), { holds: false, text }],
+    facts: [...leaderFacts(scene), { holds: false, text }],
     rule: isBarred ? 'dissertation §3.8' : 'dissertation §4.2',
   }
 }
 
-function follower(scene: Scene, up: Up): Answer {
+function follower(scene: Scene, up: UpServer): Answer {
   const { view } = scene
   const { id, disk, memory } = up
-  const due = timerIn(view, id, 'election')
+  const due = timeUntilTimerText(view, id, 'election')
   const waits = {
     holds: false,
     text: `Its election timeout expires ${due ?? 'later'}, unless a heartbeat arrives`,
   }
   const facts = [
-    ...whoLeads(scene),
-    ...leaderHeard(scene, up),
+    ...leaderFacts(scene),
+    ...leaderContactFacts(scene, up),
     ...voteGiven(up),
     ...termsLed(scene, up),
     waits,
@@ -125,17 +125,17 @@ function follower(scene: Scene, up: Up): Answer {
 }
 
 /** Facts on whether the follower still receives messages from its leader. */
-function leaderHeard({ view, leader }: Scene, { id, memory }: Up): readonly Fact[] {
+function leaderContactFacts({ view, leader }: Scene, { id, memory }: UpServer): readonly Fact[] {
   const heard = memory.leader
   if (heard === null) return []
-  const halt = haltOf(view, heard)
+  const halt = haltText(view, heard)
   if (halt !== null) return [{ holds: true, text: `${heard}, which it follows, ${halt}` }]
-  if (isApart(view, heard, id))
+  if (isDisconnected(view, heard, id))
     return [{ holds: true, text: `It is cut off from ${heard}, which it follows` }]
   return heard === leader?.id ? [{ holds: false, text: `It hears ${heard}` }] : []
 }
 
-function voteGiven({ id, disk }: Up): readonly Fact[] {
+function voteGiven({ id, disk }: UpServer): readonly Fact[] {
   const { votedFor, currentTerm } = disk
   return votedFor === null || votedFor === id
     ? []
@@ -143,7 +143,7 @@ function voteGiven({ id, disk }: Up): readonly Fact[] {
 }
 
 /** A fact for the most recent leader, if it stepped down on seeing a higher term. */
-function termsLed({ view, servers }: Scene, { id, disk }: Up): readonly Fact[] {
+function termsLed({ view, servers }: Scene, { id, disk }: UpServer): readonly Fact[] {
   const leaders: Readonly<Record<string, string>> = view.truth.leaders
   const highest = Math.max(...servers.map((server) => server.disk.currentTerm))
   for (let term = highest; term > 0; term--) {
@@ -158,16 +158,16 @@ function termsLed({ view, servers }: Scene, { id, disk }: Up): readonly Fact[] {
 
 // Candidates.
 
-function votesOf(scene: Scene, up: Up): Tally {
-  return lacking(talliesOf(scene, up, (id) => up.memory.votes[id] === true))
+function votesOf(scene: Scene, up: UpServer): Tally {
+  return limitingTally(talliesOf(scene, up, (id) => up.memory.votes[id] === true))
 }
 
 /** A suffix that names the old or new voters in a joint configuration; empty otherwise. */
-function among({ age }: Tally): string {
+function voterHalfSuffix({ age }: Tally): string {
   return age === '' ? '' : ` among the ${age}voters`
 }
 
-function candidate(scene: Scene, up: Up): Answer {
+function candidate(scene: Scene, up: UpServer): Answer {
   const { id, disk, memory } = up
   const servers = scene.servers.filter((server) => isVoter(up.configuration, server.id))
   const tally = votesOf(scene, up)
@@ -176,14 +176,14 @@ function candidate(scene: Scene, up: Up): Answer {
   const term = isPreVote ? disk.currentTerm + 1 : disk.currentTerm
   return {
     say: isPreVote
-      ? `${id} first asks who would vote for it in term ${term}: ${votes} of the ${needed} it needs${among(tally)} would`
-      : `${id} has ${votes} of the ${needed} votes it needs${among(tally)} in term ${term}`,
-    facts: [...whoLeads(scene), ...servers.map((voter) => vote(scene, up, voter))],
+      ? `${id} first asks who would vote for it in term ${term}: ${votes} of the ${needed} it needs${voterHalfSuffix(tally)} would`
+      : `${id} has ${votes} of the ${needed} votes it needs${voterHalfSuffix(tally)} in term ${term}`,
+    facts: [...leaderFacts(scene), ...servers.map((voter) => vote(scene, up, voter))],
     rule: isPreVote ? 'dissertation §9.6' : '§5.2, §5.4.1',
   }
 }
 
-function vote(scene: Scene, up: Up, voter: Server): Fact {
+function vote(scene: Scene, up: UpServer, voter: Server): Fact {
   const { id, memory } = up
   const would = memory.role === 'preCandidate' ? 'would vote' : 'voted'
   if (voter.id === id) return { holds: true, text: `${id} ${would} for itself` }
@@ -194,7 +194,7 @@ function vote(scene: Scene, up: Up, voter: Server): Fact {
 }
 
 /** The reason for a refused vote, tested in the same order as the voter does (Figure 2, RequestVote). */
-function refusal({ id, disk, memory }: Up, voter: Server): string {
+function refusal({ id, disk, memory }: UpServer, voter: Server): string {
   const { currentTerm, votedFor } = voter.disk
   if (currentTerm > disk.currentTerm) return `, and is already in term ${currentTerm}`
   if (memory.role === 'preCandidate' && voter.memory?.role === 'leader') return ': it is the leader itself'
@@ -208,78 +208,78 @@ function refusal({ id, disk, memory }: Up, voter: Server): string {
   return ''
 }
 
-function unanswered(scene: Scene, { id, unsyncedWrites }: Up, voter: Server): string {
+function unanswered(scene: Scene, { id, unsyncedWrites }: UpServer, voter: Server): string {
   const { view } = scene
-  const halt = stoppedBy(scene, voter.id)
+  const halt = unresponsiveReason(scene, voter.id)
   if (halt !== null) return `it ${halt}`
-  if (isApart(view, id, voter.id)) return `it is cut off from ${id}`
+  if (isDisconnected(view, id, voter.id)) return `it is cut off from ${id}`
   const isVote = ({ type }: { readonly type: string }) => type === 'RequestVote' || type === 'RequestPreVote'
   const isReply = ({ type }: { readonly type: string }) => type.endsWith('VoteReply')
-  if (isOnTheWay(view, voter.id, id, isReply)) return 'its reply is in flight'
-  if (isOnTheWay(view, id, voter.id, isVote)) return 'the request is on the way'
+  if (isMessageInFlight(view, voter.id, id, isReply)) return 'its reply is in flight'
+  if (isMessageInFlight(view, id, voter.id, isVote)) return 'the request is on the way'
   if (unsyncedWrites > 0) return `${id} first writes its own vote to disk`
   if (voter.unsyncedWrites > 0) return 'it answers when its vote is on disk'
-  return `${id} asks again ${timerIn(view, id, 'retry') ?? 'later'}`
+  return `${id} asks again ${timeUntilTimerText(view, id, 'retry') ?? 'later'}`
 }
 
 // No leader.
 
 export function noLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
   if (scene.leader !== null) return []
-  return [{ id: 'no leader', ask: 'Why is there no leader?', about: {}, answer: nobody(scene) }]
+  return [{ id: 'no leader', ask: 'Why is there no leader?', about: {}, answer: explainNoLeader(scene) }]
 }
 
-function nobody(scene: Scene): Answer {
-  const up = scene.servers.filter((server): server is Up => stoppedBy(scene, server.id) === null)
+function explainNoLeader(scene: Scene): Answer {
+  const up = scene.servers.filter((server): server is UpServer => unresponsiveReason(scene, server.id) === null)
   const standing = up.filter(({ memory }) => memory.role !== 'follower')
   const voters = up.filter((server) => server.standing === 'voter')
   const counter = latestLog(voters.length > 0 ? voters : scene.servers)
   const runs = (id: string) => up.some((server) => server.id === id)
   const running = talliesOf(scene, counter, runs)
-  const [reach = lacking(running)] = voters
+  const [reach = limitingTally(running)] = voters
     .map(({ id }) =>
-      lacking(talliesOf(scene, counter, (other) => runs(other) && !isApart(scene.view, id, other))),
+      limitingTally(talliesOf(scene, counter, (other) => runs(other) && !isDisconnected(scene.view, id, other))),
     )
     .sort((a, b) => b.ids.length - b.needed - (a.ids.length - a.needed))
   const first = firstTimeout(scene, voters)
   const facts: Fact[] = [
-    ...running.map((tally) => ({ holds: tally.holds, text: `${tally.of} run; ${needs(tally)}` })),
+    ...running.map((tally) => ({ holds: tally.holds, text: `${tally.of} run; ${neededText(tally)}` })),
     {
       holds: reach.holds,
-      text: `The best connected server reaches ${reach.ids.length}${among(reach) || ' of them, itself included'}`,
+      text: `The best connected server reaches ${reach.ids.length}${voterHalfSuffix(reach) || ' of them, itself included'}`,
     },
-    ...standing.map((each) => standingFact(scene, each)),
+    ...standing.map((each) => candidateFact(scene, each)),
     ...(standing.length === 0 ? [{ holds: false, text: `There is no candidate${first}` }] : []),
   ]
-  return { say: nobodySays(lacking(running), reach, standing, first), facts, rule: '§5.2' }
+  return { say: noLeaderText(limitingTally(running), reach, standing, first), facts, rule: '§5.2' }
 }
 
-function nobodySays(running: Tally, reach: Tally, standing: readonly Up[], first: string): string {
+function noLeaderText(running: Tally, reach: Tally, standing: readonly UpServer[], first: string): string {
   if (!running.holds) return `Only ${running.of} run, and a leader needs the votes of ${running.needed}`
   if (!reach.holds)
-    return `The partition leaves no server that can reach the ${reach.needed} votes it needs${among(reach)}`
+    return `The partition leaves no server that can reach the ${reach.needed} votes it needs${voterHalfSuffix(reach)}`
   if (standing.length === 0) return `There is no candidate yet${first}`
-  const who = listed(standing.slice(0, 4).map(({ id }) => id))
+  const who = joinWithAnd(standing.slice(0, 4).map(({ id }) => id))
   const are = standing.length === 1 ? 'is a candidate' : 'are candidates'
   return `${who} ${are}, and nobody has the ${running.age === '' ? `${running.needed} votes` : 'two majorities'} a leader needs`
 }
 
-function standingFact(scene: Scene, up: Up): Fact {
+function candidateFact(scene: Scene, up: UpServer): Fact {
   const { id, disk, memory } = up
   const tally = votesOf(scene, up)
   const refused = tally.voters.filter((voter) => memory.votes[voter] === false).length
   const term = memory.role === 'preCandidate' ? disk.currentTerm + 1 : disk.currentTerm
-  const text = `${id} has ${tally.ids.length} of ${tally.needed} votes${among(tally)} in term ${term}`
+  const text = `${id} has ${tally.ids.length} of ${tally.needed} votes${voterHalfSuffix(tally)} in term ${term}`
   return { holds: tally.holds, text: refused === 0 ? text : `${text}, and ${refused} refused` }
 }
 
-function firstTimeout({ view }: Scene, up: readonly Up[]): string {
+function firstTimeout({ view }: Scene, up: readonly UpServer[]): string {
   const dueUs = (id: string) => view.nodes.find((node) => node.id === id)?.timers.election?.dueUs
-  const first = up.reduce<Up | null>(
+  const first = up.reduce<UpServer | null>(
     (best, each) =>
       best === null || (dueUs(each.id) ?? Infinity) < (dueUs(best.id) ?? Infinity) ? each : best,
     null,
   )
-  const due = first === null ? null : timerIn(view, first.id, 'election')
+  const due = first === null ? null : timeUntilTimerText(view, first.id, 'election')
   return first === null || due === null ? '' : `; ${first.id}’s election timeout expires first, ${due}`
 }

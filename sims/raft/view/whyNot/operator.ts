@@ -4,27 +4,27 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  listed,
+  haltText,
+  isDisconnected,
+  joinWithAnd,
   nodesRunning,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
 import { isJoint, isVoter } from '../../protocol/configuration.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
-import type { Operating } from '../../protocol/operator.ts'
+import type { OperatorState } from '../../protocol/operator.ts'
 import { hasCommittedInTerm } from '../../protocol/replication.ts'
 import type { Transfer } from '../../protocol/state.ts'
-import { type Leader, lacking, type Scene, stoppedBy, talliesOf } from './scene.ts'
+import { type Leader, limitingTally, type Scene, unresponsiveReason, talliesOf } from './scene.ts'
 
 type Answer = WhyNotQuestion['answer']
 
 export function operatorQuestions(scene: Scene): readonly WhyNotQuestion[] {
-  return [...(scene.leader === null ? [] : atLeader(scene, scene.leader)), ...atClients(scene)]
+  return [...(scene.leader === null ? [] : leaderSideQuestions(scene, scene.leader)), ...clientSideQuestions(scene)]
 }
 
-function atLeader(scene: Scene, leader: Leader): readonly WhyNotQuestion[] {
+function leaderSideQuestions(scene: Scene, leader: Leader): readonly WhyNotQuestion[] {
   const { change, transfer, configuration, lastChangeIndex, commitIndex } = leader.memory
   const about = { node: leader.id }
   const isChanging = change !== null || isJoint(configuration) || lastChangeIndex > commitIndex
@@ -72,7 +72,7 @@ function changeWaits(scene: Scene, leader: Leader): Answer {
   const { round, lastIndex } = change.catchUp
   const newcomers = change.goal.voters.filter((each) => !isVoter(configuration, each))
   return {
-    say: `${listed(newcomers)} must catch up before voting: round ${round} ends at entry ${lastIndex}`,
+    say: `${joinWithAnd(newcomers)} must catch up before voting: round ${round} ends at entry ${lastIndex}`,
     facts: newcomers.map((each) => progressFact(scene, leader, each, lastIndex)),
     rule: 'dissertation §4.2.1',
   }
@@ -81,7 +81,7 @@ function changeWaits(scene: Scene, leader: Leader): Answer {
 function uncommitted(scene: Scene, leader: Leader): Answer {
   const { lastChangeIndex: index, matchIndex, configuration, followers } = leader.memory
   const has = (id: string) => (id === leader.id ? leader.syncedIndex : (matchIndex[id] ?? 0)) >= index
-  const { of, needed, holds } = lacking(talliesOf(scene, leader, has))
+  const { of, needed, holds } = limitingTally(talliesOf(scene, leader, has))
   const why = holds
     ? `it waits for an entry of term ${leader.disk.currentTerm}`
     : `${of} have acknowledged it, and it needs ${needed}`
@@ -106,7 +106,7 @@ function progressFact(scene: Scene, { id: leader, memory }: Leader, id: string, 
 }
 
 function obstacleOf(scene: Scene, from: string, id: string): string | null {
-  return stoppedBy(scene, id) ?? (isApart(scene.view, from, id) ? `is cut off from ${from}` : null)
+  return unresponsiveReason(scene, id) ?? (isDisconnected(scene.view, from, id) ? `is cut off from ${from}` : null)
 }
 
 function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfer): Answer {
@@ -118,24 +118,24 @@ function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfe
       : `${id} sends TimeoutNow only when ${target} has its whole log, up to entry ${index}`,
     facts: [
       progressFact(scene, leader, target, index),
-      { holds: false, text: `${id} aborts the transfer ${timerIn(scene.view, id, 'transfer') ?? 'later'}` },
+      { holds: false, text: `${id} aborts the transfer ${timeUntilTimerText(scene.view, id, 'transfer') ?? 'later'}` },
     ],
     rule: 'dissertation §3.10',
   }
 }
 
 /** Questions for admin requests that the leader is not working on. */
-function atClients(scene: Scene): readonly WhyNotQuestion[] {
+function clientSideQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { view, leader } = scene
   const served = [leader?.memory.change?.client, leader?.memory.transfer?.operator?.client]
   return nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
-    const operating: Operating | null = memory?.operating ?? null
+    const operating: OperatorState | null = memory?.operating ?? null
     if (operating === null || operating.jobs.length === 0 || served.includes(id)) return []
     const { server } = operating
     const why =
       obstacleOf(scene, id, server) ??
       (server === leader?.id ? 'leads, but no result has come back yet' : 'is not the leader')
-    const text = `${id} ${haltOf(view, id) ?? `waits for its timeout, ${timerIn(view, id, 'operator') ?? 'now'}`}`
+    const text = `${id} ${haltText(view, id) ?? `waits for its timeout, ${timeUntilTimerText(view, id, 'operator') ?? 'now'}`}`
     const answer = { say: `${id} asked ${server}, which ${why}`, facts: [{ holds: false, text }], rule: null }
     return [
       {

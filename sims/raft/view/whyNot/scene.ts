@@ -1,7 +1,7 @@
 // Shared input for Raft's "why not" explanations: the servers with their state, the leader, quorum tallies and the
 // committed entries.
 
-import { haltOf, type NodeId } from '../../../../src/kit/index.ts'
+import { haltText, type NodeId } from '../../../../src/kit/index.ts'
 import type { Truth } from '../../observer/truth.ts'
 import { compactedIndex, termAt } from '../../protocol/log.ts'
 import type { Configuration, Disk, Memory } from '../../protocol/state.ts'
@@ -11,9 +11,9 @@ import {
   type Half,
   halvesOf,
   isDiskFull,
-  type Standing,
+  type MembershipStatus,
   serversIn,
-  standingOf,
+  membershipStatusOf,
 } from '../members.ts'
 
 export interface Server {
@@ -22,7 +22,7 @@ export interface Server {
   /** Null while the server is down. */
   readonly memory: Memory | null
   readonly configuration: Configuration
-  readonly standing: Standing
+  readonly standing: MembershipStatus
   readonly isFull: boolean
   /** The index of the last durable entry. */
   readonly syncedIndex: number
@@ -49,7 +49,7 @@ export function sceneOf(view: PictureView): Scene {
       memory,
       unsyncedWrites,
       configuration: configurationOf(node, all),
-      standing: standingOf(node, all, view.broken),
+      standing: membershipStatusOf(node, all, view.broken),
       isFull: isDiskFull(node),
       syncedIndex: compactedIndex(disk) + (syncedLengths.log ?? 0),
     }
@@ -91,9 +91,9 @@ export function serverOf({ servers }: Scene, id: NodeId): Server {
 }
 
 /** Why a server does not respond to any other, or null if it does. */
-export function stoppedBy(scene: Scene, id: NodeId): string | null {
+export function unresponsiveReason(scene: Scene, id: NodeId): string | null {
   return (
-    haltOf(scene.view, id) ??
+    haltText(scene.view, id) ??
     (serverOf(scene, id).standing === 'barred' ? 'lost its disk and cannot participate' : null)
   )
 }
@@ -121,11 +121,11 @@ export function talliesOf(
 }
 
 /** The first tally that lacks a majority, or the first tally if all have one. */
-export function lacking(tallies: readonly Tally[]): Tally {
+export function limitingTally(tallies: readonly Tally[]): Tally {
   return tallies.find(({ holds }) => !holds) ?? tallies[0]!
 }
 
 /** "3 are needed" */
-export function needs({ needed }: Half): string {
+export function neededText({ needed }: Half): string {
   return `${needed} ${needed === 1 ? 'is' : 'are'} needed`
 }

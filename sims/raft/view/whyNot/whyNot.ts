@@ -4,7 +4,7 @@ import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
 import { answerQuestions } from './answer.ts'
 import { commitQuestions } from './committed.ts'
-import { heardQuestions } from './heard.ts'
+import { commitKnowledgeQuestions } from './heard.ts'
 import { noLeaderQuestions, notLeaderQuestions } from './leader.ts'
 import { operatorQuestions } from './operator.ts'
 import { sceneOf } from './scene.ts'
@@ -21,6 +21,6 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
     ...answerQuestions(scene),
     ...commitQuestions(scene),
     ...notLeaderQuestions(scene),
-    ...heardQuestions(scene),
+    ...commitKnowledgeQuestions(scene),
   ]
 }

@@ -3,22 +3,22 @@
 
 import {
   type Fact,
-  haltOf,
-  isApart,
-  isOnTheWay,
+  haltText,
+  isDisconnected,
+  isMessageInFlight,
   noAnswerQuestions,
   nodesRunning,
   type Operation,
-  timerIn,
+  timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import type { Reply, Request } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
-import { stillNeeded } from './entries.ts'
+import { explainPendingEntry } from './entries.ts'
 import type { Scene } from './scene.ts'
 
-export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function missingReplyQuestions(scene: Scene): readonly WhyNotQuestion[] {
   return noAnswerQuestions(scene.view.history, (operation) => answerOf(scene, operation))
 }
 
@@ -26,16 +26,16 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
   const { view } = scene
   const memory = nodesRunning(view.nodes, 'client').find((node) => node.id === client)?.memory ?? null
   if (memory === null || memory.operation !== id) {
-    const text = `${client} ${haltOf(view, client) ?? 'has restarted'}, and no longer waits for the answer`
+    const text = `${client} ${haltText(view, client) ?? 'has restarted'}, and no longer waits for the answer`
     return { say: text, facts: [{ holds: false, text }], rule: null }
   }
-  const [say, rule = null] = finding(scene, client, memory)
+  const [say, rule = null] = explainMissingReply(scene, client, memory)
   return { say, facts: factsOf(scene, client, memory), rule }
 }
 
 function factsOf({ view, chief }: Scene, client: string, { server }: ClientMemory): readonly Fact[] {
-  const again = timerIn(view, client, 'retry')
-  const halt = haltOf(view, server)
+  const again = timeUntilTimerText(view, client, 'retry')
+  const halt = haltText(view, server)
   const isChief = chief?.id === server
   const asked =
     halt !== null ? `, which ${halt}` : isChief ? ', which is the primary' : ', which is not the primary'
@@ -46,19 +46,19 @@ function factsOf({ view, chief }: Scene, client: string, { server }: ClientMemor
 }
 
 /** The reason why the reply is delayed, and the citation for the rule behind it, if any. */
-function finding(scene: Scene, client: string, memory: ClientMemory): readonly [say: string, rule?: string] {
+function explainMissingReply(scene: Scene, client: string, memory: ClientMemory): readonly [say: string, rule?: string] {
   const { view, replicas } = scene
   const { server, sequenceNum, clientId } = memory
   const asked = replicas.find(({ id }) => id === server)
   const isReply = (m: unknown) => (m as Reply).type === 'Reply' && (m as Reply).sequenceNum === sequenceNum
   const isRequest = (m: unknown) =>
     (m as Request).type === 'Request' && (m as Request).sequenceNum === sequenceNum
-  const answering = replicas.find(({ id }) => isOnTheWay(view, id, client, isReply))
+  const answering = replicas.find(({ id }) => isMessageInFlight(view, id, client, isReply))
   if (answering !== undefined) return [`The reply from ${answering.id} is in flight`]
   if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
-  const halt = haltOf(view, server)
+  const halt = haltText(view, server)
   if (halt !== null || asked?.memory == null) return [`${client} asked ${server}, which ${halt ?? 'is down'}`]
-  if (isOnTheWay(view, client, server, isRequest)) return [`${client}’s request is in flight to ${server}`]
+  if (isMessageInFlight(view, client, server, isRequest)) return [`${client}’s request is in flight to ${server}`]
   const waits = asked.memory.reads.find((read) => read.client === client && read.sequenceNum === sequenceNum)
   if (waits !== undefined)
     return [
@@ -67,9 +67,9 @@ function finding(scene: Scene, client: string, memory: ClientMemory): readonly [
     ]
   const index =
     asked.disk.log.findLastIndex((e) => e.clientId === clientId && e.sequenceNum === sequenceNum) + 1
-  if (index > 0) return stillNeeded({ ...asked, memory: asked.memory }, index)
+  if (index > 0) return explainPendingEntry({ ...asked, memory: asked.memory }, index)
   if (isCutOffAt(asked))
     return [`${client} asked ${server}, which is cut off from the failover manager`, 'Gilbert and Lynch 2002']
-  if (isApart(view, client, server)) return [`${client} is cut off from ${server}, which it asked`]
+  if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}, which it asked`]
   return [`${client}’s request to ${server}, or the answer, was lost in the network`]
 }

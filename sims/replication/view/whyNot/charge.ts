@@ -1,9 +1,9 @@
 // Explains why there is no primary: the master is down, or it is waiting for fence replies, a lease to expire or a
 // manual promotion, or the chosen replica has not yet copied its log to the others.
 
-import { type Fact, haltOf, isApart, listed, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import { type Fact, haltText, isDisconnected, joinWithAnd, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../../diskLoss.ts'
-import { answersNeeded, candidates, canKeepPrimary, fencedMembers } from '../../protocol/failover.ts'
+import { fenceRepliesNeeded, candidates, canKeepPrimary, fencedMembers } from '../../protocol/failover.ts'
 import type { Configuration } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
 import type { Scene } from './scene.ts'
@@ -12,7 +12,7 @@ type Answer = WhyNotQuestion['answer']
 
 const RULE = 'Lamport, Malkhi and Zhou 2009'
 
-export function chargeQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function noPrimaryQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { chief } = scene
   if (chief !== null && !isCutOffAt(chief)) return []
   const ask = 'Why is there no primary?'
@@ -22,46 +22,46 @@ export function chargeQuestions(scene: Scene): readonly WhyNotQuestion[] {
 function answerOf(scene: Scene): Answer {
   const { master, view } = scene
   if (master === null) return { say: 'There is no failover manager', facts: [], rule: null }
-  const halt = haltOf(view, master.id)
+  const halt = haltText(view, master.id)
   if (halt !== null || master.memory === null) {
     const say = `Only the failover manager ${master.id} can promote a primary, and it ${halt ?? 'is down'}`
     return { say, facts: [{ holds: false, text: `${master.id} ${halt ?? 'is down'}` }], rule: RULE }
   }
   const { pending, base } = master.disk
-  if (master.memory.change === null && pending !== null) return notReady(scene, pending)
-  if (master.memory.change === null) return silent(scene, base)
-  return changing(scene, base)
+  if (master.memory.change === null && pending !== null) return explainNotReady(scene, pending)
+  if (master.memory.change === null) return explainSilentPrimary(scene, base)
+  return explainChangeInProgress(scene, base)
 }
 
 /** The configuration is announced but not yet active. */
-function notReady(scene: Scene, { members, epoch }: Configuration): Answer {
+function explainNotReady(scene: Scene, { members, epoch }: Configuration): Answer {
   const first = members[0]!
   return {
     say:
       members.length === 1
         ? `${first} is chosen for epoch ${epoch} and waits until ${scene.master!.id} activates it`
-        : `${first} is chosen for epoch ${epoch}, and must first copy its log to enough of ${listed(members)}`,
+        : `${first} is chosen for epoch ${epoch}, and must first copy its log to enough of ${joinWithAnd(members)}`,
     facts: members.slice(1).map((id) => reachFact(scene, first, id)),
     rule: RULE,
   }
 }
 
 function reachFact({ view }: Scene, from: string, id: string): Fact {
-  const halt = haltOf(view, id)
+  const halt = haltText(view, id)
   if (halt !== null) return { holds: false, text: `${id} ${halt}` }
-  return isApart(view, from, id)
+  return isDisconnected(view, from, id)
     ? { holds: false, text: `${id} is cut off from ${from}` }
     : { holds: true, text: `${id} can be reached from ${from}` }
 }
 
 /** No change is in progress, because the master has not yet timed out the current primary. */
-function silent(scene: Scene, base: Configuration | null): Answer {
+function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer {
   const { master, view } = scene
   if (base === null) return { say: 'The failover manager has only just started', facts: [], rule: null }
   const first = base.members[0]!
-  const halt = haltOf(view, first)
+  const halt = haltText(view, first)
   const why =
-    halt ?? (isApart(view, first, master!.id) ? `is cut off from ${master!.id}` : 'got no answer in time')
+    halt ?? (isDisconnected(view, first, master!.id) ? `is cut off from ${master!.id}` : 'got no answer in time')
   return {
     say: `${first} ${why}, and ${master!.id} replaces it only when its lease must have expired`,
     facts: [{ holds: false, text: `${first} ${why}` }],
@@ -70,21 +70,21 @@ function silent(scene: Scene, base: Configuration | null): Answer {
 }
 
 /** A configuration change is in progress, and the fence has been sent. */
-function changing({ master, view, replicas }: Scene, base: Configuration | null): Answer {
+function explainChangeInProgress({ master, view, replicas }: Scene, base: Configuration | null): Answer {
   const { fenced } = master!.memory!.change!
   const members = base?.members ?? replicas.map(({ id }) => id)
   const facts = members.map((id): Fact => {
-    const halt = haltOf(view, id)
+    const halt = haltText(view, id)
     if (fenced[id] !== undefined)
       return {
         holds: true,
         text: `${id} is fenced, and has ${fenced[id].length} ${fenced[id].length === 1 ? 'entry' : 'entries'}`,
       }
     const why =
-      halt ?? (isApart(view, id, master!.id) ? `is cut off from ${master!.id}` : 'has not responded yet')
+      halt ?? (isDisconnected(view, id, master!.id) ? `is cut off from ${master!.id}` : 'has not responded yet')
     return { holds: false, text: `${id} ${why}` }
   })
-  const needed = base === null ? 1 : answersNeeded(base)
+  const needed = base === null ? 1 : fenceRepliesNeeded(base)
   const answered = base === null ? Object.keys(fenced).length : fencedMembers(base, fenced).length
   const begun = `${master!.id} begins epoch ${master!.disk.epoch}`
   const dropped = Object.keys(fenced).filter((id) => !members.includes(id))

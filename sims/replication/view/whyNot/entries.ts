@@ -2,19 +2,19 @@
 // of replicas have it or, in a chain, once it reaches the tail. A replica exposes an entry once it has it, knows that
 // it is committed, and its apply delay has passed.
 
-import { type Fact, haltOf, isApart, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import { type Fact, haltText, isDisconnected, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
 import { type LiveReplica, lagOf } from '../../replicas.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 
-export function doneQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function uncommittedQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { chief } = scene
   if (chief === null) return []
   const index = chief.memory.commitIndex + 1
   const entry = chief.disk.log[index - 1]
   if (entry === undefined) return []
-  const [say, rule = null] = stillNeeded(chief, index)
+  const [say, rule = null] = explainPendingEntry(chief, index)
   return [
     {
       id: `done ${index}`,
@@ -26,7 +26,7 @@ export function doneQuestions(scene: Scene): readonly WhyNotQuestion[] {
 }
 
 /** Explains what the entry at `index` of the replica's log is still waiting for. */
-export function stillNeeded(replica: LiveReplica, index: number): readonly [say: string, rule?: string] {
+export function explainPendingEntry(replica: LiveReplica, index: number): readonly [say: string, rule?: string] {
   const { id, memory } = replica
   const configuration = configurationOf(replica)
   if (index <= memory.commitIndex)
@@ -56,9 +56,9 @@ function copyFacts({ view, replicas }: Scene, chief: LiveReplica, index: number)
     .filter(({ id }) => id !== chief.id && members.includes(id))
     .map(({ id, disk, syncedLengths }): Fact => {
       const has = disk.log.length >= index
-      const halt = haltOf(view, id)
+      const halt = haltText(view, id)
       if (halt !== null) return { holds: false, text: `${id} ${halt}` }
-      if (!has && isApart(view, chief.id, id))
+      if (!has && isDisconnected(view, chief.id, id))
         return { holds: false, text: `${id} is cut off from ${chief.id}` }
       if (has && (syncedLengths.log ?? 0) < index)
         return { holds: false, text: `${id} has it, but not yet on its disk` }
@@ -67,7 +67,7 @@ function copyFacts({ view, replicas }: Scene, chief: LiveReplica, index: number)
 }
 
 /** One question for each replica that has not applied everything the primary has committed. */
-export function shownQuestions(scene: Scene): readonly WhyNotQuestion[] {
+export function unappliedQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { replicas, chief } = scene
   if (chief === null) return []
   return replicas.flatMap((replica) => {
@@ -85,7 +85,7 @@ export function shownQuestions(scene: Scene): readonly WhyNotQuestion[] {
     const facts: Fact[] = [
       { holds: has, text: `${id} ${has ? 'has' : 'does not have'} entry ${index}` },
       { holds: knows, text: `${id} ${knows ? 'knows' : 'does not know'} that it is committed` },
-      ...(isApart(scene.view, chief.id, id)
+      ...(isDisconnected(scene.view, chief.id, id)
         ? [{ holds: false, text: `${id} is cut off from ${chief.id}` }]
         : []),
     ]

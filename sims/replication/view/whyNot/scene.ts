@@ -1,7 +1,7 @@
 // The shared input of the "why not?" explanations: the replicas, the current primary and the master's state.
 
 import type { MasterDisk, MasterMemory } from '../../protocol/master.ts'
-import { chiefOf, type LiveReplica, type Replica, replicasIn } from '../../replicas.ts'
+import { activePrimaryOf, type LiveReplica, type Replica, replicasIn } from '../../replicas.ts'
 import type { PictureView } from '../../system.ts'
 
 export interface Scene {
@@ -18,5 +18,5 @@ export interface Scene {
 export function sceneOf(view: PictureView): Scene {
   const replicas = replicasIn(view)
   const master = view.nodes.find((node) => node.process === 'master') ?? null
-  return { view, replicas, chief: chiefOf(replicas), master }
+  return { view, replicas, chief: activePrimaryOf(replicas), master }
 }

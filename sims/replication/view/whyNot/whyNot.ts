@@ -2,18 +2,18 @@
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
-import { answerQuestions } from './answer.ts'
-import { chargeQuestions } from './charge.ts'
-import { doneQuestions, shownQuestions } from './entries.ts'
+import { missingReplyQuestions } from './answer.ts'
+import { noPrimaryQuestions } from './charge.ts'
+import { uncommittedQuestions, unappliedQuestions } from './entries.ts'
 import { sceneOf } from './scene.ts'
 
 /** The questions in order of importance: no primary, waiting clients, uncommitted entries, lagging replicas. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   const scene = sceneOf(view)
   return [
-    ...chargeQuestions(scene),
-    ...answerQuestions(scene),
-    ...doneQuestions(scene),
-    ...shownQuestions(scene),
+    ...noPrimaryQuestions(scene),
+    ...missingReplyQuestions(scene),
+    ...uncommittedQuestions(scene),
+    ...unappliedQuestions(scene),
   ]
 }

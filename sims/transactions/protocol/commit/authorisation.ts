@@ -2,9 +2,9 @@
 // authorization.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { ask, lookUp, settle } from '../payment/hold.ts'
+import { sendHoldRequest, lookUp, settle } from '../payment/hold.ts'
 import type { Hold } from '../payment/paymentState.ts'
-import type { Told } from '../payment/providerMessages.ts'
+import type { ProviderReply } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { castVote, voteNo } from './participant.ts'
@@ -13,28 +13,28 @@ import { castVote, voteNo } from './participant.ts'
  * Handles a provider timeout. For an authorization the outcome is now unknown; a capture or release is simply retried.
  */
 export function onHoldDue(state: State, hold: Hold, ctx: SiteCtx): void {
-  if (hold.wants !== 'hold') return ask(state, hold, ctx)
+  if (hold.wants !== 'hold') return sendHoldRequest(state, hold, ctx)
   const { unknownBy } = ctx.settings
   hold.isUnknown = true
   ctx.note('holdUnknown', hold.key, hold.card, hold.asks)
-  if (unknownBy === 'again') return ask(state, hold, ctx)
-  if (unknownBy === 'failed') return turnDown(state, hold, 'takesForFailed', 'unheard', ctx)
+  if (unknownBy === 'again') return sendHoldRequest(state, hold, ctx)
+  if (unknownBy === 'failed') return dropHoldAndVoteNo(state, hold, 'takesForFailed', 'unheard', ctx)
   lookUp(state, hold, ctx)
 }
 
-export function onHoldTold(state: State, from: NodeId, m: Told, ctx: SiteCtx): void {
+export function onHoldReply(state: State, from: NodeId, m: ProviderReply, ctx: SiteCtx): void {
   const hold = state.memory.holds[m.key.split('#')[0]!]
-  if (hold === undefined || !isAnswer(hold, m)) return ctx.note('toldLate', from, m.key, m.standing)
+  if (hold === undefined || !isExpectedReply(hold, m)) return ctx.note('toldLate', from, m.key, m.standing)
   ctx.note(hold.isUnknown ? 'reconciles' : 'heardProvider', from, m.key, m.standing)
   if (hold.wants !== 'hold') return settle(state, hold, ctx)
   if (m.standing === 'onHold') return onHeld(state, hold, ctx)
-  if (m.standing !== 'none') return turnDown(state, hold, null, 'declined', ctx)
+  if (m.standing !== 'none') return dropHoldAndVoteNo(state, hold, null, 'declined', ctx)
   // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
-  if (ctx.broken.lookupIsFinal === true) return turnDown(state, hold, 'takesForNever', 'unheard', ctx)
-  ask(state, hold, ctx)
+  if (ctx.broken.lookupIsFinal === true) return dropHoldAndVoteNo(state, hold, 'takesForNever', 'unheard', ctx)
+  sendHoldRequest(state, hold, ctx)
 }
 
-function isAnswer({ wants, isHeld, dueUs }: Hold, { asked }: Told): boolean {
+function isExpectedReply({ wants, isHeld, dueUs }: Hold, { asked }: ProviderReply): boolean {
   if (wants === 'hold') return !isHeld && dueUs >= 0 && (asked === 'charge' || asked === 'lookup')
   return asked === (wants === 'capture' ? 'capture' : 'refund')
 }
@@ -47,7 +47,7 @@ function onHeld(state: State, hold: Hold, ctx: SiteCtx): void {
 }
 
 /** Drops the authorization and votes no. No money is released, because none is believed to be held. */
-function turnDown(
+function dropHoldAndVoteNo(
   state: State,
   hold: Hold,
   code: 'takesForFailed' | 'takesForNever' | null,

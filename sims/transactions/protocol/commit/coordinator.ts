@@ -5,17 +5,17 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
 import { acceptorGroupFor, freshLead } from '../paxosCommit/acceptorGroup.ts'
-import { claim, learnsByAck, onDoubt, onRefusal } from '../paxosCommit/leader.ts'
-import { tellOutcome } from '../phases/outcome.ts'
+import { startBallot, learnCommitFromAck, onDoubt, onRefusal } from '../paxosCommit/leader.ts'
+import { sendOutcome } from '../phases/outcome.ts'
 import { isPaxosCommit, isReplicated, isThreePhase } from '../phases/protocol.ts'
 import { freshTransaction, isLastVoter, recordOf, writersOf } from '../phases/transaction.ts'
-import { forget, prepare, tellFirst, tellNext } from '../phases/twoPhases.ts'
+import { forget, prepare, startPhaseTwo, sendQueuedOutcomes } from '../phases/twoPhases.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { cancel, decideAbort, decideCommit } from './decision.ts'
 import { proposeAbort } from './replicated.ts'
-import { askSites, goAhead, preCommit } from './thirdPhase.ts'
+import { askSites, commitAfterPreCommit, preCommit } from './thirdPhase.ts'
 
 // Client requests and the work phase.
 
@@ -31,13 +31,13 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
     { tx, request: m.request, client: from, presumption, parts: m.parts },
     sinceUs,
   )
-  transaction.dueUs = watch(state, 'deals', tx, sinceUs + voteTimeoutUs, ctx)
+  transaction.dueUs = setDeadline(state, 'deals', tx, sinceUs + voteTimeoutUs, ctx)
   memory.deals[tx] =
     council === undefined ? transaction : Object.assign(transaction, { council, lead: freshLead() })
   memory.requests[m.request] = { tx, outcome: null, why: '', values: [] }
   touch(state, tx)
   ctx.note('begins', tx, m.parts.length, from)
-  if (council !== undefined && writersOf(m.parts).length > 0) noteBeginning(state, transaction, ctx)
+  if (council !== undefined && writersOf(m.parts).length > 0) logBegin(state, transaction, ctx)
   const isInOrder = ctx.settings.workOrder === 'inOrder'
   for (const part of isInOrder ? m.parts.slice(0, 1) : m.parts) sendWork(state, transaction, part, ctx)
 }
@@ -47,7 +47,7 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
  * therefore logs the transaction before contacting any participant, and looks up the outcome on recovery (Helland 2007;
  * not part of the protocol).
  */
-function noteBeginning(state: State, transaction: Transaction, ctx: SiteCtx): void {
+function logBegin(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site)
   log(state, recordOf(transaction, 'begin', true, sites), ctx)
 }
@@ -106,12 +106,12 @@ export function onLogged(state: State, tx: string, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]
   if (transaction === undefined || transaction.phase !== 'decides') return
   touch(state, tx)
-  tellFirst(state, transaction, ctx)
+  startPhaseTwo(state, transaction, ctx)
 }
 
 export function onAck(state: State, from: NodeId, { tx, outcome }: Ack, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]
-  if (transaction !== undefined && outcome !== undefined && learnsByAck(state, transaction, from, ctx)) return
+  if (transaction !== undefined && outcome !== undefined && learnCommitFromAck(state, transaction, from, ctx)) return
   if (transaction === undefined || transaction.phase !== 'tells') return ctx.note('notMine', from, tx, 'ack')
   transaction.acks[from] = true
   touch(state, tx)
@@ -128,16 +128,16 @@ export function onTransactionDue(state: State, transaction: Transaction, ctx: Si
   transaction.dueUs = -1
   if (transaction.phase === 'works') return cancel(state, transaction, 'tooSlow', ctx)
   if (transaction.council !== undefined && transaction.phase !== 'tells')
-    return claim(state, transaction, ctx)
+    return startBallot(state, transaction, ctx)
   if (transaction.phase === 'votes') return decideAbort(state, transaction, 'noVote', ctx)
   if (transaction.phase === 'asks') return askSites(state, transaction, ctx)
-  if (transaction.phase === 'precommits') return goAhead(state, transaction, ctx)
+  if (transaction.phase === 'precommits') return commitAfterPreCommit(state, transaction, ctx)
   if (transaction.phase !== 'tells') return
   if (transaction.queue.length === 0) {
     transaction.queue = transaction.tell.filter((site) => transaction.acks[site] === undefined)
     ctx.note('tellsAgain', transaction.tx, transaction.queue.length)
   }
-  tellNext(state, transaction, ctx)
+  sendQueuedOutcomes(state, transaction, ctx)
 }
 
 /**
@@ -151,11 +151,11 @@ export function onInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx):
   if (transaction !== undefined && transaction.phase !== 'tells') return ctx.note('undecided', from, tx)
   if (transaction === undefined && isThreePhase(ctx)) return ctx.note('undecided', from, tx)
   if (transaction === undefined && isReplicated(ctx)) return proposeAbort(state, from, m, ctx)
-  const outcome = transaction?.outcome ?? presumedOf(m.presumption)
+  const outcome = transaction?.outcome ?? presumedOutcome(m.presumption)
   ctx.note(transaction === undefined ? 'presumes' : 'tellsInquirer', from, tx, outcome)
-  tellOutcome(state, from, m, outcome, ctx)
+  sendOutcome(state, from, m, outcome, ctx)
 }
 
-function presumedOf(presumption: Presumption): Outcome {
+function presumedOutcome(presumption: Presumption): Outcome {
   return presumption === 'commit' ? 'commit' : 'abort'
 }

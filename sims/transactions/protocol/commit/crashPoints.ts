@@ -18,7 +18,7 @@ export interface CrashPoint {
   readonly inDoubt: 'nobody' | 'itself' | 'others' | 'all'
 }
 
-export const CALM: Settings = {
+export const CRASH_POINT_SETTINGS: Settings = {
   latencyMinUs: 10 * MS,
   latencyMaxUs: 10 * MS,
   diskSyncUs: 1 * MS,

@@ -3,7 +3,7 @@
 
 import { isPaxosCommit, isReplicated } from '../phases/protocol.ts'
 import { recordOf, settle } from '../phases/transaction.ts'
-import { reply, tellFirst } from '../phases/twoPhases.ts'
+import { reply, startPhaseTwo } from '../phases/twoPhases.ts'
 import { log, post } from '../site/siteLog.ts'
 import type { SiteCtx, State, Transaction } from '../state.ts'
 import { confirmAbort, proposeCommit } from './replicated.ts'
@@ -14,13 +14,13 @@ export function decideCommit(state: State, transaction: Transaction, ctx: SiteCt
   transaction.tell = sites
   transaction.queue = [...sites]
   transaction.dueUs = -1
-  if (sites.length === 0) return onlyRead(state, transaction, ctx)
+  if (sites.length === 0) return finishReadOnly(state, transaction, ctx)
   transaction.phase = 'decides'
   if (isReplicated(ctx)) return proposeCommit(state, transaction.tx, ctx)
   settle(state, transaction, 'commit', '')
   ctx.note('decides', transaction.tx, 'commit', sites.length)
   if (ctx.broken.tellsBeforeForce === true) {
-    tellFirst(state, transaction, ctx)
+    startPhaseTwo(state, transaction, ctx)
     return log(state, recordOf(transaction, 'commit', true, sites), ctx)
   }
   log(state, recordOf(transaction, 'commit', true, sites), ctx)
@@ -28,7 +28,7 @@ export function decideCommit(state: State, transaction: Transaction, ctx: SiteCt
 }
 
 /** Finishes a read-only transaction, which needs no second phase. */
-function onlyRead(state: State, transaction: Transaction, ctx: SiteCtx): void {
+function finishReadOnly(state: State, transaction: Transaction, ctx: SiteCtx): void {
   ctx.note('onlyRead', transaction.tx)
   if (transaction.presumption === 'commit' && !isReplicated(ctx))
     log(state, recordOf(transaction, 'commit', false, []), ctx)

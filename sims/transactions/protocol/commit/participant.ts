@@ -10,9 +10,9 @@ import { isAuthorised } from '../payment/hold.ts'
 import { isThreePhase } from '../phases/protocol.ts'
 import { abortHere, abortUnknown, conclude, drop, recordOf } from '../phases/task.ts'
 import { conflictOf, isOptimistic, lockValidated, mayLeaveAtVote, versionsOf } from '../phases/validation.ts'
-import { acquire, holderOf, missingOf } from '../site/locks.ts'
-import { effectsOf, keysOf, letGo, modeOf, shortOf, valueIn } from '../site/rows.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import { acquire, holderOf, firstMissingLock } from '../site/locks.ts'
+import { effectsOf, keysOf, releaseLocks, modeOf, firstRowBelowMinimum, valueIn } from '../site/rows.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { SiteCtx, State, Task } from '../state.ts'
 import { sendProbes } from './probes.ts'
 import { leadAfterUs } from './threePhase.ts'
@@ -24,12 +24,12 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
   const known = memory.tasks[m.tx]
   if (known !== undefined || memory.decided[m.tx] !== undefined) {
     ctx.note('workAgain', from, m.tx)
-    if (known?.phase === 'worked') sayWorked(state, known, ctx)
+    if (known?.phase === 'worked') sendWorked(state, known, ctx)
     return
   }
   const { tx, presumption, ops, writers, isLast, council } = m
   const sinceUs = ctx.now()
-  const dueUs = watch(state, 'tasks', tx, sinceUs + ctx.settings.lockTimeoutUs, ctx)
+  const dueUs = setDeadline(state, 'tasks', tx, sinceUs + ctx.settings.lockTimeoutUs, ctx)
   const task: Task = {
     tx,
     presumption,
@@ -56,7 +56,7 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
     return finishWork(state, task, ctx)
   }
   for (const key of keysOf(ops)) acquire(memory.locks, key, { tx, mode: modeOf(ops, key), sinceUs })
-  const missing = missingOf(memory.locks, tx, keysOf(ops))
+  const missing = firstMissingLock(memory.locks, tx, keysOf(ops))
   if (missing === undefined) finishWork(state, task, ctx)
   else {
     ctx.note('waitsForLock', tx, `${missing}, which ${holderOf(memory.locks, missing)} has`)
@@ -65,9 +65,9 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
 }
 
 /** Resumes a waiting task after a lock was released, if the task now holds all its locks. */
-export function goOn(state: State, task: Task, ctx: SiteCtx): void {
+export function resumeIfLocksHeld(state: State, task: Task, ctx: SiteCtx): void {
   const { tx, ops, phase } = task
-  if (phase === 'waits' && missingOf(state.memory.locks, tx, keysOf(ops)) === undefined)
+  if (phase === 'waits' && firstMissingLock(state.memory.locks, tx, keysOf(ops)) === undefined)
     finishWork(state, task, ctx)
 }
 
@@ -80,16 +80,16 @@ function finishWork(state: State, task: Task, ctx: SiteCtx): void {
   task.effects = effectsOf(state, task.ops, task.tx, 1)
   task.values = read.map(({ key }) => ({ key, value: valueIn(state, key) }))
   task.phase = 'worked'
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + ctx.settings.idleUs, ctx)
+  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + ctx.settings.idleUs, ctx)
   touch(state, task.tx)
   ctx.note(task.versions === undefined ? 'worked' : 'workedFreely', task.tx, keysOf(task.ops).length)
   if (task.isLast) return castVote(state, task, ctx)
-  sayWorked(state, task, ctx)
+  sendWorked(state, task, ctx)
   // Breaks two-phase locking, which releases a lock only once no more will be acquired at any site.
-  if (ctx.broken.readLocksEarly === true) letGo(state, task.tx, task.ops, ctx, 'shared')
+  if (ctx.broken.readLocksEarly === true) releaseLocks(state, task.tx, task.ops, ctx, 'shared')
 }
 
-function sayWorked(state: State, { tx, coordinator, values }: Task, ctx: SiteCtx): void {
+function sendWorked(state: State, { tx, coordinator, values }: Task, ctx: SiteCtx): void {
   post(state, coordinator, { type: 'Worked', tx, isDone: true, why: '', values }, ctx)
 }
 
@@ -105,7 +105,7 @@ export function onCancel(state: State, from: NodeId, { tx }: Cancel, ctx: SiteCt
 export function onPrepare(state: State, from: NodeId, m: Prepare, ctx: SiteCtx): void {
   const { memory } = state
   const task = memory.tasks[m.tx]
-  if (task?.phase === 'prepared') return assent(state, task, 'yes', ctx)
+  if (task?.phase === 'prepared') return sendPositiveVote(state, task, 'yes', ctx)
   if (memory.decided[m.tx] === 'commit') return ctx.note('notMine', from, m.tx, 'prepare')
   if (task === undefined || task.phase === 'waits') return refuse(state, from, m, ctx)
   castVote(state, task, ctx)
@@ -118,15 +118,15 @@ export function castVote(state: State, task: Task, ctx: SiteCtx): void {
     ctx.note(conflict.why === 'changed' ? 'rowChanged' : 'rowLocked', tx, conflict.key, conflict.by)
     return voteNo(state, task, conflict.why, ctx)
   }
-  const broken = shortOf(task.ops, task.effects)
+  const broken = firstRowBelowMinimum(task.ops, task.effects)
   if (broken !== null) {
     ctx.note('votesNo', tx, 'tooFew', broken)
     return voteNo(state, task, 'tooFew', ctx)
   }
   if (!isAuthorised(state, task, ctx)) return
-  if (!mayLeaveAtVote(task, ctx)) return promise(state, task, ctx)
+  if (!mayLeaveAtVote(task, ctx)) return prepareAndVoteYes(state, task, ctx)
   ctx.note('votesRead', tx)
-  assent(state, task, 'read', ctx)
+  sendPositiveVote(state, task, 'read', ctx)
   drop(state, task, ctx)
 }
 
@@ -136,17 +136,17 @@ export function voteNo(state: State, task: Task, why: string, ctx: SiteCtx): voi
 }
 
 /** Prepares and votes yes. The prepare record must be on disk before the vote is sent. */
-function promise(state: State, task: Task, ctx: SiteCtx): void {
+function prepareAndVoteYes(state: State, task: Task, ctx: SiteCtx): void {
   lockValidated(state, task, ctx)
   task.phase = 'prepared'
   task.doubtUs = ctx.now()
   const patienceUs = isThreePhase(ctx) ? leadAfterUs(task, ctx) : ctx.settings.inquireUs
-  task.dueUs = watch(state, 'tasks', task.tx, task.doubtUs + patienceUs, ctx)
+  task.dueUs = setDeadline(state, 'tasks', task.tx, task.doubtUs + patienceUs, ctx)
   ctx.note('votesYes', task.tx)
-  if (ctx.broken.votesBeforeForce === true) assent(state, task, 'yes', ctx)
+  if (ctx.broken.votesBeforeForce === true) sendPositiveVote(state, task, 'yes', ctx)
   log(state, recordOf(task, 'prepared', true), ctx)
-  if (ctx.broken.votesBeforeForce !== true) assent(state, task, 'yes', ctx)
-  if (ctx.broken.letsGoAtVote === true) letGo(state, task.tx, task.ops, ctx)
+  if (ctx.broken.votesBeforeForce !== true) sendPositiveVote(state, task, 'yes', ctx)
+  if (ctx.broken.letsGoAtVote === true) releaseLocks(state, task.tx, task.ops, ctx)
 }
 
 /**
@@ -163,7 +163,7 @@ function refuse(state: State, from: NodeId, { tx, presumption, isReader }: Prepa
 }
 
 /** Sends a yes or read-only vote to the coordinator or, under Paxos Commit, to the acceptors. */
-function assent(state: State, task: Task, choice: 'yes' | 'read', ctx: SiteCtx): void {
+function sendPositiveVote(state: State, task: Task, choice: 'yes' | 'read', ctx: SiteCtx): void {
   const { tx, coordinator, council } = task
   if (council === undefined) vote(state, coordinator, tx, choice, '', ctx)
   else proposeOwn(state, tx, council, choice, firstAcceptors(council), ctx)
@@ -186,7 +186,7 @@ export function onCommit(state: State, from: NodeId, m: Commit, ctx: SiteCtx): v
     ctx.note('cannotCommit', m.tx, from)
     abortUnknown(state, m.tx, m.presumption, from, ctx)
   } else ctx.note('knowsAlready', m.tx, memory.decided[m.tx]!)
-  if (m.presumption !== 'commit') acknowledge(state, whoTold(task, from), m.tx, ctx)
+  if (m.presumption !== 'commit') acknowledge(state, ackRecipient(task, from), m.tx, ctx)
 }
 
 export function onAbort(state: State, from: NodeId, m: Abort, ctx: SiteCtx): void {
@@ -200,14 +200,14 @@ export function onAbort(state: State, from: NodeId, m: Abort, ctx: SiteCtx): voi
     ctx.note('aborts', m.tx, from)
     abortHere(state, task, ctx)
   }
-  if (m.presumption !== 'abort') acknowledge(state, whoTold(task, from), m.tx, ctx)
+  if (m.presumption !== 'abort') acknowledge(state, ackRecipient(task, from), m.tx, ctx)
 }
 
 /**
  * The node to send the ack to: the coordinator, even if a peer relayed the outcome. Under Paxos Commit, the leader that
  * sent the outcome.
  */
-function whoTold(task: Task | undefined, from: NodeId): NodeId {
+function ackRecipient(task: Task | undefined, from: NodeId): NodeId {
   if (task?.council?.acceptors.includes(from)) return from
   return task?.coordinator ?? from
 }

@@ -48,7 +48,7 @@ function blockers({ memory }: State, { tx, ops }: Task): readonly Task[] {
  * Forwards a probe to the blockers of its transaction, if that transaction is waiting here. Each initiator's probe is
  * forwarded only once.
  */
-function follow(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
+function forwardProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   const task = state.memory.tasks[m.tx]
   if (task?.phase !== 'waits') return ctx.note('probeEnds', from, m.initiator, m.tx)
   const known = task.probedBy ?? []
@@ -79,10 +79,10 @@ export function onGiveWay(state: State, from: NodeId, { tx }: GiveWay, ctx: Site
 // At the coordinators.
 
 export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
-  if (m.asks === 'site') return follow(state, from, m, ctx)
+  if (m.asks === 'site') return forwardProbe(state, from, m, ctx)
   const transaction = state.memory.deals[m.tx]
   if (transaction?.phase !== 'works') return ctx.note('probeEnds', from, m.initiator, m.tx)
-  if (m.tx === m.initiator) return comeBack(state, from, m, transaction, ctx)
+  if (m.tx === m.initiator) return onProbeReturned(state, from, m, transaction, ctx)
   const sites = sitesAtWork(transaction, ctx)
   ctx.note('passesProbe', m.initiator, m.tx, sites.length)
   for (const site of sites) post(state, site, { ...m, asks: 'site' }, ctx)
@@ -98,7 +98,7 @@ function sitesAtWork({ parts, worked }: Transaction, ctx: SiteCtx): readonly Nod
  * Handles a probe that has returned to its initiator. There is a deadlock if the wait that started the probe has not
  * ended.
  */
-function comeBack(state: State, from: NodeId, m: Probe, { worked }: Transaction, ctx: SiteCtx): void {
+function onProbeReturned(state: State, from: NodeId, m: Probe, { worked }: Transaction, ctx: SiteCtx): void {
   if (worked[m.at] !== undefined) return ctx.note('probeEnds', from, m.initiator, m.tx)
   ctx.note('findsCircle', m.initiator, m.last, m.lastAt)
   post(state, m.lastAt, { type: 'GiveWay', tx: m.last }, ctx)

@@ -7,11 +7,11 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { ClientReply } from '../../raft.ts'
 import type { Inquiry } from '../messages.ts'
-import { tellOutcome } from '../phases/outcome.ts'
+import { sendOutcome } from '../phases/outcome.ts'
 import { settle, writersOf } from '../phases/transaction.ts'
-import { tellFirst } from '../phases/twoPhases.ts'
-import { answer } from '../site/repeats.ts'
-import { touch, watch } from '../site/siteLog.ts'
+import { startPhaseTwo } from '../phases/twoPhases.ts'
+import { replyToClient } from '../site/repeats.ts'
+import { touch, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, Proposal, SiteCtx, State, Transaction } from '../state.ts'
 
 const ABORT = 'abort'
@@ -64,7 +64,7 @@ function onAbortChecked(state: State, { tx, inquirer }: Proposal, isAborted: boo
     ? { ...known, outcome: ABORT }
     : { tx: '', outcome: 'commit', why: '', values: [] }
   ctx.note('clusterSays', request, isAborted ? ABORT : 'commit', inquirer)
-  if (inquirer !== null) answer(state, inquirer, request, ctx)
+  if (inquirer !== null) replyToClient(state, inquirer, request, ctx)
 }
 
 type Draft = Pick<Proposal, 'tx' | 'purpose' | 'expect' | 'value' | 'inquirer' | 'presumption'>
@@ -80,7 +80,7 @@ function propose(state: State, draft: Draft, ctx: SiteCtx): void {
 
 function send(state: State, proposal: Proposal, ctx: SiteCtx): void {
   const { n, tx, expect, value, server } = proposal
-  proposal.dueUs = watch(state, 'proposals', `q${n}`, ctx.now() + ctx.settings.resendUs, ctx)
+  proposal.dueUs = setDeadline(state, 'proposals', `q${n}`, ctx.now() + ctx.settings.resendUs, ctx)
   const clientId = `${ctx.id}:${n}`
   const request = {
     type: 'ClientRequest',
@@ -131,17 +131,17 @@ function onRedirect(
 function actOn(state: State, proposal: Proposal, isTaken: boolean, ctx: SiteCtx): void {
   const { tx, purpose } = proposal
   if (purpose === 'commit' && isTaken) return onDecided(state, tx, 'commit', 'commit', ctx)
-  if (purpose === 'commit') return look(state, proposal, 'isAborted', ABORT, ctx)
+  if (purpose === 'commit') return readCell(state, proposal, 'isAborted', ABORT, ctx)
   if (purpose === 'isAborted') return onDecided(state, tx, ABORT, isTaken ? ABORT : 'commit', ctx)
-  if (purpose === 'abortRequest' && !isTaken) return look(state, proposal, 'isRequestAborted', ABORT, ctx)
+  if (purpose === 'abortRequest' && !isTaken) return readCell(state, proposal, 'isRequestAborted', ABORT, ctx)
   if (purpose === 'abortRequest' || purpose === 'isRequestAborted')
     return onAbortChecked(state, proposal, isTaken, ctx)
-  if (purpose === 'inquire' && !isTaken) return look(state, proposal, 'isMine', tx, ctx)
+  if (purpose === 'inquire' && !isTaken) return readCell(state, proposal, 'isMine', tx, ctx)
   tellInquirer(state, proposal, purpose === 'isMine' && isTaken ? 'commit' : ABORT, ctx)
 }
 
 /** Reads the cell through the Raft log: a no-op compare-and-set succeeds only if the cell holds `value`. */
-function look(
+function readCell(
   state: State,
   proposal: Proposal,
   purpose: Proposal['purpose'],
@@ -154,7 +154,7 @@ function look(
 function tellInquirer(state: State, proposal: Proposal, outcome: Outcome, ctx: SiteCtx): void {
   const { tx, inquirer } = proposal
   ctx.note('clusterSays', tx, outcome, inquirer)
-  if (inquirer !== null) tellOutcome(state, inquirer, proposal, outcome, ctx)
+  if (inquirer !== null) sendOutcome(state, inquirer, proposal, outcome, ctx)
 }
 
 /**
@@ -173,5 +173,5 @@ function onDecided(state: State, tx: string, outcome: Outcome, forClient: Outcom
       why: '',
       values: transaction.values,
     }
-  tellFirst(state, transaction, ctx)
+  startPhaseTwo(state, transaction, ctx)
 }

@@ -5,14 +5,14 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Inquiry, TransactionMessage, Unsure } from '../messages.ts'
 import { proposeOwn } from '../paxosCommit/voter.ts'
-import { tellOutcome } from '../phases/outcome.ts'
+import { sendOutcome } from '../phases/outcome.ts'
 import { isReplicated, isThreePhase } from '../phases/protocol.ts'
 import { abortUnknown, conclude, drop, recordOf } from '../phases/task.ts'
-import { log, post, watch } from '../site/siteLog.ts'
+import { log, post, setDeadline } from '../site/siteLog.ts'
 import type { SiteCtx, State, Task } from '../state.ts'
-import { onSilence } from './threePhase.ts'
+import { onCoordinatorTimeout } from './threePhase.ts'
 
-export function onImpatient(state: State, task: Task, ctx: SiteCtx): void {
+export function onTaskTimeout(state: State, task: Task, ctx: SiteCtx): void {
   task.dueUs = -1
   if (task.phase === 'prepared') return onDoubt(state, task, ctx)
   ctx.note(task.phase === 'waits' ? 'lockTimeout' : 'givesUp', task.tx)
@@ -32,17 +32,17 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
     log(state, recordOf(task, 'abort', true), ctx)
     return conclude(state, task, 'abort', ctx)
   }
-  if (isThreePhase(ctx) && !task.isRecovered) return onSilence(state, task, ctx)
+  if (isThreePhase(ctx) && !task.isRecovered) return onCoordinatorTimeout(state, task, ctx)
   const { inquireUs } = ctx.settings
   const cooperative = ctx.settings.cooperative || isThreePhase(ctx)
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + inquireUs, ctx)
+  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + inquireUs, ctx)
   if (ctx.broken.neverAsks === true) return ctx.note('waitsOn', task.tx)
   const coordinator = coordinatorToAsk(task, ctx)
   ctx.note('inquires', task.tx, cooperative ? 'everybody' : coordinator)
-  ask(state, task, coordinator, 'coordinator', ctx)
+  sendInquiry(state, task, coordinator, 'coordinator', ctx)
   // Resend the vote to all acceptors: it may have been lost, and at first it went to only some of them.
   if (task.council !== undefined) proposeOwn(state, task.tx, task.council, 'yes', task.council.acceptors, ctx)
-  if (cooperative) for (const peer of task.writers) if (peer !== ctx.id) ask(state, task, peer, 'peer', ctx)
+  if (cooperative) for (const peer of task.writers) if (peer !== ctx.id) sendInquiry(state, task, peer, 'peer', ctx)
 }
 
 /**
@@ -58,7 +58,7 @@ function coordinatorToAsk(task: Task, ctx: SiteCtx): NodeId {
   return all[(all.indexOf(task.coordinator) + task.asked - 1) % all.length]!
 }
 
-function ask(
+function sendInquiry(
   state: State,
   { tx, presumption, council }: Task,
   to: NodeId,
@@ -79,7 +79,7 @@ export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteC
   const task = memory.tasks[tx]
   if (task?.phase === 'prepared') {
     ctx.note('unsureToo', from, tx)
-    return post(state, from, unsure(task, ctx), ctx)
+    return post(state, from, inDoubtReply(task, ctx), ctx)
   }
   const known = memory.decided[tx]
   if (known === undefined) {
@@ -87,14 +87,14 @@ export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteC
     abortUnknown(state, tx, presumption, task?.coordinator ?? from, ctx, true)
     if (task !== undefined) conclude(state, task, 'abort', ctx)
   } else ctx.note('tellsPeer', from, tx, known)
-  tellOutcome(state, from, m, known ?? 'abort', ctx)
+  sendOutcome(state, from, m, known ?? 'abort', ctx)
 }
 
 /**
  * The reply of a participant that is also in doubt. In three-phase commit, a restarted participant says so, because it
  * will not finish the transaction on its own.
  */
-function unsure({ tx, isRecovered }: Task, ctx: SiteCtx): TransactionMessage {
+function inDoubtReply({ tx, isRecovered }: Task, ctx: SiteCtx): TransactionMessage {
   if (isRecovered && isThreePhase(ctx)) return { type: 'StateTell', tx, standing: 'recovered' }
   return { type: 'Unsure', tx }
 }

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreAck } from '../messages.ts'
 import { isAcknowledged, recordOf, settle } from '../phases/transaction.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { decideCommit } from './decision.ts'
 
@@ -12,7 +12,7 @@ export function preCommit(state: State, transaction: Transaction, ctx: SiteCtx):
   const sites = transaction.parts.map(({ site }) => site).filter((site) => transaction.votes[site] === 'yes')
   if (sites.length === 0) return decideCommit(state, transaction, ctx)
   transaction.phase = 'precommits'
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
+  transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
   ctx.note('tellsItWillCommit', transaction.tx, sites.length)
   for (const site of sites) post(state, site, { type: 'PreCommit', tx: transaction.tx }, ctx)
 }
@@ -26,14 +26,14 @@ export function onPreAck(state: State, from: NodeId, { tx }: PreAck, ctx: SiteCt
     ({ site }) => transaction.votes[site] === 'yes' && transaction.acks[site] === undefined,
   ).length
   ctx.note('heardAck', from, tx, left)
-  if (left === 0) goAhead(state, transaction, ctx)
+  if (left === 0) commitAfterPreCommit(state, transaction, ctx)
 }
 
 /**
  * Commits after the pre-commit phase. Under the crash-only model, a participant that has not acked is down and will
  * learn of the commit when it restarts.
  */
-export function goAhead(state: State, transaction: Transaction, ctx: SiteCtx): void {
+export function commitAfterPreCommit(state: State, transaction: Transaction, ctx: SiteCtx): void {
   transaction.acks = {}
   decideCommit(state, transaction, ctx)
 }
@@ -79,7 +79,7 @@ export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx
 
 export function askSites(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, presumption, tell: sites } = transaction
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.resendUs, ctx)
+  transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + ctx.settings.resendUs, ctx)
   ctx.note('asksSites', tx, sites.length)
   for (const site of sites) post(state, site, { type: 'Inquiry', tx, presumption, asks: 'peer' }, ctx)
 }

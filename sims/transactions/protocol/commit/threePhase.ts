@@ -5,10 +5,10 @@
 // Based on Skeen 1981, and on termination rules TR1 to TR4 of Bernstein, Hadzilacos and Goodman, section 7.5.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { PreCommit, Standing, StateAsk, StateTell } from '../messages.ts'
-import { tellOutcome } from '../phases/outcome.ts'
+import type { PreCommit, TerminationState, StateAsk, StateTell } from '../messages.ts'
+import { sendOutcome } from '../phases/outcome.ts'
 import { abortUnknown, conclude, recordOf } from '../phases/task.ts'
-import { log, post, watch } from '../site/siteLog.ts'
+import { log, post, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 
 /** An upper bound on one round trip, including a disk sync at each end. */
@@ -30,7 +30,7 @@ export function onPreCommit(state: State, from: NodeId, { tx }: PreCommit, ctx: 
   if (task?.phase !== 'prepared') return ctx.note('notMine', from, tx, 'pre-commit')
   if (!task.isPre) ctx.note('preCommits', tx, from)
   task.isPre = true
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + leadAfterUs(task, ctx), ctx)
+  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + leadAfterUs(task, ctx), ctx)
   post(state, from, { type: 'PreAck', tx }, ctx)
 }
 
@@ -40,8 +40,8 @@ export function onPreCommit(state: State, from: NodeId, { tx }: PreCommit, ctx: 
  * Runs one round of termination after the coordinator has timed out. The first round collects the peers' states, and
  * later rounds decide.
  */
-export function onSilence(state: State, task: Task, ctx: SiteCtx): void {
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + roundUs(ctx), ctx)
+export function onCoordinatorTimeout(state: State, task: Task, ctx: SiteCtx): void {
+  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + roundUs(ctx), ctx)
   if (task.standings === null) {
     task.standings = {}
     ctx.note('takesLead', task.tx)
@@ -70,7 +70,7 @@ function finish(state: State, task: Task, outcome: Outcome, ctx: SiteCtx): void 
   ctx.note('finishesAlone', task.tx, outcome)
   log(state, recordOf(task, outcome, true), ctx)
   conclude(state, task, outcome, ctx)
-  for (const peer of others(task, ctx)) tellOutcome(state, peer, task, outcome, ctx)
+  for (const peer of others(task, ctx)) sendOutcome(state, peer, task, outcome, ctx)
 }
 
 export function onStateAsk(state: State, from: NodeId, { tx }: StateAsk, ctx: SiteCtx): void {
@@ -84,7 +84,7 @@ export function onStateAsk(state: State, from: NodeId, { tx }: StateAsk, ctx: Si
  * The state to report to a terminating peer. A participant that has not voted aborts now. Returns null after a restart,
  * because the participant may have missed messages and must not influence the outcome.
  */
-function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): Standing | null {
+function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): TerminationState | null {
   const { tasks, decided } = state.memory
   const task = tasks[tx]
   if (decided[tx] !== undefined) return decided[tx]
@@ -94,7 +94,7 @@ function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): Stand
     return 'abort'
   }
   if (task.isRecovered) return null
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + 4 * roundUs(ctx) + leadAfterUs(task, ctx), ctx)
+  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + 4 * roundUs(ctx) + leadAfterUs(task, ctx), ctx)
   return task.isPre ? 'pre' : 'uncertain'
 }
 

@@ -2,7 +2,7 @@
 // and replies only with state that is on disk. All instances of a transaction share one record.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { Accepted, AcceptorGroup, Claim, Kept, Propose } from '../messages.ts'
+import type { Accepted, AcceptorGroup, Claim, AcceptedVote, Propose } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
 import { log, post, touch } from '../site/siteLog.ts'
 import type { Acceptance, AcceptorRecord, SiteCtx, State } from '../state.ts'
@@ -20,11 +20,11 @@ export function onPropose(state: State, from: NodeId, m: Propose, ctx: SiteCtx):
   if (m.ballot < acceptance.promised && ctx.broken.ignoresPromise !== true)
     return refuse(state, from, m, acceptance, ctx)
   if (m.ballot === 0) return onVoteProposed(state, from, m.kept[0]!, acceptance, ctx)
-  if (m.ballot === acceptance.whole) return tell(state, acceptance, from, ctx)
+  if (m.ballot === acceptance.whole) return sendAccepted(state, acceptance, from, ctx)
   acceptance.promised = m.ballot
   for (const kept of m.kept) acceptance.kept[kept.site] = kept
   ctx.note('accepts', m.tx, from, m.ballot)
-  keepAll(state, acceptance, m.ballot, [from], ctx)
+  acceptAll(state, acceptance, m.ballot, [from], ctx)
 }
 
 /**
@@ -46,11 +46,11 @@ function refuse(
  * Handles a participant's vote in ballot 0. Votes are held in memory until all have arrived, then forced to the log
  * together.
  */
-function onVoteProposed(state: State, from: NodeId, vote: Kept, acceptance: Acceptance, ctx: SiteCtx): void {
+function onVoteProposed(state: State, from: NodeId, vote: AcceptedVote, acceptance: Acceptance, ctx: SiteCtx): void {
   const { tx, council, kept, whole } = acceptance
   if (whole >= 0) {
     ctx.note('acceptedAlready', from, tx)
-    if (whole === 0) for (const site of whoListens(acceptance, ctx)) tell(state, acceptance, site, ctx)
+    if (whole === 0) for (const site of acceptedRecipients(acceptance, ctx)) sendAccepted(state, acceptance, site, ctx)
     return
   }
   kept[vote.site] ??= vote
@@ -58,18 +58,18 @@ function onVoteProposed(state: State, from: NodeId, vote: Kept, acceptance: Acce
   if (left > 0) ctx.note('keepsVote', from, tx, left)
   else {
     ctx.note('acceptsAll', tx, council.members.length)
-    keepAll(state, acceptance, 0, whoListens(acceptance, ctx), ctx)
+    acceptAll(state, acceptance, 0, acceptedRecipients(acceptance, ctx), ctx)
   }
   onEarlyVote(state, tx, vote, ctx)
 }
 
 /** The recipients of phase 2b: the leader or, in faster Paxos Commit, the participants that voted yes. */
-function whoListens({ council, kept }: Acceptance, ctx: SiteCtx): readonly NodeId[] {
+function acceptedRecipients({ council, kept }: Acceptance, ctx: SiteCtx): readonly NodeId[] {
   if (!ctx.settings.faster) return council.acceptors.slice(0, 1)
   return council.members.filter((site) => kept[site]?.vote === 'yes')
 }
 
-function keepAll(
+function acceptAll(
   state: State,
   acceptance: Acceptance,
   ballot: number,
@@ -77,20 +77,20 @@ function keepAll(
   ctx: SiteCtx,
 ): void {
   acceptance.whole = ballot
-  if (ctx.broken.acceptsBeforeForce === true) for (const site of to) tell(state, acceptance, site, ctx)
-  keep(state, acceptance, 'accepted', ctx)
-  if (ctx.broken.acceptsBeforeForce !== true) for (const site of to) tell(state, acceptance, site, ctx)
+  if (ctx.broken.acceptsBeforeForce === true) for (const site of to) sendAccepted(state, acceptance, site, ctx)
+  logAcceptance(state, acceptance, 'accepted', ctx)
+  if (ctx.broken.acceptsBeforeForce !== true) for (const site of to) sendAccepted(state, acceptance, site, ctx)
 }
 
-function keep(state: State, acceptance: Acceptance, kind: AcceptorRecord['kind'], ctx: SiteCtx): void {
+function logAcceptance(state: State, acceptance: Acceptance, kind: AcceptorRecord['kind'], ctx: SiteCtx): void {
   log(state, recordOf(acceptance, kind), ctx)
   acceptance.after = state.memory.syncs + state.memory.pending
 }
 
 /** Phase 2b. */
-function tell(state: State, acceptance: Acceptance, to: NodeId, ctx: SiteCtx): void {
+function sendAccepted(state: State, acceptance: Acceptance, to: NodeId, ctx: SiteCtx): void {
   const { tx, whole } = acceptance
-  const message: Accepted = { type: 'Accepted', tx, ballot: whole, kept: keptIn(acceptance) }
+  const message: Accepted = { type: 'Accepted', tx, ballot: whole, kept: acceptedVotesOf(acceptance) }
   post(state, to, message, ctx)
 }
 
@@ -104,18 +104,18 @@ export function onClaim(state: State, from: NodeId, m: Claim, ctx: SiteCtx): voi
   if (m.ballot > acceptance.promised) {
     acceptance.promised = m.ballot
     ctx.note('promisesBallot', m.tx, from, m.ballot, Object.keys(acceptance.kept).length)
-    keep(state, acceptance, 'promised', ctx)
+    logAcceptance(state, acceptance, 'promised', ctx)
   }
-  post(state, from, { type: 'Promised', tx: m.tx, ballot: m.ballot, kept: keptIn(acceptance) }, ctx)
+  post(state, from, { type: 'Promised', tx: m.tx, ballot: m.ballot, kept: acceptedVotesOf(acceptance) }, ctx)
 }
 
-function keptIn({ kept }: Acceptance): readonly Kept[] {
+function acceptedVotesOf({ kept }: Acceptance): readonly AcceptedVote[] {
   return Object.values(kept).map(({ site, vote, ballot }) => ({ site, vote, ballot }))
 }
 
 function recordOf(acceptance: Acceptance, kind: AcceptorRecord['kind']): AcceptorRecord {
   const { tx, council, promised } = acceptance
-  const kept = keptIn(acceptance)
+  const kept = acceptedVotesOf(acceptance)
   return {
     role: 'acceptor',
     kind,

@@ -1,25 +1,25 @@
 // A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as accepted.
 
-import type { AcceptorGroup, Kept } from '../messages.ts'
+import type { AcceptorGroup, AcceptedVote } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'
 import { prepare } from '../phases/twoPhases.ts'
 import type { Lead, SiteCtx, State, Transaction } from '../state.ts'
 
 /** A Paxos Commit transaction that is not decided yet. */
-export type Open = Transaction & { readonly council: AcceptorGroup; lead: Lead }
+export type OpenTransaction = Transaction & { readonly council: AcceptorGroup; lead: Lead }
 
-export function openTransaction({ memory }: State, tx: string): Open | null {
+export function openTransaction({ memory }: State, tx: string): OpenTransaction | null {
   const transaction = memory.deals[tx]
   if (transaction?.council === undefined || transaction.lead === undefined || transaction.phase === 'tells')
     return null
-  return transaction as Open
+  return transaction as OpenTransaction
 }
 
 /**
  * Records a vote that the coordinator received as an acceptor. The last site's unsolicited vote shows that the work is
  * done, so the others can be asked to prepare.
  */
-export function onEarlyVote(state: State, tx: string, { site, vote }: Kept, ctx: SiteCtx): void {
+export function onEarlyVote(state: State, tx: string, { site, vote }: AcceptedVote, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
   if (transaction === null) return
   transaction.votes[site] ??= vote

@@ -5,15 +5,15 @@
 // do not preempt each other forever.
 
 import { type NodeId, proposalToAdopt } from '../../../../src/kit/index.ts'
-import type { Accepted, AcceptorGroup, Inquiry, Kept, Outbid, Promised, Settled, Vote } from '../messages.ts'
-import { tellOutcome } from '../phases/outcome.ts'
+import type { Accepted, AcceptorGroup, Inquiry, AcceptedVote, Outbid, Promised, Settled, Vote } from '../messages.ts'
+import { sendOutcome } from '../phases/outcome.ts'
 import { freshTransaction, recordOf, settle, writersOf } from '../phases/transaction.ts'
-import { tellFirst } from '../phases/twoPhases.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import { startPhaseTwo } from '../phases/twoPhases.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { onClaim } from './acceptor.ts'
 import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
-import { type Open, openTransaction } from './earlyVotes.ts'
+import { type OpenTransaction, openTransaction } from './earlyVotes.ts'
 
 // Ballot 0, which the participants lead.
 
@@ -34,7 +34,7 @@ export function onRefusal(
   touch(state, transaction.tx)
   if (ctx.broken.ignoresNo === true) return
   if (!writersOf(transaction.parts).includes(from))
-    return transaction.phase === 'votes' ? claim(state, open, ctx) : undefined
+    return transaction.phase === 'votes' ? startBallot(state, open, ctx) : undefined
   transaction.votes[from] = 'no'
   decide(state, open, 'abort', why, ctx)
 }
@@ -59,7 +59,7 @@ export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx
  * In faster Paxos Commit, participants learn of a commit first and the leader learns it from their ack. Returns false
  * if the transaction is not open.
  */
-export function learnsByAck(state: State, transaction: Transaction, from: NodeId, ctx: SiteCtx): boolean {
+export function learnCommitFromAck(state: State, transaction: Transaction, from: NodeId, ctx: SiteCtx): boolean {
   const open = openTransaction(state, transaction.tx)
   if (open === null) return false
   ctx.note('learnsByAck', from, transaction.tx)
@@ -81,52 +81,52 @@ export function onDoubt(state: State, from: NodeId, m: Inquiry, council: Accepto
   const outcome = memory.deals[tx]?.outcome ?? memory.acceptances[tx]?.outcome
   if (outcome === undefined) return takeOver(state, from, tx, council, ctx)
   ctx.note('tellsInquirer', from, tx, outcome)
-  tellOutcome(state, from, m, outcome, ctx)
+  sendOutcome(state, from, m, outcome, ctx)
 }
 
 function takeOver(state: State, from: NodeId, tx: string, council: AcceptorGroup, ctx: SiteCtx): void {
   const unknown = { tx, request: '', client: null, presumption: 'nothing', parts: [] } as const
-  const transaction: Open = Object.assign(freshTransaction(unknown, ctx.now()), {
+  const transaction: OpenTransaction = Object.assign(freshTransaction(unknown, ctx.now()), {
     council,
     lead: freshLead(),
   })
   state.memory.deals[tx] = transaction
   ctx.note('takesOver', tx, from)
-  claim(state, transaction, ctx)
+  startBallot(state, transaction, ctx)
 }
 
 /**
  * Starts phase 1a. The leader's own promise is on disk before any message is sent, so it never reuses a ballot after a
  * crash.
  */
-export function claim(state: State, transaction: Transaction, ctx: SiteCtx): void {
-  const { tx, council, lead } = transaction as Open
+export function startBallot(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { tx, council, lead } = transaction as OpenTransaction
   touch(state, tx)
   const highest = Math.max(lead.seen, state.memory.acceptances[tx]?.promised ?? 0)
   const ballot = ballotAbove(highest, ctx.id, council)
   lead.ballot = ballot
   lead.promised = {}
   transaction.phase = 'claims'
-  transaction.dueUs = watch(
+  transaction.dueUs = setDeadline(
     state,
     'deals',
     transaction.tx,
-    ctx.now() + patienceUs(lead.tries, council, ctx),
+    ctx.now() + ballotTimeoutUs(lead.tries, council, ctx),
     ctx,
   )
   lead.tries++
   ctx.note('claims', tx, ballot)
   const message = { type: 'Claim', tx, ballot, council } as const
   onClaim(state, ctx.id, message, ctx)
-  if (ctx.broken.choosesFreely === true) return propose(state, transaction as Open, ctx)
+  if (ctx.broken.choosesFreely === true) return propose(state, transaction as OpenTransaction, ctx)
   for (const acceptor of council.acceptors) if (acceptor !== ctx.id) post(state, acceptor, message, ctx)
 }
 
-const GROWTH = [1, 2, 4]
+const BACKOFF_FACTORS = [1, 2, 4]
 
 /** The ballot timeout. It backs off with each try and differs for each acceptor position, to avoid dueling leaders. */
-function patienceUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
-  const base = ctx.settings.resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
+function ballotTimeoutUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
+  const base = ctx.settings.resendUs * BACKOFF_FACTORS[Math.min(tries, BACKOFF_FACTORS.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
 }
 
@@ -143,11 +143,11 @@ export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx
 }
 
 /** Phase 2a: proposes in each instance the vote accepted in the highest ballot, or no if there is none. */
-function propose(state: State, transaction: Open, ctx: SiteCtx): void {
+function propose(state: State, transaction: OpenTransaction, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction
   const { ballot } = lead
   const known = Object.values(lead.promised).flat()
-  const kept = council.members.map((site): Kept => {
+  const kept = council.members.map((site): AcceptedVote => {
     const accepted = known.filter((one) => one.site === site)
     const vote = ctx.broken.choosesFreely === true ? null : proposalToAdopt(accepted)
     return { site, vote: vote?.vote ?? 'no', ballot }
@@ -174,7 +174,7 @@ export function onOutbid(state: State, from: NodeId, { tx, ballot }: Outbid, ctx
   delete state.memory.deals[tx]
 }
 
-function isOwn({ council }: Open, ctx: SiteCtx): boolean {
+function isOwn({ council }: OpenTransaction, ctx: SiteCtx): boolean {
   return council.acceptors[0] === ctx.id
 }
 
@@ -189,7 +189,7 @@ export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, 
 }
 
 /** Acts on an outcome that is already determined. The record is not forced, because the outcome can be recovered. */
-function decide(state: State, transaction: Open, outcome: Outcome, why: string, ctx: SiteCtx): void {
+function decide(state: State, transaction: OpenTransaction, outcome: Outcome, why: string, ctx: SiteCtx): void {
   const { tx, council, votes, lead } = transaction
   touch(state, tx)
   transaction.tell = council.members.filter((site) => (votes[site] ?? 'yes') === 'yes')
@@ -200,5 +200,5 @@ function decide(state: State, transaction: Open, outcome: Outcome, why: string, 
   if (acceptance !== undefined) acceptance.outcome = outcome
   log(state, recordOf(transaction, outcome, false, transaction.tell), ctx)
   if (!isOwn(transaction, ctx)) post(state, council.acceptors[0]!, { type: 'Settled', tx, outcome }, ctx)
-  tellFirst(state, transaction, ctx)
+  startPhaseTwo(state, transaction, ctx)
 }

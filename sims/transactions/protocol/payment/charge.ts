@@ -7,8 +7,8 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, Undo } from '../messages.ts'
-import { letGo } from '../site/rows.ts'
-import { log, touch, watch } from '../site/siteLog.ts'
+import { releaseLocks } from '../site/rows.ts'
+import { log, touch, setDeadline } from '../site/siteLog.ts'
 import { opsOf, stepName, undoName } from '../site/step.ts'
 import type { PendingStep, SiteCtx, State } from '../state.ts'
 import type { Payment, PaymentRecord } from './paymentState.ts'
@@ -24,20 +24,20 @@ function paymentFor(ops: readonly Op[], wants: Payment['wants']): Payment {
 }
 
 /** Releases the step's row locks and sends the charge or refund to the provider. */
-export function goToProvider(
+export function startProviderCall(
   state: State,
   pendingStep: PendingStep,
   wants: Payment['wants'],
   ctx: SiteCtx,
 ): void {
-  letGo(state, pendingStep.id, opsOf(pendingStep.message), ctx)
+  releaseLocks(state, pendingStep.id, opsOf(pendingStep.message), ctx)
   pendingStep.phase = 'pays'
   pendingStep.payment = paymentFor(opsOf(pendingStep.message), wants)
   touch(state, pendingStep.id)
   const isEarly = ctx.broken.chargesBeforeForce === true
-  if (isEarly) ask(state, pendingStep, ctx)
+  if (isEarly) sendPaymentRequest(state, pendingStep, ctx)
   if (wants === 'charge') log(state, recordOf(pendingStep), ctx)
-  if (!isEarly) ask(state, pendingStep, ctx)
+  if (!isEarly) sendPaymentRequest(state, pendingStep, ctx)
 }
 
 /** Compensates a charge whose outcome is unknown, by requesting a refund either way. */
@@ -54,7 +54,7 @@ export function refundUnknown(state: State, from: NodeId, message: Undo | Event,
   }
   state.memory.errands[id] = pendingStep
   ctx.note('refundsUnknown', id)
-  goToProvider(state, pendingStep, 'refund', ctx)
+  startProviderCall(state, pendingStep, 'refund', ctx)
   pendingStep.payment!.isUnknown = true
 }
 
@@ -64,7 +64,7 @@ function keyOf({ message }: PendingStep, { asks }: Payment, ctx: SiteCtx): strin
 }
 
 /** Sends the charge or refund. Retries use the same idempotency key. */
-export function ask(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+export function sendPaymentRequest(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const payment = pendingStep.payment!
   const { card, amount, wants } = payment
   payment.asks++
@@ -88,7 +88,7 @@ function send(
   message: Parameters<SiteCtx['send']>[1],
   ctx: SiteCtx,
 ): void {
-  pendingStep.dueUs = watch(state, 'errands', pendingStep.id, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
+  pendingStep.dueUs = setDeadline(state, 'errands', pendingStep.id, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
   ctx.send(ctx.group('provider')[0]!, message)
 }
 
@@ -103,7 +103,7 @@ function recordOf({ id, from, message }: PendingStep): ChargeRecord {
  * Rebuilds a pending step from an intent record that has no result. The charge may have been made, so its outcome is
  * unknown.
  */
-export function recovered({ name, from, message }: ChargeRecord, nowUs: number): PendingStep {
+export function recoverChargeStep({ name, from, message }: ChargeRecord, nowUs: number): PendingStep {
   const payment = { ...paymentFor(opsOf(message), 'charge'), isUnknown: true }
   return { id: name, from, message, phase: 'pays', values: [], sinceUs: nowUs, dueUs: nowUs, payment }
 }

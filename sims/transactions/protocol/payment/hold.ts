@@ -3,7 +3,7 @@
 // logs its intent first, votes yes only once the hold is confirmed, and retries the capture or void until it succeeds.
 // While the hold's outcome is unknown, the site has not voted and its rows stay locked.
 
-import { log, touch, watch } from '../site/siteLog.ts'
+import { log, touch, setDeadline } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 import { chargeIn } from './charge.ts'
 import type { Hold, PaymentRecord } from './paymentState.ts'
@@ -35,12 +35,12 @@ function begin(state: State, tx: string, charge: Pick<Hold, 'card' | 'amount'>, 
   }
   state.memory.holds[tx] = hold
   const isEarly = ctx.broken.chargesBeforeForce === true
-  if (isEarly) ask(state, hold, ctx)
+  if (isEarly) sendHoldRequest(state, hold, ctx)
   log(state, { role: 'payment', kind: 'holding', tx, isForced: true, name: tx, card, amount }, ctx)
-  if (!isEarly) ask(state, hold, ctx)
+  if (!isEarly) sendHoldRequest(state, hold, ctx)
 }
 
-export function ask(state: State, hold: Hold, ctx: SiteCtx): void {
+export function sendHoldRequest(state: State, hold: Hold, ctx: SiteCtx): void {
   hold.asks++
   const { tx, card, amount, wants, asks } = hold
   if (wants === 'hold' && asks > 1 && ctx.broken.newKeyEachTry === true) hold.key = `${tx}#${asks}`
@@ -60,7 +60,7 @@ export function lookUp(state: State, hold: Hold, ctx: SiteCtx): void {
 
 function send(state: State, hold: Hold, message: Parameters<SiteCtx['send']>[1], ctx: SiteCtx): void {
   touch(state, hold.tx)
-  hold.dueUs = watch(state, 'holds', hold.tx, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
+  hold.dueUs = setDeadline(state, 'holds', hold.tx, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
   ctx.send(ctx.group('provider')[0]!, message)
 }
 
@@ -75,7 +75,7 @@ export function closeHold(state: State, tx: string, outcome: Outcome | undefined
   const hold = state.memory.holds[tx]
   if (hold === undefined) return
   Object.assign(hold, { wants: outcome === 'commit' ? 'capture' : 'void', isUnknown: false, asks: 0 })
-  ask(state, hold, ctx)
+  sendHoldRequest(state, hold, ctx)
 }
 
 // Crash recovery.

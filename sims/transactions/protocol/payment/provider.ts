@@ -4,14 +4,14 @@
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
-import type { Capture, Charge, Lookup, Refund, Standing, Told } from './providerMessages.ts'
+import type { Capture, Charge, Lookup, Refund, ChargeStatus, ProviderReply } from './providerMessages.ts'
 
 /** An entry in the provider's ledger. */
 export interface ProviderRecord {
   readonly key: string
   readonly card: string
   readonly amount: number
-  readonly standing: Standing
+  readonly standing: ChargeStatus
 }
 
 export interface ProviderDisk {
@@ -43,7 +43,7 @@ export const provider: Process<ProviderDisk, ProviderMemory> = {
 
   boot(disk, ctx) {
     const memory: ProviderMemory = { charges: {}, cards: {}, touched: '' }
-    for (const record of disk.log) move(memory, record)
+    for (const record of disk.log) applyLedgerEntry(memory, record)
     if (disk.log.length > 0) ctx.note('readsBooks', disk.log.length)
     return memory
   },
@@ -63,14 +63,14 @@ function onCharge(state: State, from: NodeId, { key, card, amount, isHold }: Cha
   const known = state.memory.charges[key]
   if (known !== undefined) {
     ctx.note('keyKnown', from, key, known.standing)
-    return tell(from, key, 'charge', known.standing, ctx)
+    return sendStatus(from, key, 'charge', known.standing, ctx)
   }
   const { declines } = ctx.settings
   const isDeclined = declines > 0 && ctx.random('declines') < declines
   const standing = isDeclined ? 'declined' : isHold === true ? 'onHold' : 'captured'
   ctx.note(NOTE_OF[standing], key, amount, card)
-  enter(state, { key, card, amount, standing }, ctx)
-  tell(from, key, 'charge', standing, ctx)
+  appendLedgerEntry(state, { key, card, amount, standing }, ctx)
+  sendStatus(from, key, 'charge', standing, ctx)
 }
 
 const NOTE_OF = { declined: 'declines', onHold: 'keepsReady', captured: 'takes' } as const
@@ -80,9 +80,9 @@ function onCapture(state: State, from: NodeId, { key }: Capture, ctx: ProviderCt
   const known = state.memory.charges[key]
   if (known?.standing === 'onHold') {
     ctx.note('takes', key, known.amount, known.card)
-    enter(state, { ...known, standing: 'captured' }, ctx)
+    appendLedgerEntry(state, { ...known, standing: 'captured' }, ctx)
   } else ctx.note('keyKnown', from, key, known?.standing ?? 'none')
-  tell(from, key, 'capture', state.memory.charges[key]?.standing ?? 'none', ctx)
+  sendStatus(from, key, 'capture', state.memory.charges[key]?.standing ?? 'none', ctx)
 }
 
 /** Refunds a captured charge, voids a hold, or cancels a charge that has not arrived yet. */
@@ -90,43 +90,43 @@ function onRefund(state: State, from: NodeId, { key }: Refund, ctx: ProviderCtx)
   const known = state.memory.charges[key]
   if (known?.standing === 'captured') {
     ctx.note('givesBack', key, known.amount, known.card)
-    enter(state, { ...known, standing: 'refunded' }, ctx)
+    appendLedgerEntry(state, { ...known, standing: 'refunded' }, ctx)
   } else if (known?.standing === 'onHold') {
     ctx.note('letsGo', key, known.amount, known.card)
-    enter(state, { ...known, standing: 'voided' }, ctx)
+    appendLedgerEntry(state, { ...known, standing: 'voided' }, ctx)
   } else if (known === undefined) {
     ctx.note('cancelsAhead', key)
-    enter(state, { key, card: '', amount: 0, standing: 'cancelled' }, ctx)
+    appendLedgerEntry(state, { key, card: '', amount: 0, standing: 'cancelled' }, ctx)
   } else ctx.note('keyKnown', from, key, known.standing)
-  tell(from, key, 'refund', state.memory.charges[key]!.standing, ctx)
+  sendStatus(from, key, 'refund', state.memory.charges[key]!.standing, ctx)
 }
 
 function onLookup({ memory }: State, from: NodeId, { key }: Lookup, ctx: ProviderCtx): void {
   const standing = memory.charges[key]?.standing ?? 'none'
   ctx.note('looksUp', from, key, standing)
-  tell(from, key, 'lookup', standing, ctx)
+  sendStatus(from, key, 'lookup', standing, ctx)
 }
 
 /** Appends a ledger entry. Messages sent afterwards wait until it is on disk. */
-function enter({ memory }: State, record: ProviderRecord, ctx: ProviderCtx): void {
-  move(memory, record)
+function appendLedgerEntry({ memory }: State, record: ProviderRecord, ctx: ProviderCtx): void {
+  applyLedgerEntry(memory, record)
   memory.touched = record.key
   ctx.append('log', record)
   ctx.sync()
 }
 
-function tell(
+function sendStatus(
   to: NodeId,
   key: string,
-  asked: Told['asked'],
-  standing: Told['standing'],
+  asked: ProviderReply['asked'],
+  standing: ProviderReply['standing'],
   ctx: ProviderCtx,
 ): void {
   ctx.send(to, { type: 'Told', key, asked, standing })
 }
 
 /** Applies a ledger entry to the card totals. It does not deduplicate: callers must check for a repeated key. */
-function move({ charges, cards }: ProviderMemory, record: ProviderRecord): void {
+function applyLedgerEntry({ charges, cards }: ProviderMemory, record: ProviderRecord): void {
   const { key, card, amount, standing } = record
   cards[card] ??= { paid: 0, held: 0 }
   const wasHeld = charges[key]?.standing === 'onHold'

@@ -5,7 +5,7 @@
  * The status of an idempotency key. 'onHold' awaits the shop's capture or void. 'cancelled' means that a refund arrived
  * before its charge, so the charge will never be made.
  */
-export type Standing = 'onHold' | 'captured' | 'refunded' | 'voided' | 'declined' | 'cancelled'
+export type ChargeStatus = 'onHold' | 'captured' | 'refunded' | 'voided' | 'declined' | 'cancelled'
 
 /** Charges a card. A repeated key refers to the same charge. */
 export interface Charge {
@@ -36,12 +36,12 @@ export interface Lookup {
 }
 
 /** The provider's reply to any request: the current status of the key. */
-export interface Told {
+export interface ProviderReply {
   readonly type: 'Told'
   readonly key: string
   readonly asked: 'charge' | 'capture' | 'refund' | 'lookup'
   /** 'none' means that the provider has received nothing under this key. */
-  readonly standing: Standing | 'none'
+  readonly standing: ChargeStatus | 'none'
 }
 
-export type ProviderMessage = Charge | Capture | Refund | Lookup | Told
+export type ProviderMessage = Charge | Capture | Refund | Lookup | ProviderReply

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import { post } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 
-export function tellOutcome(
+export function sendOutcome(
   state: State,
   to: NodeId,
   { tx, presumption }: Pick<Transaction, 'tx' | 'presumption'>,

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Presumption } from '../messages.ts'
 import { closeHold } from '../payment/hold.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
-import { apply, letGo } from '../site/rows.ts'
+import { apply, releaseLocks } from '../site/rows.ts'
 import { log, touch } from '../site/siteLog.ts'
 import type { Outcome, ParticipantRecord, SiteCtx, State, Task } from '../state.ts'
 import { isThreePhase } from './protocol.ts'
@@ -44,7 +44,7 @@ export function abortUnknown(
 export function drop(state: State, { tx, ops }: Task, ctx: SiteCtx): void {
   delete state.memory.tasks[tx]
   touch(state, tx)
-  letGo(state, tx, ops, ctx)
+  releaseLocks(state, tx, ops, ctx)
   closeHold(state, tx, state.memory.decided[tx], ctx)
 }
 

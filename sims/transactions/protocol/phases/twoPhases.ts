@@ -3,10 +3,10 @@
 // differ in how they reach the decision in between.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { answer } from '../site/repeats.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import { replyToClient } from '../site/repeats.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { SiteCtx, State, Transaction } from '../state.ts'
-import { tellOutcome } from './outcome.ts'
+import { sendOutcome } from './outcome.ts'
 import { isReplicated, isThreePhase } from './protocol.ts'
 import { isAcknowledged, recordOf, writersOf } from './transaction.ts'
 import { isOptimistic, readersLeave } from './validation.ts'
@@ -22,7 +22,7 @@ export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): v
   const isLeft = isThreePhase(ctx) && readersLeave(writers, isOptimistic(ctx), ctx)
   const sites = isLeft ? writers : parts.map(({ site }) => site)
   transaction.phase = 'votes'
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
+  transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
   ctx.note('asksToPrepare', tx, parts.length - Object.keys(transaction.votes).length)
   if ((presumption === 'commit' && !isReplicated(ctx)) || isThreePhase(ctx))
     log(state, recordOf(transaction, 'begin', true, sites), ctx)
@@ -32,31 +32,31 @@ export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): v
 
 // Phase two.
 
-export function tellFirst(state: State, transaction: Transaction, ctx: SiteCtx): void {
+export function startPhaseTwo(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { sendGapUs } = ctx.settings
   transaction.phase = 'tells'
   reply(state, transaction, ctx)
-  if (sendGapUs === 0) tellNext(state, transaction, ctx)
-  else transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + sendGapUs, ctx)
+  if (sendGapUs === 0) sendQueuedOutcomes(state, transaction, ctx)
+  else transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + sendGapUs, ctx)
 }
 
 export function reply(state: State, transaction: Transaction, ctx: SiteCtx): void {
-  if (transaction.client !== null) answer(state, transaction.client, transaction.request, ctx)
+  if (transaction.client !== null) replyToClient(state, transaction.client, transaction.request, ctx)
 }
 
 /** Sends the outcome to all queued sites at once, or to the next one if `sendGapUs` is set. */
-export function tellNext(state: State, transaction: Transaction, ctx: SiteCtx): void {
+export function sendQueuedOutcomes(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { sendGapUs, resendUs } = ctx.settings
   for (const site of transaction.queue.splice(0, sendGapUs === 0 ? transaction.queue.length : 1))
-    tell(state, transaction, site, ctx)
+    notifySite(state, transaction, site, ctx)
   const isAll = transaction.queue.length === 0
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + (isAll ? resendUs : sendGapUs), ctx)
+  transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + (isAll ? resendUs : sendGapUs), ctx)
   if (isAll && isForgettable(transaction, ctx)) forget(state, transaction, ctx)
 }
 
-function tell(state: State, transaction: Transaction, site: NodeId, ctx: SiteCtx): void {
+function notifySite(state: State, transaction: Transaction, site: NodeId, ctx: SiteCtx): void {
   ctx.note('tells', transaction.tx, site, transaction.outcome)
-  tellOutcome(state, site, transaction, transaction.outcome, ctx)
+  sendOutcome(state, site, transaction, transaction.outcome, ctx)
 }
 
 /**

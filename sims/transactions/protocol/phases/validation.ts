@@ -6,7 +6,7 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Op } from '../messages.ts'
-import { acquire, holderOf, isOpen } from '../site/locks.ts'
+import { acquire, holderOf, canAcquire } from '../site/locks.ts'
 import { keysOf, modeOf } from '../site/rows.ts'
 import type { Memory, SiteCtx, State, Task } from '../state.ts'
 
@@ -36,7 +36,7 @@ export function conflictOf({ memory }: State, { ops, versions }: Task, ctx: Site
   for (const key of keysOf(ops)) {
     const by = rows[key]?.by ?? ''
     if (by !== versions[key] && ctx.broken.noValidation !== true) return { why: 'changed', key, by }
-    if (!isOpen(locks, key, modeOf(ops, key))) return { why: 'locked', key, by: holderOf(locks, key) }
+    if (!canAcquire(locks, key, modeOf(ops, key))) return { why: 'locked', key, by: holderOf(locks, key) }
   }
   return null
 }

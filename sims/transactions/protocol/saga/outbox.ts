@@ -3,20 +3,20 @@
 // until acknowledged.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { Event, Got, Order, Seen } from '../messages.ts'
-import { copyOf, copyOfSeen } from '../requests.ts'
-import { answer, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
+import type { Event, Got, Order, ReadValue } from '../messages.ts'
+import { copyOfParts, copyOfReadValues } from '../requests.ts'
+import { replyToClient, isRepeated } from '../site/repeats.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
 import type { Outgoing, SagaRecord, SiteCtx, State } from '../state.ts'
 
 /** The event that follows a completed step, a rejected step or a compensation. */
 export function eventAfter(
   m: Event,
   kind: 'done' | 'refused' | 'undone',
-  values: readonly Seen[],
+  values: readonly ReadValue[],
   refusal = 'tooFew',
 ): Event {
-  const common = { ...m, parts: copyOf(m.parts), values: copyOfSeen([...m.values, ...values]) }
+  const common = { ...m, parts: copyOfParts(m.parts), values: copyOfReadValues([...m.values, ...values]) }
   if (kind === 'done' && m.step + 1 < m.parts.length) return { ...common, kind: 'do', step: m.step + 1 }
   if (kind === 'done') return { ...common, kind: 'ended', step: 0, outcome: 'commit' }
   const why = m.why === '' ? refusal : m.why
@@ -24,33 +24,33 @@ export function eventAfter(
   return { ...common, kind: 'ended', step: 0, outcome: 'abort', why }
 }
 
-export function outName({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'>): string {
+export function outboxKey({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'>): string {
   return `${tx} ${kind} ${step}`
 }
 
 /** Adds an event to the outbox. It is sent once its log record is on disk. */
-export function putOut({ memory }: State, event: Event): void {
-  memory.outbox[outName(event)] = { to: event.parts[event.step]!.site, event, dueUs: -1 }
+export function addToOutbox({ memory }: State, event: Event): void {
+  memory.outbox[outboxKey(event)] = { to: event.parts[event.step]!.site, event, dueUs: -1 }
 }
 
-export function sendOut(state: State, event: Event, ctx: SiteCtx): void {
-  const outgoing = state.memory.outbox[outName(event)]
+export function sendFromOutbox(state: State, event: Event, ctx: SiteCtx): void {
+  const outgoing = state.memory.outbox[outboxKey(event)]
   if (outgoing !== undefined) emit(state, outgoing, ctx)
 }
 
 /** Sends an outbox event, and schedules a resend in case it is not acknowledged. */
 export function emit(state: State, outgoing: Outgoing, ctx: SiteCtx): void {
-  outgoing.dueUs = watch(state, 'outbox', outName(outgoing.event), ctx.now() + ctx.settings.resendUs, ctx)
-  ctx.note('emits', outName(outgoing.event), outgoing.to)
+  outgoing.dueUs = setDeadline(state, 'outbox', outboxKey(outgoing.event), ctx.now() + ctx.settings.resendUs, ctx)
+  ctx.note('emits', outboxKey(outgoing.event), outgoing.to)
   post(state, outgoing.to, outgoing.event, ctx)
 }
 
-export function acceptEvent(state: State, from: NodeId, { tx, kind, step }: Event, ctx: SiteCtx): void {
+export function acknowledgeEvent(state: State, from: NodeId, { tx, kind, step }: Event, ctx: SiteCtx): void {
   post(state, from, { type: 'Got', tx, kind, step }, ctx)
 }
 
 export function onGot(state: State, from: NodeId, m: Got, ctx: SiteCtx): void {
-  const name = outName(m)
+  const name = outboxKey(m)
   if (state.memory.outbox[name] === undefined) return
   delete state.memory.outbox[name]
   if (from !== ctx.id) ctx.note('takenUp', from, name)
@@ -59,7 +59,7 @@ export function onGot(state: State, from: NodeId, m: Got, ctx: SiteCtx): void {
 
 // The start and end of a saga, both at the site of its first step.
 
-export function onOrderHere(state: State, client: NodeId, m: Order, ctx: SiteCtx): void {
+export function onChoreographedOrder(state: State, client: NodeId, m: Order, ctx: SiteCtx): void {
   const { memory } = state
   if (isRepeated(state, client, m, ctx)) return
   const known = memory.requests[m.request]
@@ -86,20 +86,20 @@ export function onOrderHere(state: State, client: NodeId, m: Order, ctx: SiteCtx
 export function onEnded(state: State, from: NodeId, m: Event, ctx: SiteCtx): void {
   const { memory } = state
   const { tx, request, client, outcome, why } = m
-  if (memory.requests[request]?.outcome != null) return acceptEvent(state, from, m, ctx)
-  const values = copyOfSeen(m.values)
+  if (memory.requests[request]?.outcome != null) return acknowledgeEvent(state, from, m, ctx)
+  const values = copyOfReadValues(m.values)
   memory.requests[request] = { tx, outcome, why, values }
   ctx.note('endsSaga', tx, outcome)
   log(state, endRecord(m), ctx)
   touch(state, tx)
   // Acknowledge only after the end record is on disk, because the sender then forgets the event.
-  acceptEvent(state, from, m, ctx)
-  answer(state, client, request, ctx)
+  acknowledgeEvent(state, from, m, ctx)
+  replyToClient(state, client, request, ctx)
 }
 
 /** The saga's end record. `step` is the number of steps, or 0 if the saga wrote nothing. */
 function endRecord({ tx, request, outcome, why, parts, values }: Event): SagaRecord {
   const step = parts.some(({ ops }) => ops.some(({ kind }) => kind === 'add')) ? parts.length : 0
   const common = { role: 'saga', kind: 'ended', tx, isForced: true, request, parts: [], step } as const
-  return { ...common, outcome, why, values: copyOfSeen(values) }
+  return { ...common, outcome, why, values: copyOfReadValues(values) }
 }

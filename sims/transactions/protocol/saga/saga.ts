@@ -7,14 +7,14 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionSettings } from '../../settings.ts'
 import type { Order, Part, Stepped } from '../messages.ts'
-import { copyOf, copyOfSeen } from '../requests.ts'
+import { copyOfParts, copyOfReadValues } from '../requests.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
-import { resolved } from '../site/step.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { withReadValues } from '../site/step.ts'
 import type { Outcome, Saga, SagaRecord, SiteCtx, State } from '../state.ts'
 
 /** The maximum backoff, as a multiple of the initial one. */
-const LONGEST_BACKOFF = 8
+const MAX_BACKOFF_FACTOR = 8
 /** The index of the pivot step, which charges the card. */
 const PIVOT = 1
 
@@ -41,7 +41,7 @@ export function onSagaOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx):
   touch(state, tx)
   ctx.note('beginsSaga', tx, m.parts.length, from)
   if (!isReader(saga)) record(state, saga, 'begun', ctx)
-  ask(state, saga, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
 /** Removes the minimum-value checks from steps after the pivot, which must not be rejected. */
@@ -57,14 +57,14 @@ function isReader({ parts }: Saga): boolean {
 }
 
 /** Sends the current step or its compensation. The message waits until earlier log records are on disk. */
-function ask(state: State, saga: Saga, ctx: SiteCtx): void {
+function sendCurrentStep(state: State, saga: Saga, ctx: SiteCtx): void {
   const { tx, step, direction, parts } = saga
   const { site, ops } = parts[step]!
   saga.attempts++
-  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, ctx.settings), ctx)
+  saga.dueUs = setDeadline(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, ctx.settings), ctx)
   ctx.note(direction === 'forward' ? 'asksStep' : 'asksUndo', tx, site, step + 1, saga.attempts)
   const type = direction === 'forward' ? 'Step' : 'Undo'
-  post(state, site, { type, tx, step, ops: resolved(ops, saga.values) }, ctx)
+  post(state, site, { type, tx, step, ops: withReadValues(ops, saga.values) }, ctx)
 }
 
 /** The wait for a reply grows with each attempt, and always allows for a lock timeout. */
@@ -74,7 +74,7 @@ export function retryAfterUs(attempts: number, settings: TransactionSettings): n
 
 function backoffUs(attempts: number, settings: TransactionSettings): number {
   let times = 1
-  for (let i = 1; i < attempts && times < LONGEST_BACKOFF; i++) times *= 2
+  for (let i = 1; i < attempts && times < MAX_BACKOFF_FACTOR; i++) times *= 2
   return settings.backoffUs * times
 }
 
@@ -87,7 +87,7 @@ export function onStepped(state: State, from: NodeId, m: Stepped, ctx: SiteCtx):
   if (m.isDone) return onDone(state, saga, m, ctx)
   if (isPastPivot(saga, ctx) || m.why === 'lockTimeout' || m.why === 'held') return tryLater(state, saga, ctx)
   ctx.note('stepRefused', m.tx, m.step + 1, m.why)
-  turn(state, saga, m.step - 1, m.why, ctx)
+  startCompensation(state, saga, m.step - 1, m.why, ctx)
 }
 
 function isPastPivot({ step, parts }: Saga, ctx: SiteCtx): boolean {
@@ -100,24 +100,24 @@ function onDone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   if (saga.step + 1 === saga.parts.length) return end(state, saga, 'commit', ctx)
   if (!isReader(saga)) record(state, saga, 'did', ctx)
   saga.step++
-  ask(state, saga, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
 /** Retries a step after a transient failure. Before the pivot, starts compensating once the retries are used up. */
 function tryLater(state: State, saga: Saga, ctx: SiteCtx): void {
   if (saga.attempts <= ctx.settings.stepRetries || isPastPivot(saga, ctx)) return pause(state, saga, ctx)
-  turn(state, saga, saga.step, 'lockTimeout', ctx)
+  startCompensation(state, saga, saga.step, 'lockTimeout', ctx)
 }
 
 /** Schedules a retry of the current step or compensation after a backoff. */
 function pause(state: State, saga: Saga, ctx: SiteCtx): void {
   const waitUs = backoffUs(saga.attempts, ctx.settings)
   ctx.note('triesLater', saga.tx, saga.step + 1, waitUs)
-  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + waitUs, ctx)
+  saga.dueUs = setDeadline(state, 'sagas', saga.tx, ctx.now() + waitUs, ctx)
 }
 
 /** Starts compensating step `from` and all earlier steps, in reverse order. */
-function turn(state: State, saga: Saga, from: number, why: string, ctx: SiteCtx): void {
+function startCompensation(state: State, saga: Saga, from: number, why: string, ctx: SiteCtx): void {
   saga.why = why
   saga.direction = 'back'
   saga.attempts = 0
@@ -125,7 +125,7 @@ function turn(state: State, saga: Saga, from: number, why: string, ctx: SiteCtx)
   if (from < 0 || isReader(saga)) return end(state, saga, 'abort', ctx)
   ctx.note('turnsBack', saga.tx, from + 1)
   record(state, saga, 'turned', ctx)
-  ask(state, saga, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
 function onUndone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
@@ -135,14 +135,14 @@ function onUndone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   if (ctx.broken.undoesForward === true) return undoNextForward(state, saga, ctx)
   saga.step--
   if (saga.step < 0) return end(state, saga, 'abort', ctx)
-  ask(state, saga, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
 /** Under the broken rule `undoesForward`, compensations run from the first step to the last. */
 function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
   saga.step++
   if (saga.step >= saga.parts.length) return end(state, saga, 'abort', ctx)
-  ask(state, saga, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
 /**
@@ -153,19 +153,19 @@ export function onSagaDue(state: State, saga: Saga, ctx: SiteCtx): void {
   const { stepRetries } = ctx.settings
   if (saga.direction === 'forward' && saga.attempts > stepRetries && !isPastPivot(saga, ctx)) {
     ctx.note('noAnswer', saga.tx, saga.step + 1, saga.attempts)
-    return turn(state, saga, saga.step, 'noStep', ctx)
+    return startCompensation(state, saga, saga.step, 'noStep', ctx)
   }
   if (saga.direction === 'back' && ctx.broken.undoesOnce === true)
-    return onUndone(state, saga, { ...UNHEARD, tx: saga.tx, step: saga.step }, ctx)
-  ask(state, saga, ctx)
+    return onUndone(state, saga, { ...TIMED_OUT_UNDO, tx: saga.tx, step: saga.step }, ctx)
+  sendCurrentStep(state, saga, ctx)
 }
 
-const UNHEARD = { type: 'Stepped', isUndo: true, isDone: false, why: 'noAnswer', values: [] } as const
+const TIMED_OUT_UNDO = { type: 'Stepped', isUndo: true, isDone: false, why: 'noAnswer', values: [] } as const
 
 function end(state: State, saga: Saga, outcome: Outcome, ctx: SiteCtx): void {
   const { memory } = state
   const { tx, request, client, why } = saga
-  const values = copyOfSeen(saga.values)
+  const values = copyOfReadValues(saga.values)
   memory.requests[request] = { tx, outcome, why, values }
   ctx.note('endsSaga', tx, outcome)
   if (!isReader(saga)) record(state, saga, 'ended', ctx, outcome)
@@ -183,8 +183,8 @@ function record(
 ): void {
   const { tx, request, why } = saga
   const step = kind === 'ended' ? saga.parts.length : saga.step
-  const parts = kind === 'begun' ? copyOf(saga.parts) : []
-  const values = kind === 'did' ? copyOfSeen(saga.values) : []
+  const parts = kind === 'begun' ? copyOfParts(saga.parts) : []
+  const values = kind === 'did' ? copyOfReadValues(saga.values) : []
   // A compensation's record need not be forced, because the compensation can safely be repeated.
   const isForced = kind !== 'undid'
   log(state, { role: 'saga', kind, tx, isForced, request, parts, step, outcome, why, values }, ctx)

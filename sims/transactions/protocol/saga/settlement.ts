@@ -1,22 +1,22 @@
 // How a saga step handles the payment provider's reply or a timeout.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { ask, lookUp } from '../payment/charge.ts'
-import type { Told } from '../payment/providerMessages.ts'
+import { sendPaymentRequest, lookUp } from '../payment/charge.ts'
+import type { ProviderReply } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
 import { stepName, undoName } from '../site/step.ts'
 import type { PendingStep, SiteCtx, State } from '../state.ts'
-import { book, conclude, refuse } from './steps.ts'
+import { bookPayment, conclude, refuse } from './steps.ts'
 
 /** Handles a provider timeout. A refund is simply retried; for a charge, the outcome is now unknown. */
-export function onSilence(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+export function onProviderTimeout(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const payment = pendingStep.payment!
-  if (payment.wants === 'refund') return ask(state, pendingStep, ctx)
+  if (payment.wants === 'refund') return sendPaymentRequest(state, pendingStep, ctx)
   payment.isUnknown = true
   touch(state, pendingStep.id)
   ctx.note('outcomeUnknown', pendingStep.id, payment.card, payment.asks)
   const { unknownBy } = ctx.settings
-  if (unknownBy === 'again') return ask(state, pendingStep, ctx)
+  if (unknownBy === 'again') return sendPaymentRequest(state, pendingStep, ctx)
   if (unknownBy === 'failed') return giveUp(state, pendingStep, 'takesForFailed', ctx)
   lookUp(state, pendingStep, ctx)
 }
@@ -37,7 +37,7 @@ function turnDown(state: State, pendingStep: PendingStep, why: string, ctx: Site
   refuse(state, pendingStep, why, ctx)
 }
 
-export function onChargeTold(state: State, from: NodeId, m: Told, ctx: SiteCtx): void {
+export function onChargeReply(state: State, from: NodeId, m: ProviderReply, ctx: SiteCtx): void {
   const pendingStep = pendingStepFor(state, m)
   if (pendingStep === undefined) return ctx.note('toldLate', from, m.key, m.standing)
   const { wants, isUnknown } = pendingStep.payment!
@@ -47,11 +47,11 @@ export function onChargeTold(state: State, from: NodeId, m: Told, ctx: SiteCtx):
   if (m.standing !== 'none') return turnDown(state, pendingStep, 'declined', ctx)
   // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
   if (ctx.broken.lookupIsFinal === true) return giveUp(state, pendingStep, 'takesForNever', ctx)
-  ask(state, pendingStep, ctx)
+  sendPaymentRequest(state, pendingStep, ctx)
 }
 
 /** The step that is waiting for this provider reply, if any. */
-function pendingStepFor({ memory }: State, { key, asked }: Told): PendingStep | undefined {
+function pendingStepFor({ memory }: State, { key, asked }: ProviderReply): PendingStep | undefined {
   const name = key.split('#')[0]!
   const pendingStep = memory.errands[asked === 'refund' ? undoName(name) : name]
   return pendingStep?.phase === 'pays' ? pendingStep : undefined
@@ -67,5 +67,5 @@ function settle(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   pendingStep.dueUs = -1
   const isBooked = state.memory.steps[stepName(message.tx, message.step)] === 'done'
   if (payment!.wants === 'refund' && !isBooked) conclude(state, pendingStep, 'undone', [], ctx)
-  else book(state, pendingStep, ctx)
+  else bookPayment(state, pendingStep, ctx)
 }

@@ -5,16 +5,16 @@
 // Based on Garcia-Molina and Salem 1987; idempotence as in Helland 2007.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { Event, Op, Seen, Step, Undo } from '../messages.ts'
-import { chargeIn, goToProvider, refundUnknown } from '../payment/charge.ts'
-import { acquire, holderOf, missingOf } from '../site/locks.ts'
-import { apply, effectsOf, heldIn, keysOf, letGo, modeOf, shortOf, valueIn } from '../site/rows.ts'
-import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type Asked, isUndo, opsOf, stepName, undoName } from '../site/step.ts'
+import type { Event, Op, ReadValue, Step, Undo } from '../messages.ts'
+import { chargeIn, startProviderCall, refundUnknown } from '../payment/charge.ts'
+import { acquire, holderOf, firstMissingLock } from '../site/locks.ts'
+import { apply, effectsOf, firstReservedRow, keysOf, releaseLocks, modeOf, firstRowBelowMinimum, valueIn } from '../site/rows.ts'
+import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { type StepRequest, isUndo, opsOf, stepName, undoName } from '../site/step.ts'
 import type { Effect, PendingStep, SiteCtx, State, StepRecord } from '../state.ts'
-import { acceptEvent, eventAfter, putOut, sendOut } from './outbox.ts'
+import { acknowledgeEvent, eventAfter, addToOutbox, sendFromOutbox } from './outbox.ts'
 
-function readIn(state: State, ops: readonly Op[]): readonly Seen[] {
+function readIn(state: State, ops: readonly Op[]): readonly ReadValue[] {
   const read = ops.filter(({ kind }) => kind === 'read' || kind === 'hold')
   return read.map(({ key }) => ({ key, value: valueIn(state, key) }))
 }
@@ -34,10 +34,10 @@ export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx
   begin(state, name, from, m, ctx)
 }
 
-function begin(state: State, id: string, from: NodeId, message: Asked, ctx: SiteCtx): void {
+function begin(state: State, id: string, from: NodeId, message: StepRequest, ctx: SiteCtx): void {
   const { memory } = state
   const sinceUs = ctx.now()
-  const dueUs = isUndo(message) ? -1 : watch(state, 'errands', id, sinceUs + ctx.settings.lockTimeoutUs, ctx)
+  const dueUs = isUndo(message) ? -1 : setDeadline(state, 'errands', id, sinceUs + ctx.settings.lockTimeoutUs, ctx)
   const pendingStep: PendingStep = { id, from, message, phase: 'waits', values: [], sinceUs, dueUs }
   memory.errands[id] = pendingStep
   lock(state, pendingStep, ctx)
@@ -50,7 +50,7 @@ function lock(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const ops = opsOf(message)
   touch(state, id)
   for (const key of keysOf(ops)) acquire(memory.locks, key, { tx: id, mode: modeOf(ops, key), sinceUs })
-  const missing = missingOf(memory.locks, id, keysOf(ops))
+  const missing = firstMissingLock(memory.locks, id, keysOf(ops))
   if (missing === undefined) carryOut(state, pendingStep, ctx)
   else ctx.note('stepWaits', id, missing, holderOf(memory.locks, missing))
 }
@@ -58,7 +58,7 @@ function lock(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
 /** Resumes a waiting step after a lock was released, if the step now holds all its locks. */
 export function wake(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { id, message, phase } = pendingStep
-  if (phase === 'waits' && missingOf(state.memory.locks, id, keysOf(opsOf(message))) === undefined)
+  if (phase === 'waits' && firstMissingLock(state.memory.locks, id, keysOf(opsOf(message))) === undefined)
     carryOut(state, pendingStep, ctx)
 }
 
@@ -67,14 +67,14 @@ function carryOut(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const ops = opsOf(message)
   const undo = isUndo(message)
   const isPaid = payment?.isSettled === true
-  if (!isPaid && heldIn(state, ops, message.tx) !== null) return yieldTo(state, pendingStep, ctx)
+  if (!isPaid && firstReservedRow(state, ops, message.tx) !== null) return onSemanticLockConflict(state, pendingStep, ctx)
   const effects = effectsOf(state, ops, message.tx, undo ? -1 : 1, ctx.broken.noSemanticLock !== true)
   if (isPaid) return change(state, pendingStep, effects, ctx)
   pendingStep.values = undo ? [] : readIn(state, ops)
-  if (!undo && shortOf(ops, effects) !== null) return refuse(state, pendingStep, 'tooFew', ctx)
-  if (!undo && effects.length > 0 && refusesByChance(ops, ctx))
+  if (!undo && firstRowBelowMinimum(ops, effects) !== null) return refuse(state, pendingStep, 'tooFew', ctx)
+  if (!undo && effects.length > 0 && failsAtRandom(ops, ctx))
     return refuse(state, pendingStep, 'unwilling', ctx)
-  if (chargeIn(ops) !== null) return goToProvider(state, pendingStep, undo ? 'refund' : 'charge', ctx)
+  if (chargeIn(ops) !== null) return startProviderCall(state, pendingStep, undo ? 'refund' : 'charge', ctx)
   change(state, pendingStep, effects, ctx)
 }
 
@@ -87,7 +87,7 @@ function change(state: State, pendingStep: PendingStep, effects: readonly Effect
 }
 
 /** Reacquires the step's locks to record a payment that the provider has made. The step can no longer be rejected. */
-export function book(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+export function bookPayment(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   pendingStep.phase = 'waits'
   lock(state, pendingStep, ctx)
 }
@@ -96,10 +96,10 @@ export function book(state: State, pendingStep: PendingStep, ctx: SiteCtx): void
  * Handles a row under another saga's semantic lock. An orchestrator retries the step later; under choreography, the
  * step is rejected.
  */
-function yieldTo(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+function onSemanticLockConflict(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { from, message } = pendingStep
   const ops = opsOf(message)
-  const key = heldIn(state, ops, message.tx)!
+  const key = firstReservedRow(state, ops, message.tx)!
   ctx.note('rowIsHeld', pendingStep.id, key, state.memory.rows[key]?.holder ?? '')
   if (message.type === 'Event' && message.kind === 'do') return refuse(state, pendingStep, 'held', ctx)
   finish(state, pendingStep, ctx)
@@ -107,7 +107,7 @@ function yieldTo(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
 }
 
 /** Whether the step fails at random. With a pivot, steps without minimum-value checks are retriable and never fail. */
-function refusesByChance(ops: readonly Op[], ctx: SiteCtx): boolean {
+function failsAtRandom(ops: readonly Op[], ctx: SiteCtx): boolean {
   const { stepFails } = ctx.settings
   const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)
   if (stepFails === 0 || isRetriable) return false
@@ -133,7 +133,7 @@ export function conclude(
   if (effects.length > 0 || kind !== 'done' || message.type === 'Event') {
     state.memory.steps[stepName(message.tx, message.step)] = kind
     log(state, recordOf(pendingStep, kind, effects, ctx), ctx)
-    if (message.type === 'Event') putOut(state, eventAfter(message, kind, values, pendingStep.why))
+    if (message.type === 'Event') addToOutbox(state, eventAfter(message, kind, values, pendingStep.why))
   }
   post(state, ctx.id, { type: 'Logged', tx: pendingStep.id }, ctx)
 }
@@ -156,13 +156,13 @@ export function onStepLogged(state: State, pendingStep: PendingStep, ctx: SiteCt
   const kind = state.memory.steps[stepName(message.tx, message.step)] ?? 'done'
   finish(state, pendingStep, ctx)
   answerFor(state, from, message, kind === 'refused' ? (why ?? 'tooFew') : '', values, ctx)
-  if (message.type === 'Event') sendOut(state, eventAfter(message, kind, values, why), ctx)
+  if (message.type === 'Event') sendFromOutbox(state, eventAfter(message, kind, values, why), ctx)
 }
 
 function finish(state: State, { id, message }: PendingStep, ctx: SiteCtx): void {
   delete state.memory.errands[id]
   touch(state, id)
-  letGo(state, id, opsOf(message), ctx)
+  releaseLocks(state, id, opsOf(message), ctx)
 }
 
 /**
@@ -224,12 +224,12 @@ function leaveTombstone(state: State, from: NodeId, m: Undo | Event, ctx: SiteCt
 function answerFor(
   state: State,
   to: NodeId,
-  m: Asked,
+  m: StepRequest,
   why: string,
-  values: readonly Seen[],
+  values: readonly ReadValue[],
   ctx: SiteCtx,
 ): void {
-  if (m.type === 'Event') return acceptEvent(state, to, m, ctx)
+  if (m.type === 'Event') return acknowledgeEvent(state, to, m, ctx)
   const { tx, step } = m
   post(state, to, { type: 'Stepped', tx, step, isUndo: isUndo(m), isDone: why === '', why, values }, ctx)
 }

@@ -8,7 +8,7 @@ import type { Memory } from '../state.ts'
 const WATCHED = ['tasks', 'deals', 'errands', 'holds', 'sagas', 'proposals', 'outbox'] as const
 export type Watched = (typeof WATCHED)[number]
 
-export interface Appointment {
+export interface DeadlineEntry {
   readonly atUs: number
   readonly of: Watched
   readonly id: string
@@ -16,21 +16,21 @@ export interface Appointment {
 
 export interface Deadlines {
   /** Sorted by time, earliest first. */
-  appointments: Appointment[]
+  appointments: DeadlineEntry[]
   /** The list length at which stale entries are removed. */
   most: number
 }
 
 /** Lists shorter than this are never compacted. */
-const FEW = 64
+const MIN_COMPACTION_LENGTH = 64
 
 export function freshDeadlines(): Deadlines {
-  return { appointments: [], most: FEW }
+  return { appointments: [], most: MIN_COMPACTION_LENGTH }
 }
 
-export function appoint(memory: Memory, appointment: Appointment): void {
+export function addDeadline(memory: Memory, appointment: DeadlineEntry): void {
   const { agenda } = memory
-  if (agenda.appointments.length >= agenda.most) tidy(memory)
+  if (agenda.appointments.length >= agenda.most) dropStaleDeadlines(memory)
   const { appointments } = agenda
   const place = placeAfter(appointments, appointment.atUs)
   if (place === appointments.length) appointments.push(appointment)
@@ -38,27 +38,27 @@ export function appoint(memory: Memory, appointment: Appointment): void {
 }
 
 /** Registers the deadlines of everything that was recovered from the log. */
-export function appointAll(memory: Memory): void {
+export function addRecoveredDeadlines(memory: Memory): void {
   for (const of of WATCHED)
     for (const id of Object.keys(memory[of])) {
       const { dueUs } = memory[of][id]!
-      if (dueUs >= 0) appoint(memory, { atUs: dueUs, of, id })
+      if (dueUs >= 0) addDeadline(memory, { atUs: dueUs, of, id })
     }
 }
 
-function tidy(memory: Memory): void {
+function dropStaleDeadlines(memory: Memory): void {
   const { agenda } = memory
-  agenda.appointments = agenda.appointments.filter((one) => holds(memory, one))
-  agenda.most = Math.max(FEW, 2 * agenda.appointments.length)
+  agenda.appointments = agenda.appointments.filter((one) => isCurrentDeadline(memory, one))
+  agenda.most = Math.max(MIN_COMPACTION_LENGTH, 2 * agenda.appointments.length)
 }
 
 /** Whether the entry still matches its owner's current deadline. */
-function holds(memory: Memory, { of, id, atUs }: Appointment): boolean {
+function isCurrentDeadline(memory: Memory, { of, id, atUs }: DeadlineEntry): boolean {
   return memory[of][id]?.dueUs === atUs
 }
 
 /** The index of the first deadline after `atUs`. New deadlines are usually the latest. */
-function placeAfter(appointments: readonly Appointment[], atUs: number): number {
+function placeAfter(appointments: readonly DeadlineEntry[], atUs: number): number {
   return firstWhere(appointments.length, (place) => appointments[place]!.atUs > atUs)
 }
 
@@ -84,7 +84,7 @@ export function takeDue({ agenda }: Memory, nowUs: number): Due {
  * Yields the items that are still due, in insertion order. Each is checked just before it is yielded, because handling
  * an earlier one may change it.
  */
-export function* actual<T extends { readonly dueUs: number }>(
+export function* stillDue<T extends { readonly dueUs: number }>(
   all: Readonly<Record<string, T>>,
   due: readonly string[],
   nowUs: number,
@@ -102,9 +102,9 @@ function inOrderOf(all: Readonly<Record<string, unknown>>, due: readonly string[
 }
 
 /** The time of the next deadline, or null if there is none. Drops stale entries before it. */
-export function nextUs(memory: Memory): number | null {
+export function nextDeadlineUs(memory: Memory): number | null {
   const { appointments } = memory.agenda
-  const first = appointments.findIndex((one) => holds(memory, one))
+  const first = appointments.findIndex((one) => isCurrentDeadline(memory, one))
   appointments.splice(0, first < 0 ? appointments.length : first)
   return appointments[0]?.atUs ?? null
 }

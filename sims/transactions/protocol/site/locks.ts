@@ -25,7 +25,7 @@ function isFree({ holders }: RowLocks, mode: Mode): boolean {
 }
 
 /** Whether a lock request would be granted immediately. */
-export function isOpen(table: LockTable, key: string, mode: Mode): boolean {
+export function canAcquire(table: LockTable, key: string, mode: Mode): boolean {
   const row = table[key]
   return row === undefined || (row.queue.length === 0 && isFree(row, mode))
 }
@@ -37,7 +37,7 @@ export function acquire(table: LockTable, key: string, lock: Lock): boolean {
     table[key] = { holders: [lock], queue: [] }
     return true
   }
-  const isGranted = isOpen(table, key, lock.mode)
+  const isGranted = canAcquire(table, key, lock.mode)
   ;(isGranted ? row.holders : row.queue).push(lock)
   return isGranted
 }
@@ -92,7 +92,7 @@ function grantNext(row: RowLocks, nowUs: number): readonly string[] {
  * The first of these rows that the transaction does not hold yet. Holders are searched from the end, where the latest
  * grants are.
  */
-export function missingOf(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
+export function firstMissingLock(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
   return keys.find((key) => table[key]?.holders.findLast((lock) => lock.tx === tx) === undefined)
 }
 

@@ -24,12 +24,12 @@ export function isRepeated(state: State, from: NodeId, { request }: Order, ctx: 
     return true
   }
   ctx.note('orderAgain', from, request, outcome ?? 'underWay')
-  if (outcome !== null) answer(state, from, request, ctx)
+  if (outcome !== null) replyToClient(state, from, request, ctx)
   return true
 }
 
 /** Sends the client the request's outcome, unless there is none yet or it is not on disk yet. */
-export function answer(state: State, client: NodeId, request: string, ctx: SiteCtx): void {
+export function replyToClient(state: State, client: NodeId, request: string, ctx: SiteCtx): void {
   const { tx, outcome, why, values } = state.memory.requests[request]!
   const transaction = state.memory.deals[tx]
   if (outcome === null || transaction?.phase === 'decides') return

@@ -51,13 +51,13 @@ export function rowOf({ value, holder }: Effect, by: string): Row {
 }
 
 /** The first row to be written that is under another saga's semantic lock, or null. */
-export function heldIn({ memory }: State, ops: readonly Op[], tx: string): string | null {
+export function firstReservedRow({ memory }: State, ops: readonly Op[], tx: string): string | null {
   const isHeld = ({ key, kind }: Op) => kind !== 'read' && (memory.rows[key]?.holder ?? tx) !== tx
   return ops.find(isHeld)?.key ?? null
 }
 
 /** The first row that would fall below its minimum, or null. */
-export function shortOf(ops: readonly Op[], effects: readonly Effect[]): string | null {
+export function firstRowBelowMinimum(ops: readonly Op[], effects: readonly Effect[]): string | null {
   const isOver = ({ key, value }: Effect) =>
     ops.some((op) => op.key === key && mayFallShort(op) && op.least !== null && value < op.least)
   return effects.find(isOver)?.key ?? null
@@ -77,7 +77,7 @@ export function apply({ memory }: State, tx: string, effects: readonly Effect[])
 }
 
 /** Releases the transaction's locks. Waiters that are granted one resume at the end of this event. */
-export function letGo(
+export function releaseLocks(
   { memory }: State,
   tx: string,
   ops: readonly Op[],

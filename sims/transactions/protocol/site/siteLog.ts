@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionMessage } from '../messages.ts'
 import type { LogRecord, SiteCtx, State } from '../state.ts'
-import { appoint, type Watched } from './deadlines.ts'
+import { addDeadline, type Watched } from './deadlines.ts'
 
 /** Appends a record. A forced record starts a disk sync, and messages sent afterwards wait for it. */
 export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
@@ -39,7 +39,7 @@ export function post(state: State, to: NodeId, message: TransactionMessage, ctx:
 }
 
 /** Takes the next local message whose preceding writes are on disk, or returns null. */
-export function nextOwn({ memory }: State): TransactionMessage | null {
+export function nextLocalMessage({ memory }: State): TransactionMessage | null {
   const next = memory.own[0]
   if (next === undefined || next.after > memory.syncs) return null
   memory.own.shift()
@@ -47,8 +47,8 @@ export function nextOwn({ memory }: State): TransactionMessage | null {
 }
 
 /** Registers a deadline and returns it. The caller stores it as `dueUs`, which supersedes any earlier deadline. */
-export function watch(state: State, of: Watched, id: string, dueUs: number, ctx: SiteCtx): number {
-  appoint(state.memory, { atUs: dueUs, of, id })
+export function setDeadline(state: State, of: Watched, id: string, dueUs: number, ctx: SiteCtx): number {
+  addDeadline(state.memory, { atUs: dueUs, of, id })
   wakeAt(state, dueUs, ctx)
   return dueUs
 }

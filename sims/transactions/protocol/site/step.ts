@@ -1,8 +1,8 @@
 // Helpers for saga step requests, from an orchestrator or an event: the step's name and its row operations.
 
-import type { Event, Op, Seen, Step, Undo } from '../messages.ts'
+import type { Event, Op, ReadValue, Step, Undo } from '../messages.ts'
 
-export type Asked = Step | Undo | Event
+export type StepRequest = Step | Undo | Event
 
 export function stepName(tx: string, step: number): string {
   return `${tx}/${step + 1}`
@@ -12,16 +12,16 @@ export function undoName(name: string): string {
   return `${name} undo`
 }
 
-export function isUndo(m: Asked): boolean {
+export function isUndo(m: StepRequest): boolean {
   return m.type === 'Undo' || (m.type === 'Event' && m.kind === 'undo')
 }
 
-export function opsOf(m: Asked): readonly Op[] {
-  return m.type === 'Event' ? resolved(m.parts[m.step]!.ops, m.values) : m.ops
+export function opsOf(m: StepRequest): readonly Op[] {
+  return m.type === 'Event' ? withReadValues(m.parts[m.step]!.ops, m.values) : m.ops
 }
 
 /** Fills in the `base` of each 'set' operation from the value that an earlier step read. */
-export function resolved(ops: readonly Op[], values: readonly Seen[]): readonly Op[] {
+export function withReadValues(ops: readonly Op[], values: readonly ReadValue[]): readonly Op[] {
   return ops.map((op) => {
     const read = op.kind === 'set' ? values.findLast(({ key }) => key === op.key) : undefined
     return read === undefined ? op : { ...op, base: read.value }

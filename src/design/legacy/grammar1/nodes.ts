@@ -14,14 +14,14 @@ import {
   type Span,
   type Topology,
 } from '../../../kit/index.ts'
-import { merged } from '../../mergeRecords.ts'
+import { mergeWithSharedShape } from '../../mergeRecords.ts'
 import {
   CALL_DEFAULTS,
   COMMIT_US,
   DEFAULTS,
   optionsFor,
   readOption,
-  type Said,
+  type ParsedOption,
   TAKE_DEFAULTS,
 } from './options.ts'
 import { SCALING_DEFAULTS, type Scaling, withScaler } from './scaling.ts'
@@ -39,12 +39,12 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   store: ['db', 'database', 'store', 'postgres', 'mysql', 'ledger', 'disk'],
 }
 
-const KEEPING: ReadonlySet<string> = new Set(['cache', 'store'])
+const KEYED_KINDS: ReadonlySet<string> = new Set(['cache', 'store'])
 
 export const BOX_KINDS = Object.keys(DEFAULTS)
 
 /** Builds the nodes of a built-in topology. Throws if the text is invalid. */
-export function boxes(text: string): readonly ScenarioNode[] {
+export function nodesFromLine(text: string): readonly ScenarioNode[] {
   const built = nodesOf(text)
   if (!built.ok) throw new Error(`assertion failed: ${text}: ${built.error}`)
   return built.value
@@ -65,10 +65,10 @@ interface Problem extends Span {
 function build(topology: Topology): Built {
   const problems: Problem[] = []
   const kinds = kindsOf(topology, problems)
-  const said = topology.mentions.map((mention) => saidAt(mention, kinds, problems))
-  const circle = circleIn(topology, kinds)
+  const said = topology.mentions.map((mention) => parseOptionsOf(mention, kinds, problems))
+  const circle = findCycle(topology, kinds)
   if (circle !== null) problems.push(circle)
-  problems.push(...unmeasuredWires(topology))
+  problems.push(...findMissingDistances(topology))
   const scalings = scalingsOf(topology, said, problems)
   const [problem] = problems
   if (problem !== undefined) return { ok: false, ...problem }
@@ -86,7 +86,7 @@ function build(topology: Topology): Built {
  * Finds calls between regions that have no stated distance. Components without a region are exempt, and so are
  * topologies that state no distances at all.
  */
-function unmeasuredWires({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
+function findMissingDistances({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
   if (distances.length === 0) return []
   return mentions.flatMap(({ box, by, from, to }) => {
     const [here, there] = [box, by].map((name) => all.find((one) => one.name === name)?.region)
@@ -97,7 +97,7 @@ function unmeasuredWires({ boxes: all, mentions, distances }: Topology): readonl
 
 function scalingsOf(
   { boxes: all, mentions }: Topology,
-  said: readonly (readonly Said[])[],
+  said: readonly (readonly ParsedOption[])[],
   problems: Problem[],
 ): readonly (readonly [string, Scaling])[] {
   return all.flatMap(({ name, count, from, to }) => {
@@ -157,7 +157,7 @@ function kindOf({ name, kind, from, to }: Box, { mentions }: Topology, problems:
   return !isAsked && mentions.some(({ by }) => by === name) ? 'users' : 'service'
 }
 
-function saidAt({ box, by, options }: Mention, kinds: Kinds, problems: Problem[]): readonly Said[] {
+function parseOptionsOf({ box, by, options }: Mention, kinds: Kinds, problems: Problem[]): readonly ParsedOption[] {
   const specs = optionsFor(kinds.get(box)!, by === null ? null : kinds.get(by)!)
   return options.flatMap(({ text, from, to }) => {
     const said = readOption(text, specs)
@@ -173,13 +173,13 @@ function planOf(
   box: Box,
   kinds: Kinds,
   { mentions, boxes: all }: Topology,
-  said: readonly (readonly Said[])[],
+  said: readonly (readonly ParsedOption[])[],
 ): Plan {
   const kind = kinds.get(box.name)!
   const idsAt = (name: string) => idsOf(all.find((one) => one.name === name)!)
   const optionsOf = (name: string) => mentions.flatMap((mention, i) => (mention.box === name ? said[i]! : []))
   const own = optionsOf(box.name)
-  const about = (...which: readonly Said['spec']['about'][]) =>
+  const about = (...which: readonly ParsedOption['spec']['about'][]) =>
     fieldsOf(own.filter(({ spec }) => which.includes(spec.about)))
   const asks = {
     ...about(...(kind === 'users' ? (['asks', 'asked'] as const) : (['asks'] as const))),
@@ -189,11 +189,11 @@ function planOf(
   mentions.forEach((mention, i) => {
     const fields = (which: string) => fieldsOf(said[i]!.filter(({ spec }) => spec.about === which))
     // Calls to stores and caches are routed by key, because each server holds its own keys.
-    const choose = KEEPING.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
+    const choose = KEYED_KINDS.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
     const ownsKeys = kinds.get(mention.box) === 'store' || isLog(optionsOf(mention.box))
     const wire = { ...CALL_DEFAULTS, choose, ownsKeys, ...asks, ...fields('asked') }
     if (mention.by === box.name)
-      calls[mention.box] = merged(wire, { to: idsAt(mention.box), step: mention.step })
+      calls[mention.box] = mergeWithSharedShape(wire, { to: idsAt(mention.box), step: mention.step })
     else if (mention.box === box.name && mention.by !== null && kinds.get(mention.by) === 'queue') {
       const { commitUs = COMMIT_US, ...take } = fields('takes')
       const from = idsAt(mention.by)
@@ -210,11 +210,11 @@ function planOf(
 }
 
 /** A log is a queue with partitions. */
-function isLog(said: readonly Said[]): boolean {
+function isLog(said: readonly ParsedOption[]): boolean {
   return said.some(({ spec }) => spec.key === 'partitions')
 }
 
-function fieldsOf(said: readonly Said[]): Record<string, Json> {
+function fieldsOf(said: readonly ParsedOption[]): Record<string, Json> {
   return Object.fromEntries(said.map(({ spec, value }) => [spec.key, value]))
 }
 
@@ -229,12 +229,12 @@ function withCapacity({ capacity, ...plan }: Record<string, Json>): Record<strin
  * Finds a cycle of synchronous calls, in which a request would never complete. Cycles through a queue are allowed,
  * because producers do not wait for consumers.
  */
-function circleIn({ mentions }: Topology, kinds: Kinds): Problem | null {
+function findCycle({ mentions }: Topology, kinds: Kinds): Problem | null {
   const asked = (name: string) =>
     kinds.get(name) === 'queue' ? [] : mentions.filter(({ by }) => by === name).map(({ box }) => box)
   for (const { box, by, from, to } of mentions) {
     if (by === null || kinds.get(by) === 'queue') continue
-    const way = wayBetween(box, by, asked)
+    const way = pathBetween(box, by, asked)
     if (way !== null)
       return {
         error: `Circular dependency: ${[by, ...way].join(' calls ')}. Remove a call or put a queue in between`,
@@ -245,7 +245,7 @@ function circleIn({ mentions }: Topology, kinds: Kinds): Problem | null {
   return null
 }
 
-function wayBetween(
+function pathBetween(
   from: string,
   to: string,
   asked: (name: string) => readonly string[],

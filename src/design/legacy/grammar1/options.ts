@@ -9,10 +9,10 @@ import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
  * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), calls to it (`asked`), or its
  * consumption of a queue (`takes`).
  */
-export type About = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
+export type OptionScope = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
 
 export interface OptionSpec {
-  readonly about: About
+  readonly about: OptionScope
   readonly phrase: Phrase
   readonly key: string
   /** The value that a phrase without a number sets. */
@@ -25,7 +25,7 @@ export interface OptionSpec {
 }
 
 function option(
-  about: About,
+  about: OptionScope,
   template: string,
   key: string,
   help: string,
@@ -195,13 +195,13 @@ export function optionsFor(kind: string, by: string | null): readonly OptionSpec
 
 const WORK = new Set(['workers', 'workUs', 'spread', 'luck'])
 
-export interface Said {
+export interface ParsedOption {
   readonly spec: OptionSpec
   readonly value: Json
 }
 
 /** Parses one option. Returns null if no option matches, and an error message if the value is out of range. */
-export function readOption(text: string, specs: readonly OptionSpec[]): Said | string | null {
+export function readOption(text: string, specs: readonly OptionSpec[]): ParsedOption | string | null {
   for (const spec of specs) {
     const value = readPhrase(spec.phrase, text)
     if (value === null) continue
@@ -285,7 +285,7 @@ export const COMMIT_US = 5_000_000
 
 export const TAKE_DEFAULTS: Omit<TakePlan, 'from'> = { extendUs: 0 }
 /** The defaults of a component that forwards requests without doing any work. */
-const IDLE = { ...BOX_DEFAULTS, workers: 0, workUs: 0, places: 1_000_000 }
+const FORWARDER_DEFAULTS = { ...BOX_DEFAULTS, workers: 0, workUs: 0, places: 1_000_000 }
 
 export const DEFAULTS: Readonly<Record<string, Readonly<Record<string, Json>>>> = {
   users: USERS_DEFAULTS,
@@ -293,9 +293,9 @@ export const DEFAULTS: Readonly<Record<string, Readonly<Record<string, Json>>>> 
   worker: BOX_DEFAULTS,
   queue: QUEUE_DEFAULTS,
   store: { ...BOX_DEFAULTS, workers: 8, workUs: 10_000 },
-  balancer: IDLE,
+  balancer: FORWARDER_DEFAULTS,
   cache: {
-    ...IDLE,
+    ...FORWARDER_DEFAULTS,
     ttlUs: 60_000_000,
     size: 0,
     policy: 'aside',

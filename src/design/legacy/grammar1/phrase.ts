@@ -3,14 +3,14 @@
 
 const NUMBER = String.raw`(\d+(?:\.\d+)?)`
 
-const READS = {
+const UNIT_PATTERNS = {
   rate: String.raw`${NUMBER}\s*(k?)\s*/\s*s`,
   time: String.raw`${NUMBER}\s*(us|µs|ms|s|min)`,
   share: String.raw`${NUMBER}\s*(%?)`,
   count: String.raw`(\d+)()`,
 } as const
 
-type Unit = keyof typeof READS
+type Unit = keyof typeof UNIT_PATTERNS
 
 const UNIT_US: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 }
 
@@ -27,7 +27,7 @@ export function phrase(template: string): Phrase {
     .replace(/(\w{2,})ies\b/g, '$1(?:ies|y)')
     .replace(/(\w{3,})s\b/g, '$1s?')
     .replace(/ /g, String.raw`\s+`)
-  const pattern = unit === null ? words : words.replace(`{${unit}}`, READS[unit])
+  const pattern = unit === null ? words : words.replace(`{${unit}}`, UNIT_PATTERNS[unit])
   return { template, unit, pattern: new RegExp(`^${pattern}$`, 'i') }
 }
 
@@ -49,12 +49,12 @@ export function readPhrase({ unit, pattern }: Phrase, text: string): number | tr
 
 export function writePhrase({ template, unit }: Phrase, value: number | true): string {
   if (unit === null || value === true) return template
-  const text = template.replace(`{${unit}}`, written(unit, value))
+  const text = template.replace(`{${unit}}`, formatAmount(unit, value))
   if (value !== 1 || unit !== 'count') return text
   return /ies\b/.test(text) ? text.replace(/ies\b/, 'y') : text.replace(/(\w{3,})s\b/, '$1')
 }
 
-function written(unit: Unit, value: number): string {
+function formatAmount(unit: Unit, value: number): string {
   if (unit === 'rate') return `${value}/s`
   if (unit === 'share') return `${Number((value * 100).toFixed(4))}%`
   if (unit === 'count') return String(value)

@@ -1,10 +1,10 @@
 // Recognizes arrows, written as symbols ("->") or as words ("calls"), and records the components that they connect.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { kindOfName } from '../../kinds.ts'
 import { addArrows, type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
-import { BRACKETS, type Fragment, inside, slice } from './fragment.ts'
+import { BRACKETS, type Fragment, stripDelimiters, slice } from './fragment.ts'
 
 const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w %]*-+>`
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
@@ -14,8 +14,8 @@ const VERBS =
  * Verbs that reverse the arrow: the consumer is named first, but it is the callee, because the queue delivers to it.
  */
 const CONSUMES = 'consumes? from|consumes|subscribes? to|pulls? from'
-const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|${CONSUMES}|then(?: to)?|to)(?=\s+[\p{L}\d"(])`
-export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
+const VERBAL_ARROW = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|${CONSUMES}|then(?: to)?|to)(?=\s+[\p{L}\d"(])`
+export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${VERBAL_ARROW})(?:\s*\|[^|\n]*\|)?`, 'gu')
 
 export function connect(
   draft: Draft,
@@ -30,10 +30,10 @@ export function connect(
     /^-+\s*[([{](.*)[)\]}]\s*-+>$/ds.exec(text) ??
     /^[-=.]+\s*([^-=.>].*?)\s*[-=.]+>$/d.exec(text)
   const inner = found === null ? null : slice(arrow, ...found.indices![1]!)
-  const label = inner?.text.startsWith('"') && inner.text.endsWith('"') ? inside(inner) : inner
+  const label = inner?.text.startsWith('"') && inner.text.endsWith('"') ? stripDelimiters(inner) : inner
   const [callers, callees] = isReversed ? [right, left] : [left, right]
   if (draft.arrows.length + callers.length * callees.length > 2 * MAX_MENTIONS)
-    throw new ParseError(`A design can have ${grouped(2 * MAX_MENTIONS)} arrows`, arrow)
+    throw new ParseError(`A design can have ${formatThousands(2 * MAX_MENTIONS)} arrows`, arrow)
   addArrows(draft, callers, callees, { label, isStrict: /^-+\s*\[/.test(text) })
 }
 

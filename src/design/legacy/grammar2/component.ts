@@ -2,21 +2,21 @@
 
 import { type Notice, note, ParseError, warning } from '../../../kit/topology/grammar.ts'
 import { isUnnamedZone } from '../../../kit/topology/regionText.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { groupSizeOf } from '../../database.ts'
 import { type Component, MAX_SERVERS, type Placement, spread } from '../../design.ts'
 import { collectOptions, type Site } from './brackets.ts'
 import { isCallSetting } from './connections.ts'
 import type { Mention } from './draft.ts'
-import type { Typed } from './inferKind.ts'
-import { type Parts, sumOf } from './parts.ts'
+import type { ResolvedKind } from './inferKind.ts'
+import { type ComponentDraft, countServers } from './parts.ts'
 import { describeReplicas, resolveDatabase } from './replication.ts'
 import type { Graph, Subject } from './subjects.ts'
 import { resolveUsers } from './users.ts'
 
 const SEVERAL_SERVERS = /^(?:cluster(?:ed)?|active[- /]active)$/i
 
-export function buildComponent(subject: Subject, typed: Typed, graph: Graph, notices: Notice[]): Component {
+export function buildComponent(subject: Subject, typed: ResolvedKind, graph: Graph, notices: Notice[]): Component {
   const { name } = subject
   const { kind } = typed
   const replicas = describeReplicas(subject, graph)
@@ -31,7 +31,7 @@ export function buildComponent(subject: Subject, typed: Typed, graph: Graph, not
     notices,
   )
   const { count, sites } = collectCounts(subject, typed)
-  const parts: Parts = {
+  const parts: ComponentDraft = {
     name,
     mention: subject.mentions[0]!,
     options,
@@ -47,9 +47,9 @@ export function buildComponent(subject: Subject, typed: Typed, graph: Graph, not
   if (parts.count === null && 'minServers' in options && sites.every((site) => site.count === null))
     assumeMaximum(parts, options)
   const servers =
-    (kind === 'store' ? groupSizeOf(options) : null) ?? parts.count ?? Math.max(1, sumOf(parts.sites))
+    (kind === 'store' ? groupSizeOf(options) : null) ?? parts.count ?? Math.max(1, countServers(parts.sites))
   if (servers > MAX_SERVERS)
-    throw new ParseError(`${name} can have ${grouped(MAX_SERVERS)} servers`, parts.mention, name)
+    throw new ParseError(`${name} can have ${formatThousands(MAX_SERVERS)} servers`, parts.mention, name)
   const plural = subject.mentions
     .flatMap((each) => each.options)
     .find(({ text }) => SEVERAL_SERVERS.test(text))
@@ -66,7 +66,7 @@ export function buildComponent(subject: Subject, typed: Typed, graph: Graph, not
  */
 function collectCounts(
   { name, mentions, sites: numbered }: Subject,
-  { brackets }: Typed,
+  { brackets }: ResolvedKind,
 ): { count: number | null; sites: Site[] } {
   const sites = new Map<string, Site>(numbered.map((site) => [site.region, site]))
   const roles: Site[] = []
@@ -106,7 +106,7 @@ function collectCounts(
  * Assumes a maximum server count for a bare "api (autoscaling)". An explicit minimum without a maximum is reported as
  * an error elsewhere.
  */
-function assumeMaximum(parts: Parts, options: Parts['options']): void {
+function assumeMaximum(parts: ComponentDraft, options: ComponentDraft['options']): void {
   if (!parts.settings.some(({ spec, isAssumed }) => spec.key === 'minServers' && isAssumed)) return
   parts.count = Number(options.minServers) + 9
   parts.notices.push(
@@ -117,7 +117,7 @@ function assumeMaximum(parts: Parts, options: Parts['options']): void {
   )
 }
 
-function place({ name, mention, sites }: Parts, servers: number): Placement[] {
+function place({ name, mention, sites }: ComponentDraft, servers: number): Placement[] {
   if (sites.length === 0) return []
   const open = sites.filter(({ count }) => count === null)
   const primary = sites.find(({ role }) => role === 'primary')
@@ -126,12 +126,12 @@ function place({ name, mention, sites }: Parts, servers: number): Placement[] {
       `The replicas of ${name} have a region, but its primary has none. Add one, as in “${name}(primary in us)”`,
       mention,
     )
-  const left = servers - sumOf(sites.filter(({ count }) => count !== null))
+  const left = servers - countServers(sites.filter(({ count }) => count !== null))
   const homes = open.length > 0 ? open : primary === undefined ? [] : [primary]
   const isCovered = sites.some(({ role }) => role !== null) ? left >= 0 : left >= open.length
   if (!isCovered || (left > 0 && homes.length === 0))
     throw new ParseError(
-      `${name} has ${servers} ${servers === 1 ? 'server' : 'servers'}, but its regions have ${sumOf(sites)}`,
+      `${name} has ${servers} ${servers === 1 ? 'server' : 'servers'}, but its regions have ${countServers(sites)}`,
       mention,
     )
   const shares = spread(

@@ -10,7 +10,7 @@ import { matchOptions } from '../../options/match.ts'
 import { checkRange, collectOptions, isDescription, type Setting, specFor, unknownAmong } from './brackets.ts'
 import type { Mention } from './draft.ts'
 import { type Fragment, slice, splitAtCommas } from './fragment.ts'
-import type { Typed } from './inferKind.ts'
+import type { ResolvedKind } from './inferKind.ts'
 import { type Call, type Graph, hasExplicitKind, type Subject } from './subjects.ts'
 
 /** Arrow label for a call that is made concurrently with the caller's previous call. */
@@ -31,14 +31,14 @@ export function isCallSetting({ spec }: Setting): boolean {
 
 interface Builder {
   readonly calls: readonly Call[]
-  readonly types: ReadonlyMap<Subject, Typed>
+  readonly types: ReadonlyMap<Subject, ResolvedKind>
   readonly settings: ReadonlyMap<Call, Setting[]>
   readonly notices: Notice[]
 }
 
 export function buildConnections(
   graph: Graph,
-  types: ReadonlyMap<Subject, Typed>,
+  types: ReadonlyMap<Subject, ResolvedKind>,
   notices: Notice[],
 ): Connection[] {
   const calls = graph.calls.filter((call) => isCall(call, types, notices))
@@ -199,7 +199,7 @@ function parseLabel(call: Call, { types, settings, notices }: Builder): boolean 
       (isStrict && operationOf(call) === null && !isDescription(source.text))
     )
       throw unknownAmong(source, `the arrow to ${to.name}`, specs, kind)
-    else if (isStrict ? operationOf(call) === null : claimsBehavior(source.text, kind, types.get(to)!.kind))
+    else if (isStrict ? operationOf(call) === null : looksLikeSetting(source.text, kind, types.get(to)!.kind))
       notices.push(
         warning(
           `The label “${quoted(source.text)}” on the arrow from ${from.name} to ${to.name} is ignored: it is not an option of a call.`,
@@ -217,7 +217,7 @@ const BEHAVIOR =
  * True if a label looks like a setting. Most labels are only descriptions, but one that looks like a setting must not
  * be dropped silently.
  */
-function claimsBehavior(label: string, from: Kind, to: Kind): boolean {
+function looksLikeSetting(label: string, from: Kind, to: Kind): boolean {
   return BEHAVIOR.test(label) || (/async|fire/i.test(label) && !isQueueKind(from) && !isQueueKind(to))
 }
 

@@ -4,7 +4,7 @@
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { isRegionName, parseDistance } from '../../../kit/topology/regionText.ts'
 import { NAMES } from '../../../kit/topology/topology.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { MAX_SLICE } from '../../design.ts'
 import type { Draft } from './draft.ts'
 import type { Fragment } from './fragment.ts'
@@ -26,7 +26,7 @@ export function parseDirective(statement: Fragment, draft: Draft, regions: reado
   if (before ?? after) {
     draft.slice = Number((before ?? after)!.replaceAll(',', ''))
     if (draft.slice >= 1 && draft.slice <= MAX_SLICE) return true
-    throw new ParseError(`A slice is between 1:1 and 1:${grouped(MAX_SLICE)}`, statement, 'slice 1:10')
+    throw new ParseError(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`, statement, 'slice 1:10')
   }
   const distance = parseDistance(text, regions)
   if (distance !== null) draft.distances.push({ ...distance, from, to })

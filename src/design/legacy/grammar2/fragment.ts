@@ -82,7 +82,7 @@ export function splitAtCommas(fragment: Fragment): Fragment[] {
 }
 
 /** Returns the fragment without its first and last character, such as enclosing quotes. */
-export function inside(fragment: Fragment): Fragment {
+export function stripDelimiters(fragment: Fragment): Fragment {
   return slice(fragment, 1, fragment.text.length - 1)
 }
 

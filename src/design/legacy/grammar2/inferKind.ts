@@ -17,7 +17,7 @@ import {
   WORKLOAD,
 } from './subjects.ts'
 
-export interface Typed {
+export interface ResolvedKind {
   readonly kind: Kind
   readonly isInferred: boolean
   readonly brackets: ReadonlyMap<Mention, Bracket>
@@ -70,7 +70,7 @@ export function isKindImplied(
 /**
  * Returns the first candidate kind that supports all the options written for the component. Throws if there is none.
  */
-export function inferKind(subject: Subject, graph: Graph): Typed {
+export function inferKind(subject: Subject, graph: Graph): ResolvedKind {
   const written = writtenKind(subject)
   const candidates = written === null ? guessKinds(subject, graph) : [written]
   if (candidates[0] === 'queue') candidates.splice(1, 0, 'log')

@@ -1,7 +1,7 @@
 // Moves settings to the component or arrow that they affect. Users write them wherever they read well, such as the
 // request rate on an arrow, or an arrow's purpose in the callee's brackets.
 
-import { editsBetween } from '../../../kit/util/suggestions.ts'
+import { editDistance } from '../../../kit/util/suggestions.ts'
 import { KINDS, type Kind, kindOfName } from '../../kinds.ts'
 import { CALL_OPTIONS } from '../../options/calls.ts'
 import { optionsOfKind } from '../../options/catalog.ts'
@@ -50,7 +50,7 @@ export function takePurposes(
 export function describesArrow(text: string, isFromSource: boolean, callee: string): boolean {
   const isRate = matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
   if (isRate) return isFromSource && kindOfName(callee) !== 'limiter'
-  const isMisspelledKind = KINDS.some(({ kind }) => editsBetween(text.toLowerCase(), kind) <= 1)
+  const isMisspelledKind = KINDS.some(({ kind }) => editDistance(text.toLowerCase(), kind) <= 1)
   return !isMisspelledKind && isDescription(text)
 }
 

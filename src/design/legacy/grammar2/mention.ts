@@ -2,7 +2,7 @@
 
 import { ParseError, parseSmallNumber, SMALL_NUMBER } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'
-import { grouped, quoted } from '../../../kit/util/result.ts'
+import { formatThousands, quoted } from '../../../kit/util/result.ts'
 import { nearest } from '../../../kit/util/suggestions.ts'
 import { MAX_SERVERS } from '../../design.ts'
 import { KINDS, type Kind, kindOfName, parseKind } from '../../kinds.ts'
@@ -12,7 +12,7 @@ import { matchOptions } from '../../options/match.ts'
 import { tokenize } from '../../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../../options/shorthands.ts'
 import type { Mention } from './draft.ts'
-import { BRACKETS, type Fragment, inside, mask, slice, splitAtCommas } from './fragment.ts'
+import { BRACKETS, type Fragment, stripDelimiters, mask, slice, splitAtCommas } from './fragment.ts'
 import { parseName } from './name.ts'
 import { rephraseMix } from './phrases.ts'
 
@@ -134,7 +134,7 @@ function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[]
   let { text } = fragment
   const options: Fragment[] = []
   for (const { index, 0: found } of mask(fragment).matchAll(new RegExp(BRACKETS, 'g'))) {
-    options.push(...splitAtCommas(inside(slice(fragment, index, index + found.length))))
+    options.push(...splitAtCommas(stripDelimiters(slice(fragment, index, index + found.length))))
     text = text.slice(0, index) + ' '.repeat(found.length) + text.slice(index + found.length)
     const next = slice(fragment, index + found.length)
     if (index > 0 && /^(?!x\s*\d|(?:with|w\/|in|across|at|for)\s)\p{L}/iu.test(next.text))
@@ -163,7 +163,7 @@ function takeCount(head: Fragment): { rest: Fragment; count: number | null; isCo
   const isUsers = kindOfName(rest.text) === 'users'
   if (!Number.isInteger(count) || count < 1 || (count > MAX_SERVERS && !isUsers))
     throw new ParseError(
-      `“${quoted(digits)}” is not a server count: use 1 to ${grouped(MAX_SERVERS)}`,
+      `“${quoted(digits)}” is not a server count: use 1 to ${formatThousands(MAX_SERVERS)}`,
       slice(head, start, end),
       '',
     )

@@ -3,12 +3,12 @@
 
 import { note, ParseError } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'
-import { LONGEST_NAME, nameProblem } from '../../../kit/topology/topology.ts'
+import { MAX_NAME_LENGTH, nameProblem } from '../../../kit/topology/topology.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { ARROW, connect } from './arrows.ts'
 import { findRegionNames, parseDirective } from './directives.ts'
 import type { Draft, Mention } from './draft.ts'
-import { blank, type Fragment, HIDDEN, inside, mask, slice, split } from './fragment.ts'
+import { blank, type Fragment, HIDDEN, stripDelimiters, mask, slice, split } from './fragment.ts'
 import { parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
 
@@ -145,7 +145,7 @@ function parseNode(item: Fragment, chart: Chart): string {
 
 function mentionOf({ id, shape, groups }: Node): Mention {
   let label = shape ?? id
-  while (/^(?:[([{]░*[)\]}]|"░*"|([/\\`]).*[/\\`])$/.test(mask(label))) label = inside(label)
+  while (/^(?:[([{]░*[)\]}]|"░*"|([/\\`]).*[/\\`])$/.test(mask(label))) label = stripDelimiters(label)
   const region = groups.findLast((group) => group.region !== null)?.region ?? null
   const mention = parseMention(label.text === '' ? id : label, region, [], true)
   return { ...mention, key: keyOf(mention.name), shape: shape?.text.startsWith('[(') ? 'store' : null }
@@ -155,7 +155,7 @@ function mentionOf({ id, shape, groups }: Node): Mention {
 function withUniqueName(mention: Mention, others: readonly Mention[]): Mention {
   let { name } = mention
   for (let n = 2; others.some(({ key }) => key === keyOf(name)); n++)
-    name = `${toName(mention.name.slice(0, LONGEST_NAME - 4))}-${n}`
+    name = `${toName(mention.name.slice(0, MAX_NAME_LENGTH - 4))}-${n}`
   return { ...mention, name, key: keyOf(name) }
 }
 

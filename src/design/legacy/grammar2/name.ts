@@ -1,7 +1,7 @@
 // Parses a component name, and rejects text that looks like a sentence or a list instead.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
-import { LONGEST_NAME, nameProblem } from '../../../kit/topology/topology.ts'
+import { MAX_NAME_LENGTH, nameProblem } from '../../../kit/topology/topology.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { GENERIC_WORD, kindOfName } from '../../kinds.ts'
 import type { Mention } from './draft.ts'
@@ -32,10 +32,10 @@ export function parseName(fragment: Fragment, isLabel: boolean): Pick<Mention, '
   const words = text.split(/\s+/)
   if (!isFree) checkWords({ ...fragment, text }, words)
   const full = toName(text)
-  const name = isLabel ? toName(full.slice(0, LONGEST_NAME)) : full
+  const name = isLabel ? toName(full.slice(0, MAX_NAME_LENGTH)) : full
   const problem = NAME.test(name) ? nameProblem(name) : `“${quoted(text)}” is not a name: begin with a letter`
   if (problem !== null)
-    throw new ParseError(problem, fragment, toName(name.slice(0, LONGEST_NAME - 2)) + '-1')
+    throw new ParseError(problem, fragment, toName(name.slice(0, MAX_NAME_LENGTH - 2)) + '-1')
   return { name, key: keyOf(words.length > 1 ? shorten(name) : name) }
 }
 

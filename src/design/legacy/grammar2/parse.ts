@@ -1,7 +1,7 @@
 // Parses a design from plain text or a Mermaid flowchart (grammar version 2). The load system checks separately whether
 // the design can run.
 
-import { distanceBetween, LONGEST_DISTANCE_US } from '../../../kit/cluster/distances.ts'
+import { distanceBetween, MAX_DISTANCE_US } from '../../../kit/cluster/distances.ts'
 import { type Notice, note, ParseError, tryParse, warning } from '../../../kit/topology/grammar.ts'
 import {
   type Distance,
@@ -9,7 +9,7 @@ import {
   type Span,
   type TextReading,
 } from '../../../kit/topology/topology.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { type Component, type Connection, type Design, normalize, regionsOf } from '../../design.ts'
 import { buildComponent } from './component.ts'
 import { buildConnections } from './connections.ts'
@@ -44,7 +44,7 @@ export function parseDesign(text: string): TextReading<ParsedDesign> {
 function parse(text: string): ParsedDesign {
   if (text.length > MAX_LINE_LENGTH)
     throw new ParseError(
-      `The text has ${grouped(text.length)} characters; the limit is ${grouped(MAX_LINE_LENGTH)}`,
+      `The text has ${formatThousands(text.length)} characters; the limit is ${formatThousands(MAX_LINE_LENGTH)}`,
       { from: MAX_LINE_LENGTH, to: text.length },
     )
   const draft = emptyDraft()
@@ -147,7 +147,7 @@ function checkDistances(distances: Draft['distances'], regions: readonly string[
   for (const { between, us, ...span } of distances) {
     const [a, b] = between
     if (a === b) throw new ParseError(`${a} cannot have a distance to itself`, span)
-    if (us > LONGEST_DISTANCE_US)
+    if (us > MAX_DISTANCE_US)
       throw new ParseError(`${a} is ${us / 1000} ms from ${b}: the maximum is 10 s`, span)
     const known = distanceBetween(checked, a, b)
     if (known !== undefined && known.us !== us) throw new ParseError(`${a} has two distances to ${b}`, span)

@@ -5,7 +5,7 @@ import type { OptionValue } from '../../design.ts'
 import type { Setting, Site } from './brackets.ts'
 import type { Mention } from './draft.ts'
 
-export interface Parts {
+export interface ComponentDraft {
   readonly name: string
   readonly mention: Mention
   readonly options: Record<string, OptionValue>
@@ -16,7 +16,7 @@ export interface Parts {
   readonly notices: Notice[]
 }
 
-export function sumOf(sites: readonly Site[]): number {
+export function countServers(sites: readonly Site[]): number {
   return sites.reduce((sum, { count }) => sum + (count ?? 1), 0)
 }
 

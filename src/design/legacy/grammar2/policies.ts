@@ -15,19 +15,19 @@ interface Policy {
   readonly example?: string
 }
 
-const named = (words: string) =>
+const policyNamePattern = (words: string) =>
   new RegExp(`^(?:${words})(?:-?\\d+|-(?:policy|logic|layer|middleware|pattern))?$`, 'i')
 
 const POLICIES: readonly Policy[] = [
   {
-    pattern: named('(?:.+-)?(?:circuit-?)?breakers?|hystrix'),
+    pattern: policyNamePattern('(?:.+-)?(?:circuit-?)?breakers?|hystrix'),
     key: 'breakerThreshold',
     word: 'circuit breaker',
   },
-  { pattern: named('retry|retries|retrier'), key: 'retries', word: 'retries' },
-  { pattern: named('timeouts?|deadline'), key: 'timeoutUs', word: 'timeout', example: '500ms' },
-  { pattern: named('(?:.+-)?bulkheads?|connection-?pool'), key: 'poolSize', word: 'bulkhead', example: '10' },
-  { pattern: named('hedge|hedging|hedged-requests'), key: 'hedgeUs', word: 'hedge after', example: '50ms' },
+  { pattern: policyNamePattern('retry|retries|retrier'), key: 'retries', word: 'retries' },
+  { pattern: policyNamePattern('timeouts?|deadline'), key: 'timeoutUs', word: 'timeout', example: '500ms' },
+  { pattern: policyNamePattern('(?:.+-)?bulkheads?|connection-?pool'), key: 'poolSize', word: 'bulkhead', example: '10' },
+  { pattern: policyNamePattern('hedge|hedging|hedged-requests'), key: 'hedgeUs', word: 'hedge after', example: '50ms' },
 ]
 
 export function findPolicy(name: string): Policy | undefined {

@@ -7,7 +7,7 @@ import { matchOptions } from '../../options/match.ts'
 import { type Bracket, checkRange, parseBracket, type Site, specFor } from './brackets.ts'
 import { splitAtCommas } from './fragment.ts'
 import { LEADERLESS_PRODUCT, RAFT_PRODUCT } from './inferKind.ts'
-import { type Parts, sumOf, takeOptions } from './parts.ts'
+import { type ComponentDraft, countServers, takeOptions } from './parts.ts'
 import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject } from './subjects.ts'
 
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
@@ -71,7 +71,7 @@ export function describeReplicas(subject: Subject, graph: Graph): Bracket {
   return all
 }
 
-export function resolveDatabase(parts: Parts, subject: Subject): void {
+export function resolveDatabase(parts: ComponentDraft, subject: Subject): void {
   const { name, options, settings, sites, notices } = parts
   const { primary, copies } = takeOptions(options, 'primary', 'copies')
   const counted = settings.filter(({ spec, isAssumed }) => spec.key === 'replicas' && !isAssumed)
@@ -99,7 +99,7 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
   const isRaftProduct =
     RAFT_PRODUCT.test(name) &&
     !hasExplicitKind(subject) &&
-    isGroupSize(Number(copies ?? options.nodes ?? parts.count ?? (sumOf(sites) || sites.length)))
+    isGroupSize(Number(copies ?? options.nodes ?? parts.count ?? (countServers(sites) || sites.length)))
   const guess = isRaftProduct
     ? 'raft'
     : (impliedMode(options) ??
@@ -144,7 +144,7 @@ function isGroupSize(nodes: number): boolean {
   return nodes > 1 && nodes <= specFor('store', 'nodes').max
 }
 
-function resolveShards(parts: Parts, hasReplicas: boolean): void {
+function resolveShards(parts: ComponentDraft, hasReplicas: boolean): void {
   const { name, mention, options } = parts
   if (hasReplicas) throw new ParseError(`${name} has replicas but no replication`, mention, name)
   const { nodes = 1 } = takeOptions(options, 'nodes')
@@ -168,7 +168,7 @@ function resolveShards(parts: Parts, hasReplicas: boolean): void {
  * Resolves the size of a replication group. "db x3 (raft)" has three nodes. If other options already give the group
  * size, the count is the number of shards, as it is without replication.
  */
-function resolveGroup(parts: Parts, replicas: number, copies: number | undefined, hasLeader: boolean): void {
+function resolveGroup(parts: ComponentDraft, replicas: number, copies: number | undefined, hasLeader: boolean): void {
   const { name, mention, options, sites, count } = parts
   const mode = modeOf(options)
   const isPrimary = PRIMARY_MODES.includes(mode)
@@ -195,7 +195,7 @@ function resolveGroup(parts: Parts, replicas: number, copies: number | undefined
     options.shards = count
   }
   const placed = sites.some((site) => site.count !== null)
-    ? sumOf(sites)
+    ? countServers(sites)
     : isPrimary && sites.length > 1
       ? sites.length
       : Math.max(sites.length, groupSizeOf(options)!)
@@ -204,7 +204,7 @@ function resolveGroup(parts: Parts, replicas: number, copies: number | undefined
     options[isPrimary ? 'replicas' : 'nodes'] = servers - Number(isPrimary)
 }
 
-function checkOptions({ name, mention, options, settings }: Parts): void {
+function checkOptions({ name, mention, options, settings }: ComponentDraft): void {
   const mode = modeOf(options)
   for (const spec of optionsOfKind('store').filter(({ key }) => key in options)) {
     const source = settings.find((setting) => setting.spec === spec)?.source ?? {

@@ -4,7 +4,7 @@
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { isRegionName, LATENCY, parseLatencyUs } from '../../../kit/topology/regionText.ts'
 import { nameProblem } from '../../../kit/topology/topology.ts'
-import { grouped, quoted } from '../../../kit/util/result.ts'
+import { formatThousands, quoted } from '../../../kit/util/result.ts'
 import { isCacheKind, kindOfName, parseKind } from '../../kinds.ts'
 import { ARROW, connect, sharesCaller } from './arrows.ts'
 import { findRegionNames, parseDirective } from './directives.ts'
@@ -14,7 +14,7 @@ import {
   blank,
   type Fragment,
   HIDDEN,
-  inside,
+  stripDelimiters,
   mask,
   slice,
   split,
@@ -197,7 +197,7 @@ function parseRegionList(statement: Fragment, context: Context): Ends | null {
   const ends: Ends[] = []
   items.forEach(({ 1: name, 3: latency }, i) => {
     const region = checkRegion(name!, statement)
-    if (bodies[i]) ends.push(parseGroup(inside(bodies[i]), { ...context, region }))
+    if (bodies[i]) ends.push(parseGroup(stripDelimiters(bodies[i]), { ...context, region }))
     if (latency === undefined) return
     const next = items[i + 1]?.[1]
     if (next === undefined) throw new ParseError(`A region is missing after “${latency.trim()}”`, statement)
@@ -226,7 +226,7 @@ function isRegionBlock(name: string, body: Fragment, isAlone: boolean): boolean 
     !text.startsWith('(') &&
     !/^.\s*(?:x?\d|[\w ]+(?:=|: ?\d))/.test(text) &&
     (isAlone || kindOfName(name) === null) &&
-    !containsOption(inside(body))
+    !containsOption(stripDelimiters(body))
   )
 }
 
@@ -333,16 +333,16 @@ function parseItem(item: Fragment, context: Context): Ends {
   const regionEnds = context.regionEnds.get(item.text)
   if (regionEnds !== undefined) return regionEnds
   if (new RegExp(`^${BRACKETS}$`).test(masked)) {
-    const ends = parseGroup(inside(item), context)
+    const ends = parseGroup(stripDelimiters(item), context)
     if (ends.entries.length === 0) throw new ParseError('A component name is missing here', item, 'api')
     return ends
   }
   const [, name, brackets] = new RegExp(`^${REGION_HEAD}\\s*([[{]${HIDDEN}*[\\]}])$`, 'iu').exec(masked) ?? []
   const body = brackets === undefined ? null : slice(item, masked.length - brackets.length)
   if (body !== null && isRegionBlock(name!, body, false))
-    return parseGroup(inside(body), { ...context, region: checkRegion(name!, item) })
+    return parseGroup(stripDelimiters(body), { ...context, region: checkRegion(name!, item) })
   if (context.draft.mentions.length >= MAX_MENTIONS)
-    throw new ParseError(`A design can name components ${grouped(MAX_MENTIONS)} times`, item)
+    throw new ParseError(`A design can name components ${formatThousands(MAX_MENTIONS)} times`, item)
   const mention = parseMention(item, context.region, context.regions)
   checkNumbered(mention, item, context.draft)
   context.draft.mentions.push(mention)

@@ -1,20 +1,20 @@
 // Turns the many ways to state a load (a rate, daily users, a head count, reads and writes) into the users' options.
 
-import { estimated } from '../../../kit/metrics/estimate.ts'
+import { estimateLoad } from '../../../kit/metrics/estimate.ts'
 import { note, warning } from '../../../kit/topology/grammar.ts'
 import { MAX_NODES } from '../../../kit/topology/topology.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { S } from '../../../kit/util/time.ts'
 import { kindOfName } from '../../kinds.ts'
 import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
-import { type Parts, takeOptions } from './parts.ts'
+import { type ComponentDraft, takeOptions } from './parts.ts'
 
 /** The same defaults as in the load estimator. */
 const REQUESTS_PER_DAY = 10
 const PEAK_FACTOR = 2
 
-export function resolveUsers(parts: Parts): void {
+export function resolveUsers(parts: ComponentDraft): void {
   const { name, options, notices } = parts
   const { dailyUsers, peakFactor, intervalUs } = takeOptions(
     options,
@@ -35,10 +35,10 @@ export function resolveUsers(parts: Parts): void {
   resolveRate(parts, dailyUsers ?? (isDaily ? people : undefined), peakFactor)
   if (people === undefined || isDaily) return
   options[spec.key] = people
-  notices.push(note(`${grouped(people)} users are read as “${formatOption(spec, people)}”.`, name))
+  notices.push(note(`${formatThousands(people)} users are read as “${formatOption(spec, people)}”.`, name))
 }
 
-function takeHeadcount(parts: Parts): number | undefined {
+function takeHeadcount(parts: ComponentDraft): number | undefined {
   const { name, mention, options, count } = parts
   const { population } = takeOptions(options, 'population')
   if (count === null || (count < MAX_NODES && !(mention.isCountFirst && kindOfName(name) === 'users')))
@@ -47,7 +47,7 @@ function takeHeadcount(parts: Parts): number | undefined {
   return count
 }
 
-function resolveMix(options: Parts['options']): void {
+function resolveMix(options: ComponentDraft['options']): void {
   const { readRate, writeRate } = takeOptions(options, 'readRate', 'writeRate')
   if (readRate === undefined && writeRate === undefined) return
   const [reads = 0, writes = 0] = [readRate, writeRate]
@@ -55,16 +55,16 @@ function resolveMix(options: Parts['options']): void {
   Object.assign(options, { rate, writes: Number(((writeRate ?? rate - reads) / (rate || 1)).toFixed(6)) })
 }
 
-function resolveRate({ name, options, notices }: Parts, dailyUsers?: number, peakFactor?: number): void {
+function resolveRate({ name, options, notices }: ComponentDraft, dailyUsers?: number, peakFactor?: number): void {
   if ('rate' in options) {
     if (dailyUsers !== undefined)
       notices.push(note(`${name} has a request rate, so its daily users are not used.`, name))
     if (peakFactor === undefined) return
     options.rate = Math.ceil(Number(options.rate) * peakFactor)
-    notices.push(note(`The rate of ${name} is read as its peak, ${grouped(options.rate)} req/s.`, name))
+    notices.push(note(`The rate of ${name} is read as its peak, ${formatThousands(options.rate)} req/s.`, name))
   } else if (dailyUsers !== undefined) {
     const peak = peakFactor ?? PEAK_FACTOR
-    const { peakPerS } = estimated({
+    const { peakPerS } = estimateLoad({
       usersADay: dailyUsers,
       requests: REQUESTS_PER_DAY,
       peak,
@@ -76,7 +76,7 @@ function resolveRate({ name, options, notices }: Parts, dailyUsers?: number, pea
     const assumptions = `${REQUESTS_PER_DAY} requests per user per day and a peak of ${peak}× the average`
     notices.push(
       note(
-        `${grouped(dailyUsers)} daily users are read as ${grouped(options.rate)} req/s, assuming ${assumptions}.`,
+        `${formatThousands(dailyUsers)} daily users are read as ${formatThousands(options.rate)} req/s, assuming ${assumptions}.`,
         name,
       ),
     )

@@ -1,13 +1,13 @@
 // Builds the account ("What happened") of a run. One builder serves a whole session and caches its findings, so each
 // call only processes what is new.
 
-import { LONGEST_US } from '../../../document/schema.ts'
+import { MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { createWorld, type WorldSpec } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
-import { doersOf, namesOf } from '../../run/words/narrate.ts'
+import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
 import { type Action, groupActions } from './actions.ts'
 import { describeAction } from './actionText.ts'
 import { Blame } from './blame.ts'
@@ -74,7 +74,7 @@ export class AccountBuilder {
 
   /** The account at the playhead, with the lines that follow until `limit`. */
   build(playhead: Playhead, limit: Playhead): Account {
-    const lastUs = this.blame.advanceTo(playhead.us, Math.min(limit.us, LONGEST_US), MAX_ROWS_AHEAD)
+    const lastUs = this.blame.advanceTo(playhead.us, Math.min(limit.us, MAX_RUN_TIME_US), MAX_ROWS_AHEAD)
     const lastRow = limit.row
     const horizon = { playheadRow: playhead.row, lastRow, lastUs }
     const isVisible = ({ row, atUs }: Pick<Consequence, 'row' | 'atUs'>) => row <= lastRow && atUs <= lastUs
@@ -119,7 +119,7 @@ export class AccountBuilder {
   private describe(action: Action): string {
     if (!this.texts.has(action.id)) {
       const { sim, words } = this.system
-      const names = namesOf({ sim, interventionOf: doersOf(this.spec.interventions, []) })
+      const names = namesOf({ sim, interventionOf: createInterventionLookup(this.spec.interventions, []) })
       const { roles } = this.blame.log.occurrences.get(action.id)!
       this.texts.set(
         action.id,

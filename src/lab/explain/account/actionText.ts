@@ -4,9 +4,9 @@ import type { WorldSpec } from '../../../engine/world.ts'
 import { listNodes } from '../../../kit/account/reach.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Command, Order } from '../../../kit/engineTypes.ts'
-import { listed } from '../../../kit/explain/obstacles.ts'
+import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { findDoer } from '../../run/words/doer.ts'
+import { findActor } from '../../run/words/doer.ts'
 import { cutTitle, interventionSentence, type Names, resolveHeal } from '../../run/words/titles.ts'
 import type { Action } from './actions.ts'
 
@@ -44,9 +44,9 @@ export function describeAction(action: Action, context: ActionContext): string {
   const phrases = [...new Set(commands.map((command) => describeAmong(command, commands, context)))]
   const named =
     phrases.length > MAX_PHRASES ? [phrases[0]!, `made ${phrases.length - 1} more changes`] : phrases
-  const doer = findDoer(action.id, action.isPlanned)
-  if (doer === 'scenario' && client !== null) return `${client} ${listed(named)}`
-  return `${doer === 'you' ? 'You' : `The ${doer}`} ${listed(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
+  const doer = findActor(action.id, action.isPlanned)
+  if (doer === 'scenario' && client !== null) return `${client} ${joinWithAnd(named)}`
+  return `${doer === 'you' ? 'You' : `The ${doer}`} ${joinWithAnd(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
 }
 
 /**
@@ -104,7 +104,7 @@ function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context
   if (side !== undefined) return `cut off ${nameNodes(side.split(/, | and /), context)}`
   const ends = [...new Set(links.flat())]
   if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
-  return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${listed(ends)}`}`
+  return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${joinWithAnd(ends)}`}`
 }
 
 function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionContext): string {

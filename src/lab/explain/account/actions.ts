@@ -1,13 +1,13 @@
 // Groups the interventions of a run into actions: what a user or a scenario did in one go.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
-import { type ActiveFault, type Intervention, inOrder } from '../../../engine/intervention.ts'
+import { type ActiveFault, type Intervention, sortInterventions } from '../../../engine/intervention.ts'
 import type { WorldSpec } from '../../../engine/world.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
-import { findDoer } from '../../run/words/doer.ts'
+import { findActor } from '../../run/words/doer.ts'
 
 export interface Action {
   /** The id of its first intervention. */
@@ -42,7 +42,7 @@ export function groupActions(
   const actions: Draft[] = []
   const endedUs = new Map<string, number>()
   let faults: readonly ActiveFault[] = []
-  for (const intervention of inOrder(spec.interventions)) {
+  for (const intervention of sortInterventions(spec.interventions)) {
     const { id, atUs, do: command } = intervention
     const isPlanned = plannedIds.has(id)
     const isSetup =
@@ -84,7 +84,7 @@ export function groupActions(
 /** Commands that are injected together share `after`; separate clicks on a paused run do not. */
 function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): boolean {
   const isSameMoment = last.atUs === next.atUs && (last.interventions[0]!.after ?? 0) === after
-  const isSameDoer = findDoer(last.id, last.isPlanned) === findDoer(next.id, next.isPlanned)
+  const isSameDoer = findActor(last.id, last.isPlanned) === findActor(next.id, next.isPlanned)
   return isSameMoment && isSameDoer && !last.isRequest && !next.isRequest
 }
 

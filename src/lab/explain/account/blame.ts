@@ -15,7 +15,7 @@ import type { Subject } from './reruns.ts'
  * Candidate causes (suspects) are the actions from the last one to two windows of this length, plus older faults that
  * are still active. Each suspect costs a rerun.
  */
-const MEMORY_US = 10 * SECOND_US
+const SUSPECT_WINDOW_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
 /** The period before an action that is used as the baseline for what happens without it. */
@@ -98,7 +98,7 @@ export class Blame {
       this.log,
     )
     const { replay } = this
-    const keepRecent = (world: World, at: number) => at > us - MEMORY_US && starts.keep(world, at)
+    const keepRecent = (world: World, at: number) => at > us - SUSPECT_WINDOW_US && starts.keep(world, at)
     replay.advanceTo(us, keepRecent)
     const enoughRows = this.rowAt(us) + maxRows
     let untilUs = us
@@ -194,14 +194,14 @@ export class Blame {
     const cause = this.causeOf(topic, index - 1)
     if (cause === null || cause.atUs >= startUs) return null
     const gapUs = seenUs - series.items[index - 1]!.seenUs
-    return gapUs <= (cause.untilUs >= seenUs ? MEMORY_US : TOLERANCE_US) ? cause : null
+    return gapUs <= (cause.untilUs >= seenUs ? SUSPECT_WINDOW_US : TOLERANCE_US) ? cause : null
   }
 
   private suspectsAt(row: number, us: number): Suspects {
     const { suspects, log } = this
     const hasHappened = ({ id }: Action) => (log.occurrences.get(id)?.row ?? row + 1) <= row
     const end = firstWhere(suspects.length, (i) => !hasHappened(suspects[i]!))
-    const memoryUs = Math.max(0, (Math.floor(us / MEMORY_US) - 1) * MEMORY_US)
+    const memoryUs = Math.max(0, (Math.floor(us / SUSPECT_WINDOW_US) - 1) * SUSPECT_WINDOW_US)
     const startUs = Math.max(
       memoryUs,
       end > MAX_RECENT_SUSPECTS ? suspects[end - MAX_RECENT_SUSPECTS]!.atUs : 0,
@@ -249,8 +249,8 @@ export class Blame {
 
 /** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
-  const isNear = ({ atUs, untilUs }: Action) => secondBefore(atUs) <= us && us <= untilUs + 2 * MEMORY_US
-  return us % MEMORY_US === 0 || actions.some(isNear)
+  const isNear = ({ atUs, untilUs }: Action) => secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
+  return us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
 }
 
 function sum(values: readonly number[]): number {

@@ -2,7 +2,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reach.ts'
-import { counted, grouped } from '../../../kit/system/words.ts'
+import { pluralize, formatThousands } from '../../../kit/system/words.ts'
 import { type Finding, type RequestHarm, requestHarmOf, type Series } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
@@ -134,9 +134,9 @@ function countFailedLate(errors: readonly Series[], slow: readonly Series[], row
 
 function describeCounts(failed: number, late: number): string {
   if (failed === 0 && late === 0) return 'No client got a reply for over 1 s'
-  if (failed === 0) return `${counted(late, 'request')} waited past the client timeout`
-  const also = late === 0 ? '' : ` and ${grouped(late)} more waited past the client timeout`
-  return `${counted(failed, 'request')} failed${also}`
+  if (failed === 0) return `${pluralize(late, 'request')} waited past the client timeout`
+  const also = late === 0 ? '' : ` and ${formatThousands(late)} more waited past the client timeout`
+  return `${pluralize(failed, 'request')} failed${also}`
 }
 
 function until(first: Finding, { row, atUs }: Finding): Pick<Consequence, 'until'> {

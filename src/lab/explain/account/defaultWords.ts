@@ -3,7 +3,7 @@
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Scalar } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { sentence } from '../../run/words/narrate.ts'
+import { renderNote } from '../../run/words/narrate.ts'
 
 export function defaultWords(sim: Sim): AccountWords {
   // Commits are routine, and the outcome counts client errors.
@@ -11,7 +11,7 @@ export function defaultWords(sim: Sim): AccountWords {
     ['election', 'change'].includes(sim.landmarks[code]!),
   )
   const describe = (code: string) => (fields: Readonly<Record<string, Scalar>>, node: string) => ({
-    text: sentence(sim, { node, code, params: Object.values(fields) }),
+    text: renderNote(sim, { node, code, params: Object.values(fields) }),
   })
   return {
     events: Object.fromEntries(codes.map((code) => [code, describe(code)])),

@@ -4,7 +4,7 @@
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef, Incidents } from '../../../kit/outcome/findings.ts'
-import { counted, grouped } from '../../../kit/system/words.ts'
+import { pluralize, formatThousands } from '../../../kit/system/words.ts'
 import type { Finding, FindingLog } from './findings.ts'
 import type { System } from './requestWatch.ts'
 
@@ -16,10 +16,10 @@ interface Harm extends Incidents {
 const were = (count: number) => (count === 1 ? 'was' : 'were')
 
 const COMMON_HARMS = {
-  lostWrites: (n: number) => `${counted(n, 'acknowledged write')} ${were(n)} lost`,
-  duplicateWrites: (n: number) => `${counted(n, 'write')} ${were(n)} applied more than once`,
-  staleReads: (n: number) => `${counted(n, 'read')} returned stale data`,
-  conflictingReads: (n: number) => `${counted(n, 'read')} returned conflicting values`,
+  lostWrites: (n: number) => `${pluralize(n, 'acknowledged write')} ${were(n)} lost`,
+  duplicateWrites: (n: number) => `${pluralize(n, 'write')} ${were(n)} applied more than once`,
+  staleReads: (n: number) => `${pluralize(n, 'read')} returned stale data`,
+  conflictingReads: (n: number) => `${pluralize(n, 'read')} returned conflicting values`,
 } as const
 
 export class HarmAudit {
@@ -61,7 +61,7 @@ export class HarmAudit {
       if (harm === undefined) return []
       const { count, text } = harm
       const fallback = (n: number) =>
-        n === count ? text : n > 1 ? `${grouped(n)} ${title}` : `1 more case of ${title}`
+        n === count ? text : n > 1 ? `${formatThousands(n)} ${title}` : `1 more case of ${title}`
       return [{ ...harm, topic: id, counted: words.harms?.[id] ?? fallback }]
     })
     const slow =

@@ -108,8 +108,8 @@ export class Oracle {
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
     const actual = question.countSince(recentUs)
     return (
-      isCovered(actual, question.baseRate(suspect) * TOLERANCE_US) ||
-      isCovered(actual, this.count(question, suspect, excused, null, recentUs, seenUs + SECOND_US)) ||
+      isWithinExpected(actual, question.baseRate(suspect) * TOLERANCE_US) ||
+      isWithinExpected(actual, this.count(question, suspect, excused, null, recentUs, seenUs + SECOND_US)) ||
       this.isExpected(question, suspect, excused, null)
     )
   }
@@ -138,7 +138,7 @@ export class Oracle {
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs
     const untilUs = seenUs + this.aheadUs
     const count = this.count(question, suspect, excused, salt, fromUs, untilUs)
-    return isCovered(question.countSince(recentUs), scale(count, (seenUs - recentUs) / (untilUs - fromUs)))
+    return isWithinExpected(question.countSince(recentUs), scale(count, (seenUs - recentUs) / (untilUs - fromUs)))
   }
 
   private faultsBefore(suspect: Action): readonly Action[] {
@@ -166,6 +166,6 @@ function scale(count: number, share: number): number {
 }
 
 /** True if `actual` is at most three standard deviations above `expected`, assuming Poisson arrivals. */
-function isCovered(actual: number, expected: number): boolean {
+function isWithinExpected(actual: number, expected: number): boolean {
   return expected > 0 && actual <= expected + 3 * Math.sqrt(expected) + 0.5
 }

@@ -5,7 +5,7 @@ import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import { ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
-import { haltedAs } from '../../../kit/account/reach.ts'
+import { haltedStatusOf } from '../../../kit/account/reach.ts'
 import { type AccountView, FAILED_REQUEST } from '../../../kit/account/words.ts'
 import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
@@ -163,7 +163,7 @@ export class Replay {
   private findObstacle({ do: command }: Intervention): Occurrence['obstacle'] {
     if (command.kind !== 'tell') return null
     const note = this.notes.collected.find(({ code }) => code in ORDER_NOTES)
-    return note === undefined ? haltedAs(this.world, command.node) : ORDER_NOTES[note.code]!
+    return note === undefined ? haltedStatusOf(this.world, command.node) : ORDER_NOTES[note.code]!
   }
 
   private read(): void {

@@ -8,7 +8,7 @@ import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { StartPoints } from './startPoints.ts'
 
-const MAX_KEPT = 64
+const MAX_CACHED_RERUNS = 64
 
 /** The level of detail that a rerun must log. */
 export type Detail = 'events' | 'outcome' | 'notes'
@@ -72,7 +72,7 @@ export class Reruns {
     const key = JSON.stringify([detail, plan.fromUs, plan.spec.interventions])
     if (this.replays.has(key)) return key
     for (const [old, { untilUs }] of this.replays)
-      if (untilUs < startUs || this.replays.size >= MAX_KEPT) this.replays.delete(old)
+      if (untilUs < startUs || this.replays.size >= MAX_CACHED_RERUNS) this.replays.delete(old)
     const logging = {
       isAuditDue: detail === 'outcome' ? () => true : null,
       logsEveryNote: detail === 'notes',

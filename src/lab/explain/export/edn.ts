@@ -3,10 +3,10 @@
 
 import { MODELS } from '../../../check/models/models.ts'
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
 import { type JepsenOp, jepsenOps } from './operations.ts'
 
-export function* ednLines(run: Recorded): Generator<string> {
+export function* ednLines(run: ExportSource): Generator<string> {
   const ops = jepsenOps(run)
   const own = new Set(ops.map(({ f }) => f).filter((f) => !MODELS.kv.operations.includes(f)))
   if (own.size > 0)

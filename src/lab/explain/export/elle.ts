@@ -2,9 +2,9 @@
 // initial transaction writes the keys' initial values. Elle checks either registers or lists, not both at once.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
 import { edn } from './edn.ts'
-import { type JepsenOp, jepsenOps, judgedByKey, spacing } from './operations.ts'
+import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
 
 const LISTS = { model: 'list-append', operations: ['read', 'append'] }
 const REGISTERS = { model: 'rw-register', operations: ['read', 'write', 'cas'] }
@@ -12,35 +12,35 @@ const REGISTERS = { model: 'rw-register', operations: ['read', 'write', 'cas'] }
 /** One Elle micro-operation, such as `[:r "x" 5]`. */
 type Step = readonly [name: 'r' | 'w' | 'append', key: string, value: Json]
 
-export function* elleLines(run: Recorded): Generator<string> {
+export function* elleLines(run: ExportSource): Generator<string> {
   const ops = jepsenOps(run)
   const { model, operations } = ops.some(({ f }) => f === 'append') ? LISTS : REGISTERS
   yield `; for Elle, --model ${model}`
   const known = new Set<string>()
   const first: Step[] = []
-  for (const [key, group] of judgedByKey(ops)) {
+  for (const [key, group] of groupCheckedOpsByKey(ops)) {
     const strange = group.find(({ f }) => !operations.includes(f))
-    const isList = model === REGISTERS.model || group.every(isToldList)
+    const isList = model === REGISTERS.model || group.every(hasListResult)
     if (strange !== undefined) yield `; ${edn(key)} is left out: ${model} has no ${strange.f}`
     else if (!isList) yield `; ${edn(key)} is left out: a read was told what is no list`
     else {
       known.add(key)
-      first.push(...written(key, group[0]!.initial ?? null, model))
+      first.push(...initialWriteSteps(key, group[0]!.initial ?? null, model))
     }
   }
   let index = 0
-  const process = spacing(ops) - 1
+  const process = processCountWithSpare(ops) - 1
   if (first.length > 0)
     for (const type of ['invoke', 'ok'] as const) yield lineOf({ type, process, time: 0 }, first, index++)
   for (const op of ops)
     if (op.judged !== false && known.has(op.value[0])) yield lineOf(op, stepsOf(op), index++)
 }
 
-function isToldList({ type, f, value: [, value] }: JepsenOp): boolean {
+function hasListResult({ type, f, value: [, value] }: JepsenOp): boolean {
   return f !== 'read' || type !== 'ok' || value === null || Array.isArray(value)
 }
 
-function written(key: string, value: Json, model: string): readonly Step[] {
+function initialWriteSteps(key: string, value: Json, model: string): readonly Step[] {
   if (value === null) return []
   if (model === REGISTERS.model) return [['w', key, value]]
   return (value as readonly Json[]).map((item) => ['append', key, item] as const)

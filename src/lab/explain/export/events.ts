@@ -1,18 +1,18 @@
 // Exports the trace as JSON Lines: one object per event, with machine-readable codes and a human-readable sentence.
 
 import type { Trace } from '../../../engine/trace.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
-import { type Narrated, narrate } from '../../run/words/narrate.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
+import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
 
-export function* eventLines({ narrated }: Recorded): Generator<string> {
+export function* eventLines({ narrated }: ExportSource): Generator<string> {
   for (const event of eventsOf(narrated)) yield JSON.stringify(event)
 }
 
-export function eventsOf(narrated: Narrated) {
+export function eventsOf(narrated: NarrationContext) {
   return Array.from({ length: narrated.trace.rows }, (_, row) => eventOf(narrated, row))
 }
 
-function eventOf(narrated: Narrated, row: number) {
+function eventOf(narrated: NarrationContext, row: number) {
   const { trace } = narrated
   const { atUs, kind, node, cause, text, also } = narrate(narrated, row)
   return {
@@ -32,7 +32,7 @@ function eventOf(narrated: Narrated, row: number) {
   }
 }
 
-function messageOf({ sim, trace }: Narrated, id: number) {
+function messageOf({ sim, trace }: NarrationContext, id: number) {
   if (id < 0) return null
   const { from, to, message, sentRow, sentUs, fate, reason, fault } = trace.messageAt(id)
   return { id, from, to, line: sim.describe(message), sentRow, sentUs, fate, reason, fault }

@@ -1,9 +1,9 @@
 // Exports the client history as JSON Lines, with the same fields and values as the EDN export.
 
-import type { Recorded } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
 import { jepsenOps } from './operations.ts'
 
-export function* historyLines(run: Recorded): Generator<string> {
+export function* historyLines(run: ExportSource): Generator<string> {
   for (const { type, f, value, answer, process, time, index, client, initial, judged } of jepsenOps(run))
     yield JSON.stringify({ type, f, value, answer, process, time, index, client, initial, judged })
 }

@@ -3,19 +3,19 @@
 // Values are tagged with their key, so that an unfinished operation on one key cannot explain a read of the next.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
 import { edn } from './edn.ts'
-import { type JepsenOp, jepsenOps, judgedByKey, spacing } from './operations.ts'
+import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
 
 /** Maps operation names to those of Knossos. A delete is a write of nil. */
 const NAMES: Readonly<Record<string, string>> = { read: 'read', write: 'write', cas: 'cas', delete: 'write' }
 
-export function* knossosLines(run: Recorded): Generator<string> {
+export function* knossosLines(run: ExportSource): Generator<string> {
   yield '; for Knossos, --model cas-register'
   const ops = jepsenOps(run)
-  const processes = spacing(ops)
+  const processes = processCountWithSpare(ops)
   let [index, offset] = [0, 0]
-  for (const [key, group] of judgedByKey(ops)) {
+  for (const [key, group] of groupCheckedOpsByKey(ops)) {
     const strange = group.find(({ f }) => !Object.hasOwn(NAMES, f))
     if (strange !== undefined) {
       yield `; ${edn(key)} is left out: Knossos has no ${strange.f}`

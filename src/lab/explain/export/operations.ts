@@ -5,8 +5,8 @@
 
 import { scenarioOf } from '../../../document/document.ts'
 import type { Json, NodeId, Operation } from '../../../kit/engineTypes.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
-import { type Beginning, beginningOf, meantFor } from '../verdicts/beginning.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
+import { type InitialData, initialDataOf, checkableHistoryOf } from '../verdicts/beginning.ts'
 import { type OperationEvent, operationEvents } from '../verdicts/operationEvents.ts'
 
 export interface JepsenOp {
@@ -28,29 +28,29 @@ export interface JepsenOp {
   readonly judged?: false
 }
 
-export function jepsenOps(run: Recorded): JepsenOp[] {
+export function jepsenOps(run: ExportSource): JepsenOp[] {
   const { narrated, endUs } = run
   const beginning = beginningFor(run)
-  const history = [...earlier(beginning), ...run.history]
+  const history = [...priorOperations(beginning), ...run.history]
   const processes = new Processes(clientsOf(history, narrated.trace.nodeIds))
-  const remarks = new Remarks(beginning, meantFor(narrated.sim, run.history))
+  const remarks = new CheckerAnnotations(beginning, checkableHistoryOf(narrated.sim, run.history))
   const ops = operationEvents(history).map((event, index) => ({
     ...opOf(event, processes, index),
     ...remarks.on(event),
   }))
   const open = history.filter(({ outcome }) => outcome === 'pending')
   const ends = open.map((operation, n) => ({
-    ...common(operation, processes, ops.length + n),
+    ...commonFields(operation, processes, ops.length + n),
     type: 'info' as const,
-    value: asked(operation),
+    value: invocationValue(operation),
     time: endUs * 1000,
     ...remarks.on({ operation, isInvoke: false }),
   }))
   return [...ops, ...ends]
 }
 
-function beginningFor({ narrated: { sim }, document }: Recorded): Beginning {
-  return beginningOf(sim, scenarioOf([sim], document).scenario.topology)
+function beginningFor({ narrated: { sim }, document }: ExportSource): InitialData {
+  return initialDataOf(sim, scenarioOf([sim], document).scenario.topology)
 }
 
 const BEFORE = 'before'
@@ -59,7 +59,7 @@ const BEFORE = 'before'
  * Converts the unresolved operations from before the run into pending operations that precede the history and never
  * complete.
  */
-function earlier({ unsettled }: Beginning): readonly Operation[] {
+function priorOperations({ unsettled }: InitialData): readonly Operation[] {
   return unsettled.map((change, i) => ({
     ...change,
     id: i - unsettled.length,
@@ -77,17 +77,17 @@ function opOf({ operation, isInvoke }: OperationEvent, processes: Processes, ind
   if (isInvoke) {
     processes.begin(operation)
     const time = operation.invokedUs * 1000
-    return { ...common(operation, processes, index), type: 'invoke', value: asked(operation), time }
+    return { ...commonFields(operation, processes, index), type: 'invoke', value: invocationValue(operation), time }
   }
   const type = typeOf(operation)
-  const value = type === 'ok' ? answered(operation) : asked(operation)
+  const value = type === 'ok' ? completionValue(operation) : invocationValue(operation)
   const time = operation.completedUs! * 1000
-  const op = { ...common(operation, processes, index), type, value, time, ...answerOf(operation) }
+  const op = { ...commonFields(operation, processes, index), type, value, time, ...answerOf(operation) }
   if (type !== 'info') processes.end(operation)
   return op
 }
 
-function common({ id, f, client }: Operation, processes: Processes, index: number) {
+function commonFields({ id, f, client }: Operation, processes: Processes, index: number) {
   return { f, process: processes.of(id), index, client }
 }
 
@@ -97,7 +97,7 @@ function typeOf({ f, outcome, result }: Operation): 'ok' | 'fail' | 'info' {
   return outcome === 'fail' ? 'fail' : 'info'
 }
 
-function asked({ key, value }: Operation): JepsenOp['value'] {
+function invocationValue({ key, value }: Operation): JepsenOp['value'] {
   return [key, value]
 }
 
@@ -105,7 +105,7 @@ function asked({ key, value }: Operation): JepsenOp['value'] {
  * Returns the value of a successful completion: the operation's argument, or its result if it has no argument, as for a
  * read.
  */
-function answered({ key, value, result }: Operation): JepsenOp['value'] {
+function completionValue({ key, value, result }: Operation): JepsenOp['value'] {
   return [key, value ?? result]
 }
 
@@ -124,12 +124,12 @@ function clientsOf(history: readonly Operation[], nodeIds: readonly NodeId[]): r
 }
 
 /** Computes the Netsplit-specific fields `initial` and `judged`, which other checkers ignore. */
-class Remarks {
-  private readonly beginning: Beginning
+class CheckerAnnotations {
+  private readonly beginning: InitialData
   private readonly meant: ReadonlySet<number>
   private readonly keysTold = new Set<string>()
 
-  constructor(beginning: Beginning, meant: readonly Operation[]) {
+  constructor(beginning: InitialData, meant: readonly Operation[]) {
     this.beginning = beginning
     this.meant = new Set(meant.map(({ id }) => id))
   }
@@ -175,7 +175,7 @@ class Processes {
 }
 
 /** Groups the operations to be checked by key, in order of each key's first appearance. */
-export function judgedByKey(ops: readonly JepsenOp[]): ReadonlyMap<string, readonly JepsenOp[]> {
+export function groupCheckedOpsByKey(ops: readonly JepsenOp[]): ReadonlyMap<string, readonly JepsenOp[]> {
   const byKey = new Map<string, JepsenOp[]>()
   for (const op of ops) {
     if (op.judged === false) continue
@@ -188,6 +188,6 @@ export function judgedByKey(ops: readonly JepsenOp[]): ReadonlyMap<string, reado
 }
 
 /** Returns a process count that covers every number in use plus one spare, which is the count minus 1. */
-export function spacing(ops: readonly JepsenOp[]): number {
+export function processCountWithSpare(ops: readonly JepsenOp[]): number {
   return ops.reduce((most, { process }) => Math.max(most, process), -1) + 2
 }

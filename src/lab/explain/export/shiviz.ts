@@ -3,14 +3,14 @@
 // first two lines configure ShiViz: its default parser expression, and an empty delimiter for a single execution.
 
 import type { NodeId } from '../../../engine/process.ts'
-import type { Recorded } from '../../run/recording/recorded.ts'
-import { type Narrated, narrate, reasonLost } from '../../run/words/narrate.ts'
+import type { ExportSource } from '../../run/recording/recorded.ts'
+import { type NarrationContext, narrate, reasonLost } from '../../run/words/narrate.ts'
 
 const PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
 /** The pseudo-host for events that belong to no single node: cuts, heals and setting changes. */
 const WORLD = 'world'
 
-export function* shivizLines({ narrated }: Recorded): Generator<string> {
+export function* shivizLines({ narrated }: ExportSource): Generator<string> {
   yield PARSER
   yield ''
   const { trace } = narrated
@@ -24,7 +24,7 @@ export function* shivizLines({ narrated }: Recorded): Generator<string> {
 }
 
 /** Logs the event at `row` on its node. Message losses are skipped, because no node observes them. */
-function* ownEvent(narrated: Narrated, row: number, clocks: VectorClocks): Generator<string> {
+function* ownEvent(narrated: NarrationContext, row: number, clocks: VectorClocks): Generator<string> {
   const { sim, trace } = narrated
   const { kind, node, text, atUs } = narrate(narrated, row)
   if (kind === 'lost') return
@@ -39,7 +39,7 @@ function* ownEvent(narrated: Narrated, row: number, clocks: VectorClocks): Gener
 }
 
 /** Logs the sending of a message. A message that the network duplicates is logged only once. */
-function* sendEvent(narrated: Narrated, id: number, clocks: VectorClocks): Generator<string> {
+function* sendEvent(narrated: NarrationContext, id: number, clocks: VectorClocks): Generator<string> {
   const sent = narrated.trace.messageAt(id)
   const name = nameOf(sent.ref)
   if (clocks.hasSent(name)) return

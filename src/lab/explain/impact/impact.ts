@@ -4,32 +4,32 @@
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { KnownRun } from '../../run/diagram/known.ts'
+import type { VisibleRun } from '../../run/diagram/known.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { reasonLost } from '../../run/words/narrate.ts'
-import { faultTitle, touchedTitle } from '../../run/words/titles.ts'
+import { faultTitle, impactCountText } from '../../run/words/titles.ts'
 import { isFault } from './isFault.ts'
 import type { ImpactGroup, ImpactLine, ImpactPicture } from './picture.ts'
-import { Serving } from './serving.ts'
-import { type Touched, touchedBy } from './touched.ts'
+import { OperationAttribution } from './serving.ts'
+import { type AffectedItems, findAffectedItems } from './touched.ts'
 
 /** Maximum number of lines listed per group. */
 const MAX_LINES = 200
 
-interface Opened {
-  readonly run: KnownRun
+interface FaultContext {
+  readonly run: VisibleRun
   readonly command: Command
   /** The trace row of the fault itself. */
   readonly row: number
-  readonly touched: Touched
+  readonly touched: AffectedItems
 }
 
 /** Returns the impact of intervention `id`, or null if it is not a fault or has not happened yet. */
-export function impactOf(timeline: Timeline, run: KnownRun, id: string): ImpactPicture | null {
+export function impactOf(timeline: Timeline, run: VisibleRun, id: string): ImpactPicture | null {
   const command = run.narrated.interventionOf(id)?.intervention.do
   const row = run.chronicle.interventionRows.get(id)
   if (command === undefined || row === undefined || row >= run.rows || !isFault(command)) return null
-  const opened: Opened = { run, command, row, touched: touchedBy(timeline, id, row, run) }
+  const opened: FaultContext = { run, command, row, touched: findAffectedItems(timeline, id, row, run) }
   // Client-visible effects are listed first, and the long list of messages last.
   const groups = [operations(opened), writes(opened), timers(opened), messages(opened)]
   return {
@@ -41,7 +41,7 @@ export function impactOf(timeline: Timeline, run: KnownRun, id: string): ImpactP
   }
 }
 
-function messages({ run, command, row, touched }: Opened): ImpactGroup {
+function messages({ run, command, row, touched }: FaultContext): ImpactGroup {
   const { unsent } = touched
   const { trace, sim } = { trace: run.narrated.trace, sim: run.narrated.sim }
   const count = touched.messages.length + unsent.length
@@ -51,10 +51,10 @@ function messages({ run, command, row, touched }: Opened): ImpactGroup {
   })
   const sent = touched.messages.slice(0, MAX_LINES - dead.length).map((id) => messageLine(run, id))
   const lines = [...dead, ...sent]
-  return { title: touchedTitle(command, 'messages', count), count, lines, rest: count - lines.length }
+  return { title: impactCountText(command, 'messages', count), count, lines, rest: count - lines.length }
 }
 
-function messageLine(run: KnownRun, id: number): ImpactLine {
+function messageLine(run: VisibleRun, id: number): ImpactLine {
   const { narrated, rows } = run
   const message = narrated.trace.messageAt(id)
   const { from, to, sentRow, endRow, fate } = message
@@ -64,7 +64,7 @@ function messageLine(run: KnownRun, id: number): ImpactLine {
   return line(run, endRow, text, `arrived at ${milliseconds(narrated.trace.atUs(endRow))} ms`)
 }
 
-function timers({ run, command, row, touched }: Opened): ImpactGroup {
+function timers({ run, command, row, touched }: FaultContext): ImpactGroup {
   const { trace } = run.narrated
   const count = touched.timers.length
   const lines = touched.timers.slice(0, MAX_LINES).map(({ node, name, row: since }) => {
@@ -74,19 +74,19 @@ function timers({ run, command, row, touched }: Opened): ImpactGroup {
     if (ranOut === null) return line(run, row, text, 'has not expired since')
     return line(run, ranOut, text, `expired at ${milliseconds(trace.atUs(ranOut))} ms`)
   })
-  return { title: touchedTitle(command, 'timers', count), count, lines, rest: count - lines.length }
+  return { title: impactCountText(command, 'timers', count), count, lines, rest: count - lines.length }
 }
 
-function isTimerRow({ narrated: { trace } }: KnownRun, row: number, node: number, name: string): boolean {
+function isTimerRow({ narrated: { trace } }: VisibleRun, row: number, node: number, name: string): boolean {
   return trace.kind(row) === 'timer' && trace.node(row) === node && trace.label(row) === name
 }
 
-function nextRow({ rows }: KnownRun, from: number, isIt: (row: number) => boolean): number | null {
+function nextRow({ rows }: VisibleRun, from: number, isIt: (row: number) => boolean): number | null {
   for (let row = from; row < rows; row++) if (isIt(row)) return row
   return null
 }
 
-function writes({ run, command, row, touched }: Opened): ImpactGroup {
+function writes({ run, command, row, touched }: FaultContext): ImpactGroup {
   const { trace } = run.narrated
   const count = touched.writes.reduce((sum, { amount }) => sum + amount, 0)
   const lines = touched.writes.slice(0, MAX_LINES).map(({ node, amount, row: at }) => {
@@ -94,14 +94,14 @@ function writes({ run, command, row, touched }: Opened): ImpactGroup {
     return line(run, Math.max(row, at), text, '')
   })
   const rest = touched.writes.length - lines.length
-  return { title: touchedTitle(command, 'writes', count), count, lines, rest }
+  return { title: impactCountText(command, 'writes', count), count, lines, rest }
 }
 
-function operations({ run, command, row, touched }: Opened): ImpactGroup {
+function operations({ run, command, row, touched }: FaultContext): ImpactGroup {
   const { sim, trace } = run.narrated
   const { history, nodes } = run.end
   const isServer = nodes.map(({ process }) => sim.servers.includes(process))
-  const serving = new Serving(trace, history, isServer, run.origins)
+  const serving = new OperationAttribution(trace, history, isServer, run.origins)
   const atRow = new Map<number, number>()
   const touch = (operation: number | null, at: number) => {
     if (operation !== null && !atRow.has(operation)) atRow.set(operation, at)
@@ -117,12 +117,12 @@ function operations({ run, command, row, touched }: Opened): ImpactGroup {
 }
 
 /** The row that shows an affected message: its delivery or loss, or its send while it is still in flight. */
-function seenAt({ narrated: { trace }, rows }: KnownRun, id: number): number {
+function seenAt({ narrated: { trace }, rows }: VisibleRun, id: number): number {
   const end = trace.endRow(id)
   return end < 0 || end >= rows ? trace.sentRow(id) : end
 }
 
-function operationLine(run: KnownRun, sim: Sim, id: number, row: number): ImpactLine {
+function operationLine(run: VisibleRun, sim: Sim, id: number, row: number): ImpactLine {
   const operation = run.end.history[id]!
   const { label, answer } = sim.operation(operation)
   const isKnown = operation.completedRow !== null && operation.completedRow < run.rows
@@ -130,6 +130,6 @@ function operationLine(run: KnownRun, sim: Sim, id: number, row: number): Impact
   return line(run, row, `${operation.client}: ${label}`, how)
 }
 
-function line({ narrated: { trace } }: KnownRun, row: number, text: string, how: string): ImpactLine {
+function line({ narrated: { trace } }: VisibleRun, row: number, text: string, how: string): ImpactLine {
   return { row, atUs: trace.atUs(row), text, how }
 }

@@ -8,9 +8,9 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Origins } from '../../run/timeline/origins.ts'
 
 /** Only this many of a client's most recent operations are searched for an open one. */
-const MAX_LOOKED_BACK = 30
+const MAX_SCANNED_OPERATIONS = 30
 
-export class Serving {
+export class OperationAttribution {
   private readonly trace: Trace
   private readonly history: readonly Operation[]
   private readonly isServer: readonly boolean[]
@@ -44,8 +44,8 @@ export class Serving {
   /** Returns the id of the client's most recent operation that is still open at `row`, or null. */
   private openOf(client: string, row: number): number | null {
     const own = this.byClient.get(client) ?? []
-    const latest = askedUpTo(own, row)
-    const few = own.slice(Math.max(0, latest - MAX_LOOKED_BACK), latest)
+    const latest = countInvokedUpTo(own, row)
+    const few = own.slice(Math.max(0, latest - MAX_SCANNED_OPERATIONS), latest)
     return few.findLast((each) => isOpenAt(each, row))?.id ?? null
   }
 
@@ -75,7 +75,7 @@ export class Serving {
 }
 
 /** Counts the operations invoked at or before `row`. `operations` must be in invocation order. */
-function askedUpTo(operations: readonly Operation[], row: number): number {
+function countInvokedUpTo(operations: readonly Operation[], row: number): number {
   return firstWhere(operations.length, (id) => operations[id]!.invokedRow > row)
 }
 

@@ -2,24 +2,24 @@
 // Normal runs therefore pay nothing for this tracking.
 
 import type { FaultListener } from '../../../engine/faultImpact.ts'
-import type { Waiting } from '../../../engine/node.ts'
+import type { OutboxEntry } from '../../../engine/node.ts'
 import { createWorld } from '../../../engine/world.ts'
 import type { Horizon } from '../../run/diagram/known.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
-export interface Touched {
+export interface AffectedItems {
   /** Ids of the affected messages, without duplicates. */
   readonly messages: readonly number[]
-  readonly unsent: readonly (Waiting & { readonly from: number })[]
+  readonly unsent: readonly (OutboxEntry & { readonly from: number })[]
   /** `row` is the first event after the timer was affected. */
   readonly timers: readonly { readonly node: number; readonly name: string; readonly row: number }[]
   readonly writes: readonly { readonly node: number; readonly amount: number; readonly row: number }[]
 }
 
 /** Returns everything affected by the fault that began at `row`, up to the `known` horizon. */
-export function touchedBy(timeline: Timeline, fault: string, row: number, known: Horizon): Touched {
+export function findAffectedItems(timeline: Timeline, fault: string, row: number, known: Horizon): AffectedItems {
   const messages = new Set<number>()
-  const unsent: (Waiting & { readonly from: number })[] = []
+  const unsent: (OutboxEntry & { readonly from: number })[] = []
   const timers: { node: number; name: string; row: number }[] = []
   const writes: { node: number; amount: number; row: number }[] = []
   const isIts = (id: string) => id === fault

@@ -4,15 +4,15 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Interpreter, interpreterOf, knownBy } from './knownBy.ts'
-import { ownPast } from './ownPast.ts'
-import { OwnRows } from './ownRows.ts'
+import { type Interpreter, interpreterOf, buildLocalView } from './knownBy.ts'
+import { extractNodeHistory } from './ownPast.ts'
+import { NodeRowIndex } from './ownRows.ts'
 import type { SeenPicture } from './picture.ts'
 
 export class LocalView {
   private readonly node: string
   private readonly interpreter: Interpreter
-  private readonly rows = new WeakMap<Trace, OwnRows>()
+  private readonly rows = new WeakMap<Trace, NodeRowIndex>()
 
   static async of(node: string, sim: Sim): Promise<LocalView> {
     return new LocalView(node, await interpreterOf(sim))
@@ -31,12 +31,12 @@ export class LocalView {
         node === this.node && style === 'down' && untilRow !== null && untilRow <= playhead.row,
     )
     const lookout = { row: playhead.row, startedRow: down?.untilRow ?? 0, startedUs: down?.untilUs ?? 0 }
-    const past = ownPast(recording.world(playhead), timeline.trace, this.ownRows(timeline.trace), lookout)
-    return knownBy(past, this.interpreter)
+    const past = extractNodeHistory(recording.world(playhead), timeline.trace, this.ownRows(timeline.trace), lookout)
+    return buildLocalView(past, this.interpreter)
   }
 
-  private ownRows(trace: Trace): OwnRows {
-    const own = this.rows.get(trace) ?? new OwnRows(trace, trace.nodeIds.indexOf(this.node))
+  private ownRows(trace: Trace): NodeRowIndex {
+    const own = this.rows.get(trace) ?? new NodeRowIndex(trace, trace.nodeIds.indexOf(this.node))
     this.rows.set(trace, own)
     own.catchUp()
     return own

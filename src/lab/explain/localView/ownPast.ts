@@ -4,9 +4,9 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
-import type { Heard, Noted, OwnPast, Sent } from '../../../kit/pictures/localView.ts'
+import type { ReceivedMessage, LocalNote, LocalHistory, SentMessage } from '../../../kit/pictures/localView.ts'
 import { pictureNode } from '../../run/frame/clusterOf.ts'
-import type { OwnRows } from './ownRows.ts'
+import type { NodeRowIndex } from './ownRows.ts'
 
 /** Longer histories are truncated to their most recent entries. */
 const MAX_ROWS = 3_000
@@ -14,25 +14,25 @@ const MAX_SENT = 300
 const MAX_OPERATIONS = 300
 
 /** The bounds of a local view: the playhead row, and when the node last started. */
-export interface Lookout {
+export interface ViewBounds {
   readonly row: number
   readonly startedRow: number
   readonly startedUs: number
 }
 
-export function ownPast(
+export function extractNodeHistory(
   world: World,
   trace: Trace,
-  own: OwnRows,
-  { row, startedRow, startedUs }: Lookout,
-): OwnPast {
+  own: NodeRowIndex,
+  { row, startedRow, startedUs }: ViewBounds,
+): LocalHistory {
   const { node } = own
   const id = trace.nodeIds[node]!
   const isUp = world.nodes[node]!.up
   const from = isUp ? firstFrom(own.rows, startedRow) : own.rows.length
   const until = firstFrom(own.rows, row + 1)
   const rows = own.rows.slice(Math.max(from, until - MAX_ROWS), until)
-  const heardIn = (each: number): Heard => {
+  const heardIn = (each: number): ReceivedMessage => {
     const { from: sender, message } = trace.messageAt(trace.message(each))
     return { from: sender, message, atUs: trace.atUs(each) }
   }
@@ -49,7 +49,7 @@ export function ownPast(
     }),
     heard: rows.filter((each) => trace.kind(each) === 'deliver').map(heardIn),
     sent: isUp ? sentUpTo(trace, own, startedRow, row) : [],
-    noted: rows.flatMap((each) => notedIn(trace, id, each)),
+    noted: rows.flatMap((each) => notesAtRow(trace, id, each)),
     operations: world.history
       .filter(({ client }) => client === id)
       .slice(-MAX_OPERATIONS)
@@ -57,7 +57,7 @@ export function ownPast(
   }
 }
 
-function sentUpTo(trace: Trace, { sent }: OwnRows, startedRow: number, row: number): readonly Sent[] {
+function sentUpTo(trace: Trace, { sent }: NodeRowIndex, startedRow: number, row: number): readonly SentMessage[] {
   const last = sent.findLastIndex((id) => trace.sentRow(id) <= row)
   const ids = sent.slice(Math.max(0, last + 1 - MAX_SENT), last + 1)
   return ids
@@ -68,7 +68,7 @@ function sentUpTo(trace: Trace, { sent }: OwnRows, startedRow: number, row: numb
     })
 }
 
-function notedIn(trace: Trace, id: string, row: number): readonly Noted[] {
+function notesAtRow(trace: Trace, id: string, row: number): readonly LocalNote[] {
   const atUs = trace.atUs(row)
   const own = trace.notes(row).filter(({ node }) => node === id)
   return own.map(({ code, params }) => ({ code, params, atUs }))

@@ -3,7 +3,7 @@
 
 import type { Trace } from '../../../engine/trace.ts'
 
-export class OwnRows {
+export class NodeRowIndex {
   readonly node: number
   /** The node's rows, in trace order. */
   readonly rows: number[] = []

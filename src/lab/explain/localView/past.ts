@@ -1,14 +1,14 @@
 // Timeline lanes and message trails for a node's local view. Another node's lane spans only the messages received from
 // it, so silence appears as a lane that ends.
 
-import type { OwnPast } from '../../../kit/pictures/localView.ts'
+import type { LocalHistory } from '../../../kit/pictures/localView.ts'
 import type { LanePicture, TrailPicture } from '../../../kit/pictures/picture.ts'
-import { claimOf, type Interpreter } from './knownBy.ts'
+import { inferSenderState, type Interpreter } from './knownBy.ts'
 
 /** Only this many of the most recent message trails are drawn. */
 const MAX_TRAILS = 160
 
-export function lanesKnown(past: OwnPast, sim: Interpreter): readonly LanePicture[] {
+export function buildLocalLanes(past: LocalHistory, sim: Interpreter): readonly LanePicture[] {
   const { self, nodes } = past
   if (!self.up) return []
   const others = nodes.filter(({ id, process }) => id !== self.id && sim.servers.includes(process))
@@ -16,7 +16,7 @@ export function lanesKnown(past: OwnPast, sim: Interpreter): readonly LanePictur
   return [...own, ...others.flatMap(({ id }) => laneOfOther(past, id, sim))]
 }
 
-function ownLane({ self, noted, startedUs }: OwnPast, sim: Interpreter): readonly LanePicture[] {
+function ownLane({ self, noted, startedUs }: LocalHistory, sim: Interpreter): readonly LanePicture[] {
   const begins = [
     { fromUs: startedUs, style: 'follows' as LanePicture['style'], hue: null as LanePicture['hue'] },
   ]
@@ -31,11 +31,11 @@ function ownLane({ self, noted, startedUs }: OwnPast, sim: Interpreter): readonl
   return begins.map((begin, i) => ({ node: self.id, ...begin, untilUs: begins[i + 1]?.fromUs ?? null }))
 }
 
-function laneOfOther(past: OwnPast, id: string, sim: Interpreter): readonly LanePicture[] {
+function laneOfOther(past: LocalHistory, id: string, sim: Interpreter): readonly LanePicture[] {
   const lanes: { -readonly [K in keyof LanePicture]: LanePicture[K] }[] = []
   for (const { from, message, atUs } of past.heard) {
     if (from !== id) continue
-    const { lane: style, hue } = claimOf(sim, { message, from }, past)
+    const { lane: style, hue } = inferSenderState(sim, { message, from }, past)
     const last = lanes.at(-1)
     if (last !== undefined) last.untilUs = atUs
     if (last?.style === style && last.hue === hue) continue
@@ -48,7 +48,7 @@ function laneOfOther(past: OwnPast, id: string, sim: Interpreter): readonly Lane
  * Returns trails for the messages that the node received and sent. They have zero duration, because a node cannot know
  * transit times.
  */
-export function trailsKnown({ self, heard, sent }: OwnPast, sim: Interpreter): readonly TrailPicture[] {
+export function buildLocalTrails({ self, heard, sent }: LocalHistory, sim: Interpreter): readonly TrailPicture[] {
   const came = heard.map(({ from, message, atUs }) => {
     const { mark, hue } = sim.look(message)
     return { from, to: self.id, sentUs: atUs, endUs: atUs, mark, hue, lost: null }

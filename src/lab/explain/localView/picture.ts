@@ -3,7 +3,7 @@
 import type { Frame } from '../../run/frame.ts'
 
 /** The viewing node's latest information about one peer. */
-export interface Acquaintance {
+export interface PeerSummary {
   readonly node: string
   /** "leader, term 3". Null if no message has been received from the peer. */
   readonly caption: string | null
@@ -18,7 +18,7 @@ export interface SeenPicture {
   readonly caption: string
   /** A sentence that describes the node's most recent event. */
   readonly says: string
-  readonly others: readonly Acquaintance[]
+  readonly others: readonly PeerSummary[]
   readonly frame: Pick<
     Frame,
     | 'cluster'

@@ -3,12 +3,12 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { beginningOf, meantFor } from './beginning.ts'
+import { initialDataOf, checkableHistoryOf } from './beginning.ts'
 import { type LedgerLine, ledgerOf } from './ledger.ts'
 import { verdictsOf } from './verdicts.ts'
 
 /** An operation id with an explanatory remark. */
-export interface SaidOf {
+export interface OperationRemark {
   readonly id: number
   readonly say: string
 }
@@ -23,14 +23,14 @@ export interface VerdictPicture {
   /** A one-sentence explanation of the verdict. */
   readonly say: string
   /** The operations that together prove a violation, in invocation order, each with its role in the proof. */
-  readonly evidence: readonly SaidOf[]
+  readonly evidence: readonly OperationRemark[]
   /**
    * The longest valid ordering: its length, its last operations, and the operations that cannot follow, with reasons.
    */
   readonly longest: {
     readonly length: number
-    readonly last: readonly SaidOf[]
-    readonly stuck: readonly SaidOf[]
+    readonly last: readonly OperationRemark[]
+    readonly stuck: readonly OperationRemark[]
   } | null
 }
 
@@ -42,6 +42,6 @@ export interface Judgement {
 /** Checks the history so far. A pending operation may take effect later or never. */
 export function judgementOf(sim: Sim, world: World): Judgement {
   const ledger = ledgerOf(sim, world)
-  const history = meantFor(sim, world.history)
-  return { ledger, verdicts: verdictsOf(history, ledger, beginningOf(sim, world.spec.nodes)) }
+  const history = checkableHistoryOf(sim, world.history)
+  return { ledger, verdicts: verdictsOf(history, ledger, initialDataOf(sim, world.spec.nodes)) }
 }

@@ -4,29 +4,29 @@
 import type { History, HistoryOperation as Judged } from '../../../check/history.ts'
 import { type Consistency, firstProblem, judge } from '../../../check/judge.ts'
 import { MODELS } from '../../../check/models/models.ts'
-import type { Broken, Longest, Reasoned, Verdict } from '../../../check/verdict.ts'
-import { said, sentence } from '../../../check/words.ts'
+import type { Broken, LongestOrder, CitedOperation, Verdict } from '../../../check/verdict.ts'
+import { checkMessage, renderCheckMessage } from '../../../check/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { counted } from '../../../kit/system/words.ts'
-import type { Beginning } from './beginning.ts'
-import type { SaidOf, VerdictPicture } from './judgement.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import type { InitialData } from './beginning.ts'
+import type { OperationRemark, VerdictPicture } from './judgement.ts'
 import type { LedgerLine } from './ledger.ts'
 import { operationEvents } from './operationEvents.ts'
 import { findSiblingReads } from './siblings.ts'
 
 /** Search budget for one verdict, in operations tried. It takes well under a second. */
-const STEPS = 200_000
+const MAX_CHECKER_STEPS = 200_000
 /** Only this many operations at the end of the longest valid ordering are shown. */
-const LAST_PLACED = 6
+const MAX_SHOWN_OPERATIONS = 6
 
 /**
  * A read that returns siblings violates these models by itself. The other models are checked with such reads removed.
  */
 const SINGLE_COPY: readonly Consistency[] = ['linearizable', 'sequential']
 
-type Told = Pick<VerdictPicture, 'title' | 'plain'>
+type ModelText = Pick<VerdictPicture, 'title' | 'plain'>
 
-const ASKED: readonly (readonly [Consistency, Told])[] = [
+const CHECKED_MODELS: readonly (readonly [Consistency, ModelText])[] = [
   [
     'linearizable',
     {
@@ -53,26 +53,26 @@ const ASKED: readonly (readonly [Consistency, Told])[] = [
 export function verdictsOf(
   operations: readonly Operation[],
   ledger: readonly LedgerLine[],
-  { initial, held, unsettled }: Beginning,
+  { initial, held, unsettled }: InitialData,
 ): readonly VerdictPicture[] {
-  const all = [...historyOf(operations), ...earlier(unsettled, ledger.length)]
+  const all = [...historyOf(operations), ...priorOperations(unsettled, ledger.length)]
   const siblingReads = new Set(findSiblingReads(all, held))
   const history = all.filter((operation) => !siblingReads.has(operation))
   const [first] = siblingReads
   const omitted = first
-    ? `. ${counted(siblingReads.size, 'read')} of conflicting values could not be judged`
+    ? `. ${pluralize(siblingReads.size, 'read')} of conflicting values could not be judged`
     : ''
   const initialByKey = new Map(Object.entries(held))
   if (firstProblem(history, MODELS.kv) !== null) return []
   const nameOf = (id: number) => `${ledger[id]?.client} ${ledger[id]?.label}`
   const answerOf = (id: number) => ledger[id]?.answer ?? ''
-  return ASKED.map(([consistency, told]): VerdictPicture => {
+  return CHECKED_MODELS.map(([consistency, told]): VerdictPicture => {
     const common = { id: consistency, evidence: [], longest: null, ...told }
     if (first !== undefined && SINGLE_COPY.includes(consistency)) {
       const say = `${nameOf(first.id)} returned ${answerOf(first.id)}, which combines conflicting writes. A single copy holds only one of them`
       return { ...common, verdict: 'broken', say, evidence: [{ id: first.id, say: '' }] }
     }
-    const verdict = judge(history, { model: 'kv', consistency, steps: STEPS, initial, initialByKey })
+    const verdict = judge(history, { model: 'kv', consistency, steps: MAX_CHECKER_STEPS, initial, initialByKey })
     const asked = verdict.operations - unsettled.length
     const picture = pictureOf({ ...verdict, operations: asked }, { nameOf, answerOf })
     return { ...common, ...picture, say: picture.say + (picture.verdict === 'holds' ? omitted : '') }
@@ -83,7 +83,7 @@ export function verdictsOf(
  * Converts the writes that were unsettled before the run into history entries. No client of this run made them, so they
  * are not in the ledger.
  */
-function earlier(unsettled: Beginning['unsettled'], firstId: number): History {
+function priorOperations(unsettled: InitialData['unsettled'], firstId: number): History {
   return unsettled.map(({ f, key, value }, i) => ({
     id: firstId + i,
     process: `before ${i}`,
@@ -142,29 +142,29 @@ function pictureOf(
         say: `No answer of the ${verdict.operations} operations contradicts it`,
       }
     case 'undecided':
-      return { verdict: 'unknown', say: sentence(verdict.why, naming.nameOf) }
+      return { verdict: 'unknown', say: renderCheckMessage(verdict.why, naming.nameOf) }
     case 'broken':
-      return { verdict: 'broken', ...shown(verdict, naming) }
+      return { verdict: 'broken', ...describeEvidence(verdict, naming) }
   }
 }
 
-function shown({ evidence }: Broken, naming: Naming) {
+function describeEvidence({ evidence }: Broken, naming: Naming) {
   const { claim, operations, longest } = evidence
   return {
-    say: sentence(claim, naming.nameOf),
-    evidence: told(operations, naming),
-    longest: longest === null ? null : endOf(longest, naming),
+    say: renderCheckMessage(claim, naming.nameOf),
+    evidence: describeOperations(operations, naming),
+    longest: longest === null ? null : describeLongestOrder(longest, naming),
   }
 }
 
-function endOf({ placed, stuck }: Longest, naming: Naming) {
-  const last = placed.slice(-LAST_PLACED).map(({ id, state }) => ({ id, say: `then the value is ${state}` }))
-  return { length: placed.length, last, stuck: told(stuck, naming) }
+function describeLongestOrder({ placed, stuck }: LongestOrder, naming: Naming) {
+  const last = placed.slice(-MAX_SHOWN_OPERATIONS).map(({ id, state }) => ({ id, say: `then the value is ${state}` }))
+  return { length: placed.length, last, stuck: describeOperations(stuck, naming) }
 }
 
-function told(operations: readonly Reasoned[], { nameOf, answerOf }: Naming): SaidOf[] {
+function describeOperations(operations: readonly CitedOperation[], { nameOf, answerOf }: Naming): OperationRemark[] {
   return operations.map(({ id, reason }) => {
-    const own = reason.code === 'wasTold' ? said('wasTold', answerOf(id)) : reason
-    return { id, say: sentence(own, nameOf) }
+    const own = reason.code === 'wasTold' ? checkMessage('wasTold', answerOf(id)) : reason
+    return { id, say: renderCheckMessage(own, nameOf) }
   })
 }

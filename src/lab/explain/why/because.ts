@@ -4,7 +4,7 @@
 import type { Place, RunDocument } from '../../../document/document.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'
-import { listOf } from '../../run/document/listed.ts'
+import { interventionListOf } from '../../run/document/listed.ts'
 import type { ListedIntervention } from '../../run/frame.ts'
 
 /** One difference between two run documents. */
@@ -40,7 +40,7 @@ export function differencesOf(
  * Explains a divergence by the intervention in `roots`, or else by the earliest difference. Returns '' if there are no
  * differences.
  */
-export function becauseText(differences: readonly Difference[], roots: readonly (string | null)[]): string {
+export function divergenceCauseText(differences: readonly Difference[], roots: readonly (string | null)[]): string {
   const found = differences.find(({ id }) => id !== null && roots.includes(id)) ?? differences[0]
   if (found === undefined) return ''
   const more = differences.length - 1
@@ -64,7 +64,7 @@ function ruleTexts({ sim }: Place, mine: readonly string[], other: readonly stri
 }
 
 function enabled(place: Place, document: RunDocument): readonly ListedIntervention[] {
-  return listOf(place, document).filter(({ isDisabled }) => !isDisabled)
+  return interventionListOf(place, document).filter(({ isDisabled }) => !isDisabled)
 }
 
 function interventionDifferences(

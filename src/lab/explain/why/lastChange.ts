@@ -3,20 +3,20 @@
 
 import { clone } from '../../../engine/clone.ts'
 import type { NodeView } from '../../../engine/observer.ts'
-import { nodeIn } from '../../../engine/snapshot.ts'
+import { snapshotNode } from '../../../engine/snapshot.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { Checkpoint, Timeline } from '../../run/timeline/timeline.ts'
 
 /** The node state that is available both in a world and in a checkpoint. */
-export type Looked = Pick<NodeView, 'disk' | 'memory' | 'up' | 'paused'> & {
+export type NodeStateView = Pick<NodeView, 'disk' | 'memory' | 'up' | 'paused'> & {
   readonly timers: readonly { readonly name: string; readonly cause: number }[]
 }
 
-export type Field = (node: Looked) => unknown
+export type Field = (node: NodeStateView) => unknown
 
 /** After this many replayed events, the search compares checkpoints instead of replaying every interval. */
-const MAX_PLAYED = 60_000
+const MAX_REPLAYED_ROWS = 60_000
 
 /** Returns the last row at or before `row` that changed the field, or null. */
 export function lastChange(timeline: Timeline, row: number, node: number, field: Field): number | null {
@@ -26,7 +26,7 @@ export function lastChange(timeline: Timeline, row: number, node: number, field:
   let end = Math.min(row, timeline.rows - 1) + 1
   let last = marks.findLastIndex(({ rows }) => rows < end)
   for (let stretch = 1, played = 0; last >= 0; stretch *= 2) {
-    if (played >= MAX_PLAYED) {
+    if (played >= MAX_REPLAYED_ROWS) {
       const far = lastThatDiffers(marks, last, node, field)
       return far < 0 ? null : within(marks[far]!, marks[far + 1]!.rows)
     }
@@ -45,7 +45,7 @@ export function lastChange(timeline: Timeline, row: number, node: number, field:
  * Returns the index of the latest checkpoint interval, at or before `from`, whose start and end values differ, or -1.
  */
 function lastThatDiffers(marks: readonly Checkpoint[], from: number, node: number, field: Field): number {
-  const valueAt = (mark: number) => field(nodeIn(marks[mark]!.snapshot, node)!)
+  const valueAt = (mark: number) => field(snapshotNode(marks[mark]!.snapshot, node)!)
   let index = from
   while (index >= 0 && isSameJson(valueAt(index), valueAt(index + 1))) index--
   return index

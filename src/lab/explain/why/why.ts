@@ -5,11 +5,11 @@ import { statusOf } from '../../run/frame/clusterOf.ts'
 import type { FeedLine } from '../../run/frame.ts'
 import { type CausalRun, effectOf, listEvidence } from '../../run/timeline/causes.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
-import { type Narrated, narrate } from '../../run/words/narrate.ts'
+import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
 import { type Field, lastChange } from './lastChange.ts'
 
 /** The subject of a "why?" query. An empty path means the node as a whole. */
-export type Asked =
+export type WhyQuery =
   | { readonly row: number }
   | { readonly message: number }
   | { readonly node: string; readonly path: readonly (string | number)[] }
@@ -21,19 +21,19 @@ export interface Chain {
   readonly effect: number | null
 }
 
-const NOTHING: Chain = { lines: [], effect: null }
+const EMPTY_CHAIN: Chain = { lines: [], effect: null }
 
 /** Returns the causal chain for a query, as of the playhead row `now`. */
 export function whyOf(
-  narrated: Narrated,
+  narrated: NarrationContext,
   causal: CausalRun,
   timeline: Timeline,
-  asked: Asked,
+  asked: WhyQuery,
   now: number,
   explain: (row: number) => readonly number[],
 ): Chain {
   const row = rowOf(timeline, asked, now)
-  if (row === null) return NOTHING
+  if (row === null) return EMPTY_CHAIN
   const evidence = listEvidence(causal, row)
   const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
   return {
@@ -60,7 +60,7 @@ function mergeEvidence(
 }
 
 /** Returns the row of the event that a query refers to, as of the playhead, or null if there is none yet. */
-function rowOf(timeline: Timeline, asked: Asked, now: number): number | null {
+function rowOf(timeline: Timeline, asked: WhyQuery, now: number): number | null {
   if ('row' in asked) return asked.row >= 0 && asked.row < timeline.rows ? asked.row : null
   if ('message' in asked) return rowOfMessage(timeline, asked.message, now)
   return rowOfField(timeline, asked.node, asked.path, now)

@@ -7,11 +7,11 @@ import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { type Account, withoutFuture } from '../../explain/account/picture.ts'
 import { type ExportedFile, type Format, formatNamed } from '../../explain/export/format.ts'
 import type { Target } from '../../run/timeline/seek.ts'
-import { standstill } from '../../session/standstill.ts'
+import { seekFailureText } from '../../session/standstill.ts'
 import type { LabState } from '../../session/state.ts'
 import type { Lab } from '../lab.ts'
-import { unlessStopped } from '../unlessStopped.ts'
-import { directionOf, type Place, stepsOf, targetOf, type Unit } from './handleInput.ts'
+import { rejectIfStopped } from '../unlessStopped.ts'
+import { directionOf, type SeekPosition, stepsOf, targetOf, type Unit } from './handleInput.ts'
 
 /** A summary of the run's current position, small enough to read in a console. */
 export interface Glance {
@@ -32,7 +32,7 @@ export interface Netsplit {
   /** Steps forward one event. `step(-1)` steps back; `step(1, 'beat')` and `step(1, 'landmark')` use larger units. */
   step(by?: number, unit?: Unit): Promise<Glance>
   /** Seeks to a time in ms, `{ row }`, `{ ms }`, 'start', 'end' or 'opening'. */
-  seek(to: Place): Promise<Glance>
+  seek(to: SeekPosition): Promise<Glance>
   /**
    * Runs until the next 'leader change', 'commit', 'client error', 'violation' or 'divergence', or until a field meets
    * a condition: `until('n3 memory.role = leader')`. The operators are =, ≠ (or !=), >, < and changes. `until('commit',
@@ -72,14 +72,14 @@ interface Page {
 }
 
 export function createHandle(lab: Lab, page: Page = lab): Netsplit {
-  const sure = <T>(answer: Promise<T>) => unlessStopped(lab, answer)
+  const sure = <T>(answer: Promise<T>) => rejectIfStopped(lab, answer)
   /** Runs an action and throws if it reports an error. Earlier errors are dismissed first. */
   async function taken(action: () => Promise<LabState>): Promise<Glance> {
     page.pause?.()
     lab.dismiss()
     const state = await sure(action())
     if (state.trouble !== null) throw new Error(state.trouble.sentence)
-    return glance(state)
+    return summarizeState(state)
   }
   /** Seeks to the target `count` times. If the playhead cannot move, `trouble` in the result gives the reason. */
   async function go(target: Target, count = 1): Promise<Glance> {
@@ -87,14 +87,14 @@ export function createHandle(lab: Lab, page: Page = lab): Netsplit {
     const all = async () => {
       for (let n = 0; n < count && why === null; n++) {
         const before = lab.getState()
-        why = standstill(target, before, await lab.seek(target))
+        why = seekFailureText(target, before, await lab.seek(target))
       }
       return lab.getState()
     }
     return { ...(await taken(all)), trouble: why }
   }
   return {
-    load: async (text) => glance(await sure(page.open(text))),
+    load: async (text) => summarizeState(await sure(page.open(text))),
     async step(by = 1, unit = 'event') {
       const { count, step } = stepsOf(by, unit)
       return go(step, count)
@@ -105,7 +105,7 @@ export function createHandle(lab: Lab, page: Page = lab): Netsplit {
       page.pause?.()
       const { kind, says, state } = await sure(lab.runUntil(wish, { step }))
       if (kind === 'problem' || kind === 'stopped') throw new Error(says)
-      return { ...glance(state), until: says }
+      return { ...summarizeState(state), until: says }
     },
     seeAs: (node) => taken(() => lab.seeAs(node)),
     inject: (command) => taken(() => lab.inject(command)),
@@ -133,7 +133,7 @@ export function createHandle(lab: Lab, page: Page = lab): Netsplit {
   }
 }
 
-function glance({ scenario, seed, frame, trouble }: LabState): Glance {
+function summarizeState({ scenario, seed, frame, trouble }: LabState): Glance {
   return {
     scenario: scenario.id,
     seed,

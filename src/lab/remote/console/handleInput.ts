@@ -4,7 +4,7 @@
 import type { Target } from '../../run/timeline/seek.ts'
 
 /** A seek position: a time in ms, `{ row }`, `{ ms }`, or a named position. */
-export type Place = number | { readonly row: number } | { readonly ms: number } | 'start' | 'end' | 'opening'
+export type SeekPosition = number | { readonly row: number } | { readonly ms: number } | 'start' | 'end' | 'opening'
 
 export type Unit = 'event' | 'landmark' | 'beat'
 
@@ -12,13 +12,13 @@ const WORDS = ['start', 'end', 'opening'] as const
 const UNITS: readonly Unit[] = ['event', 'landmark', 'beat']
 
 /** Converts a seek position to a lab target. Throws if the position is invalid. */
-export function targetOf(to: Place): Target {
+export function targetOf(to: SeekPosition): Target {
   const word = WORDS.find((one) => one === to)
   if (word !== undefined) return { to: word }
   if (typeof to === 'number') return { us: usOf(to) }
   if (isObject(to) && 'ms' in to) return { us: usOf(to.ms) }
   if (isObject(to) && 'row' in to) return { row: rowOf(to.row) }
-  throw new Error(`seek takes ms, { row }, { ms }, 'start', 'end' or 'opening', not ${shown(to)}`)
+  throw new Error(`seek takes ms, { row }, { ms }, 'start', 'end' or 'opening', not ${formatArgument(to)}`)
 }
 
 /**
@@ -26,25 +26,25 @@ export function targetOf(to: Place): Target {
  * `unit` is unknown.
  */
 export function stepsOf(by: number, unit: Unit): { readonly count: number; readonly step: Target } {
-  if (!Number.isInteger(by)) throw new Error(`step takes a whole number, not ${shown(by)}`)
-  if (!UNITS.includes(unit)) throw new Error(`step goes by event, landmark or beat, not by ${shown(unit)}`)
+  if (!Number.isInteger(by)) throw new Error(`step takes a whole number, not ${formatArgument(by)}`)
+  if (!UNITS.includes(unit)) throw new Error(`step goes by event, landmark or beat, not by ${formatArgument(unit)}`)
   return { count: Math.abs(by), step: { by: unit, step: by > 0 ? 1 : -1 } }
 }
 
 /** Validates a search direction. Throws unless it is 1 or -1. */
 export function directionOf(step: number): 1 | -1 {
-  if (step !== 1 && step !== -1) throw new Error(`until goes on by 1 or back by -1, not by ${shown(step)}`)
+  if (step !== 1 && step !== -1) throw new Error(`until goes on by 1 or back by -1, not by ${formatArgument(step)}`)
   return step
 }
 
 function usOf(ms: number): number {
-  if (!Number.isFinite(ms) || ms < 0) throw new Error(`a time is a number of ms from 0 on, not ${shown(ms)}`)
+  if (!Number.isFinite(ms) || ms < 0) throw new Error(`a time is a number of ms from 0 on, not ${formatArgument(ms)}`)
   return Math.round(ms * 1000)
 }
 
 function rowOf(row: number): number {
   if (!Number.isInteger(row) || row < -1)
-    throw new Error(`a row is a whole number from 0 on, or -1 for before the first, not ${shown(row)}`)
+    throw new Error(`a row is a whole number from 0 on, or -1 for before the first, not ${formatArgument(row)}`)
   return row
 }
 
@@ -52,7 +52,7 @@ function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null
 }
 
-function shown(value: unknown): string {
+function formatArgument(value: unknown): string {
   if (typeof value === 'string') return `“${value}”`
   return typeof value === 'number' ? String(value) : JSON.stringify(value)
 }

@@ -1,7 +1,7 @@
 // Time charts of a run: the system's own gauges or, if it has none, what clients observed.
 
 import {
-  type Comeback,
+  type RecoveryGoal,
   type Levels,
   samplesPerPoint,
   type TimeChart,
@@ -9,7 +9,7 @@ import {
 } from '../../../kit/metrics/timeCharts.ts'
 import { pictureView } from '../frame/clusterOf.ts'
 import type { Recording } from '../recording/recording.ts'
-import { EVERY_US } from '../timeline/sampled.ts'
+import { SAMPLE_INTERVAL_US } from '../timeline/sampled.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { clientCharts } from './clientCharts.ts'
 
@@ -19,7 +19,7 @@ export interface ChartsPicture {
   readonly there: TimeCharts | null
   /** The scenario's duration. */
   readonly lastsUs: number
-  readonly comeback: Comeback | null
+  readonly comeback: RecoveryGoal | null
 }
 
 /** Builds the charts of the current run and the comparison run, up to time `us`. */
@@ -41,9 +41,9 @@ function chartsOf({ place: { sim }, timeline }: Recording, us: number): TimeChar
     if (sim.levels === undefined) return clients
     return { ...clients, charts: [...clients.charts, levelChart(timeline, sim.levels, clients.everyUs, us)] }
   }
-  const known = { everyUs: EVERY_US, rows: samples.rows.slice(0, Math.floor(us / EVERY_US) + 1) }
+  const known = { everyUs: SAMPLE_INTERVAL_US, rows: samples.rows.slice(0, Math.floor(us / SAMPLE_INTERVAL_US) + 1) }
   const charts = sim.timeCharts(known, end.nodes, end.settings)
-  return { everyUs: EVERY_US * samplesPerPoint(known), charts }
+  return { everyUs: SAMPLE_INTERVAL_US * samplesPerPoint(known), charts }
 }
 
 /** Builds a level chart by seeking the timeline to each point of the time axis. */

@@ -2,14 +2,14 @@
 // to the lab, and passes each reply to `add`.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
-import { continued } from './growing.ts'
+import { appendColumns } from './growing.ts'
 import type {
-  Circumstances,
+  DiagramOverlays,
   DiagramPart,
-  Have,
+  LoadedRows,
   MessageColumns,
   OperationColumns,
-  OperationWords,
+  OperationLabels,
   RowColumns,
 } from './part.ts'
 
@@ -36,7 +36,7 @@ const NO_OPERATIONS: OperationColumns = {
   answeredRow: new Int32Array(0),
   isBroken: new Uint8Array(0),
 }
-const NO_CIRCUMSTANCES: Circumstances = {
+const NO_OVERLAYS: DiagramOverlays = {
   stretches: {
     lane: new Uint8Array(0),
     style: new Uint8Array(0),
@@ -58,7 +58,7 @@ export class RunColumns {
   operations = NO_OPERATIONS
   readonly words: { readonly label: string[]; readonly answer: string[] } = { label: [], answer: [] }
   clocks: readonly ClockPicture[] = []
-  circumstances = NO_CIRCUMSTANCES
+  circumstances = NO_OVERLAYS
   /** How far the run may be shown, in rows and in time. */
   knownRows = 0
   knownUs = 0
@@ -69,7 +69,7 @@ export class RunColumns {
   version = 0
   private edition = -1
 
-  get have(): Have | null {
+  get have(): LoadedRows | null {
     return this.version === 0 ? null : { edition: this.edition, rows: this.rowCount }
   }
 
@@ -80,9 +80,9 @@ export class RunColumns {
 
   add(part: DiagramPart): void {
     const { rows, messages, operations } = part
-    this.rows = continued(this.rows, part.fromRow, rows)
+    this.rows = appendColumns(this.rows, part.fromRow, rows)
     this.rowCount = part.fromRow + rows.atUs.length
-    this.messages = continued(this.messages, part.fromMessage, messages)
+    this.messages = appendColumns(this.messages, part.fromMessage, messages)
     this.messageCount = part.fromMessage + messages.from.length
     this.addOperations(part.fromOperation, operations)
     this.end(part.ended)
@@ -100,10 +100,10 @@ export class RunColumns {
 
   private addOperations(
     from: number,
-    { label, answer, ...columns }: OperationColumns & OperationWords,
+    { label, answer, ...columns }: OperationColumns & OperationLabels,
   ): void {
     const { words } = this
-    this.operations = continued(this.operations, from, columns)
+    this.operations = appendColumns(this.operations, from, columns)
     this.operationCount = from + label.length
     words.label.length = from
     words.answer.length = from

@@ -5,17 +5,17 @@ import { ROW_KINDS, type Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { clocksBetween } from '../frame/clocks.ts'
-import type { Narrated } from '../words/narrate.ts'
+import type { NarrationContext } from '../words/narrate.ts'
 import { faultTitle } from '../words/titles.ts'
-import { hueCode, type KnownRun } from './known.ts'
+import { hueCode, type VisibleRun } from './known.ts'
 import { messageColumns, messageEnd } from './messageColumns.ts'
 import { operationColumns } from './operationColumns.ts'
-import { type Circumstances, type DiagramPart, type Have, NO_LANE, type RowColumns, STYLES } from './part.ts'
+import { type DiagramOverlays, type DiagramPart, type LoadedRows, NO_LANE, type RowColumns, STYLES } from './part.ts'
 
 /** The maximum rows per part. It is about 100 ms of work, so that other lab requests are not blocked for long. */
 const MAX_ROWS = 50_000
 
-export function diagramPart(run: KnownRun, have: Have | null): DiagramPart {
+export function diagramPart(run: VisibleRun, have: LoadedRows | null): DiagramPart {
   const { sim, trace } = run.narrated
   const shared = have === null ? 0 : run.editions.sharedRows(have.edition, have.rows)
   const fromRow = Math.min(shared, run.rows)
@@ -36,7 +36,7 @@ export function diagramPart(run: KnownRun, have: Have | null): DiagramPart {
     operations: operations.asked,
     answered: operations.answered,
     clocks: clocksBetween(sim, run.chronicle.notes, fromRow, toRow),
-    circumstances: toRow === run.rows ? circumstancesOf(run) : null,
+    circumstances: toRow === run.rows ? overlaysOf(run) : null,
   }
 }
 
@@ -44,7 +44,7 @@ function nodesOf({ servers }: Sim, { nodes }: World): DiagramPart['nodes'] {
   return nodes.map(({ id, process }) => ({ id, isClient: !servers.includes(process) }))
 }
 
-function rowColumns({ narrated }: KnownRun, from: number, to: number): RowColumns {
+function rowColumns({ narrated }: VisibleRun, from: number, to: number): RowColumns {
   const { trace } = narrated
   const count = to - from
   const atUs = new Float64Array(count)
@@ -64,14 +64,14 @@ function rowColumns({ narrated }: KnownRun, from: number, to: number): RowColumn
 }
 
 /** Returns a row's lane. An intervention that does not target a single node gets `NO_LANE`. */
-function laneOf({ trace, interventionOf }: Narrated, row: number): number {
+function laneOf({ trace, interventionOf }: NarrationContext, row: number): number {
   if (trace.kind(row) !== 'intervention') return trace.node(row)
   const found = interventionOf(trace.label(row))
   return found !== null && !('node' in found.intervention.do) ? NO_LANE : trace.node(row)
 }
 
 /** Returns the current state of messages that the page already has and that were still in flight at `fromRow`. */
-function endedSince(run: KnownRun, fromRow: number, messages: number): DiagramPart['ended'] {
+function endedSince(run: VisibleRun, fromRow: number, messages: number): DiagramPart['ended'] {
   const { trace } = run.narrated
   const ids: number[] = []
   for (let id = 0; id < messages; id++) if (isOpenAt(trace, id, fromRow)) ids.push(id)
@@ -89,7 +89,7 @@ function isOpenAt(trace: Trace, id: number, row: number): boolean {
   return end < 0 || end >= row
 }
 
-function circumstancesOf(run: KnownRun): Circumstances {
+function overlaysOf(run: VisibleRun): DiagramOverlays {
   const { chronicle, faults, rows } = run
   const rowOf = (id: string | undefined) =>
     id === undefined ? undefined : chronicle.interventionRows.get(id)
@@ -114,7 +114,7 @@ function circumstancesOf(run: KnownRun): Circumstances {
   }
 }
 
-function stretchColumns({ narrated, chronicle, end, rows }: KnownRun): Circumstances['stretches'] {
+function stretchColumns({ narrated, chronicle, end, rows }: VisibleRun): DiagramOverlays['stretches'] {
   const { servers } = narrated.sim
   const lanes = new Map(
     end.nodes.flatMap(({ id, index, process }) => (servers.includes(process) ? [[id, index] as const] : [])),

@@ -10,10 +10,10 @@ interface Edition {
 }
 
 /** Edition ids are never reused, so that the columns of another run cannot be mistaken for this run's. */
-let made = 0
+let nextEditionId = 0
 
 /** The maximum editions retained per tree. A view of an older edition must reload all its rows. */
-const MAX_KEPT = 300
+const MAX_EDITIONS = 300
 
 export class Editions {
   private readonly family: Map<number, Edition>
@@ -57,10 +57,10 @@ export class Editions {
   }
 
   private added(parent: Edition | null, keptRows: number): Edition {
-    const edition = { id: made++, parent, keptRows }
+    const edition = { id: nextEditionId++, parent, keptRows }
     this.family.set(edition.id, edition)
     const oldest = this.family.keys().next().value
-    if (this.family.size > MAX_KEPT && oldest !== undefined) this.family.delete(oldest)
+    if (this.family.size > MAX_EDITIONS && oldest !== undefined) this.family.delete(oldest)
     return edition
   }
 }

@@ -5,7 +5,7 @@ import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { Chronicle } from '../timeline/chronicle.ts'
 import type { EndedFault } from '../timeline/faultSpans.ts'
 import type { Origins } from '../timeline/origins.ts'
-import type { Narrated } from '../words/narrate.ts'
+import type { NarrationContext } from '../words/narrate.ts'
 import type { Editions } from './editions.ts'
 
 /** How much of a run may be shown: its first `rows` rows, up to time `us`. */
@@ -14,8 +14,8 @@ export interface Horizon {
   readonly us: number
 }
 
-export interface KnownRun extends Horizon {
-  readonly narrated: Narrated
+export interface VisibleRun extends Horizon {
+  readonly narrated: NarrationContext
   readonly chronicle: Chronicle
   readonly origins: Origins
   readonly faults: readonly EndedFault[]

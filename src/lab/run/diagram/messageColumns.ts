@@ -1,11 +1,11 @@
 // Builds the message columns of a diagram part: sender, receiver, send and end rows, appearance and fate.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
-import { isQuietMessage } from '../frame/trails.ts'
-import { hueCode, type KnownRun } from './known.ts'
-import { DELIVERED, FLYING, HEARTBEAT, LOST_ON_THE_WAY, MARKS, type MessageColumns } from './part.ts'
+import { isHeartbeatTraffic } from '../frame/trails.ts'
+import { hueCode, type VisibleRun } from './known.ts'
+import { DELIVERED, FLYING, HEARTBEAT, LOST_IN_TRANSIT, MARKS, type MessageColumns } from './part.ts'
 
-export function messageColumns(run: KnownRun, from: number, to: number): MessageColumns {
+export function messageColumns(run: VisibleRun, from: number, to: number): MessageColumns {
   const { trace } = run.narrated
   const count = to - from
   const columns = {
@@ -36,19 +36,19 @@ export function messageColumns(run: KnownRun, from: number, to: number): Message
 }
 
 /** Returns a message's end row and fate. A message that ends beyond the horizon is reported as in flight. */
-export function messageEnd(run: KnownRun, id: number): { readonly endRow: number; readonly fate: number } {
+export function messageEnd(run: VisibleRun, id: number): { readonly endRow: number; readonly fate: number } {
   const { trace } = run.narrated
   const endRow = trace.endRow(id)
   if (endRow < 0 || endRow >= run.rows) return { endRow: -1, fate: FLYING }
-  return { endRow, fate: trace.isLost(id) ? LOST_ON_THE_WAY : DELIVERED }
+  return { endRow, fate: trace.isLost(id) ? LOST_IN_TRANSIT : DELIVERED }
 }
 
 /** Returns a message's mark and hue codes. Heartbeat replies get the heartbeat mark. */
-function lookOf({ narrated }: KnownRun, id: number): { readonly mark: number; readonly hue: number } {
+function lookOf({ narrated }: VisibleRun, id: number): { readonly mark: number; readonly hue: number } {
   const { sim, trace } = narrated
   const message = trace.messageAt(id)
   const { mark, hue } = sim.look(message.message)
-  const isQuiet = mayBeQuiet(mark) && isQuietMessage(sim, trace, message)
+  const isQuiet = mayBeQuiet(mark) && isHeartbeatTraffic(sim, trace, message)
   return { mark: isQuiet ? HEARTBEAT : MARKS.indexOf(mark), hue: hueCode(hue) }
 }
 

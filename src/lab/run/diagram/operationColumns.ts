@@ -3,17 +3,17 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import type { KnownRun } from './known.ts'
+import type { VisibleRun } from './known.ts'
 import type { DiagramPart } from './part.ts'
 
-interface Told {
+interface OperationReply {
   readonly answeredRow: number
   readonly isBroken: boolean
   readonly answer: string
 }
 
 export function operationColumns(
-  run: KnownRun,
+  run: VisibleRun,
   fromRow: number,
   toRow: number,
 ): {
@@ -22,10 +22,10 @@ export function operationColumns(
   readonly answered: DiagramPart['answered']
 } {
   const { history, indexOf } = run.end
-  const from = firstAskedFrom(history, fromRow)
-  const own = history.slice(from, firstAskedFrom(history, toRow))
+  const from = firstInvokedFrom(history, fromRow)
+  const own = history.slice(from, firstInvokedFrom(history, toRow))
   const since = history.slice(0, from).filter((each) => isOpenAt(each, fromRow))
-  const tell = teller(run)
+  const tell = createReplyLookup(run)
   const [told, toldSince] = [own.map(tell), since.map(tell)]
   return {
     from,
@@ -39,7 +39,7 @@ export function operationColumns(
   }
 }
 
-function answersOf(told: readonly Told[]) {
+function answersOf(told: readonly OperationReply[]) {
   return {
     answeredRow: Int32Array.from(told, ({ answeredRow }) => answeredRow),
     isBroken: Uint8Array.from(told, ({ isBroken }) => (isBroken ? 1 : 0)),
@@ -51,7 +51,7 @@ function answersOf(told: readonly Told[]) {
  * Returns a function that gives an operation's reply. An operation that completes beyond the horizon is reported as
  * pending.
  */
-function teller({ narrated, end, rows }: KnownRun): (operation: Operation) => Told {
+function createReplyLookup({ narrated, end, rows }: VisibleRun): (operation: Operation) => OperationReply {
   const { sim } = narrated
   const wrong = sim.wrong(end.truth, end.violations)
   return (operation) => {
@@ -81,6 +81,6 @@ function isOpenAt({ completedRow }: Operation, row: number): boolean {
 }
 
 /** Returns the index of the first operation invoked at or after `row`. The history is in invocation order. */
-function firstAskedFrom(history: readonly Operation[], row: number): number {
+function firstInvokedFrom(history: readonly Operation[], row: number): number {
   return firstWhere(history.length, (id) => history[id]!.invokedRow >= row)
 }

@@ -28,13 +28,13 @@ export const HEARTBEAT = MARKS.indexOf('heartbeat')
 /** Values of `messages.fate`. In `messages.hue`, 0 is the neutral color and 1 to 4 are the hues. */
 export const FLYING = 0
 export const DELIVERED = 1
-export const LOST_ON_THE_WAY = 2
+export const LOST_IN_TRANSIT = 2
 
 /** `stretches.style` is an index into this list. */
 export const STYLES = ['leads', 'follows', 'stands', 'down', 'paused'] as const
 
 /** The rows that the page already has: the first `rows` rows of `edition`. */
-export interface Have {
+export interface LoadedRows {
   readonly edition: number
   readonly rows: number
 }
@@ -81,7 +81,7 @@ export interface OperationColumns {
 }
 
 /** The request and reply text of each operation, such as "x=7" and "OK". */
-export interface OperationWords {
+export interface OperationLabels {
   readonly label: readonly string[]
   readonly answer: readonly string[]
 }
@@ -108,7 +108,7 @@ export interface FaultStretch {
 }
 
 /** Node intervals and faults. They are small, so they are sent in full with the last part. */
-export interface Circumstances {
+export interface DiagramOverlays {
   readonly stretches: StretchColumns
   readonly faults: readonly FaultStretch[]
 }
@@ -127,11 +127,11 @@ export interface DiagramPart {
   readonly rows: RowColumns
   readonly messages: MessageColumns
   readonly ended: EndColumns
-  readonly operations: OperationColumns & OperationWords
+  readonly operations: OperationColumns & OperationLabels
   readonly answered: { readonly id: Int32Array } & Pick<OperationColumns, 'answeredRow' | 'isBroken'> &
-    Pick<OperationWords, 'answer'>
+    Pick<OperationLabels, 'answer'>
   /** The logical clocks of these rows, if there are any. */
   readonly clocks?: readonly ClockPicture[]
   /** null in all parts but the last. */
-  readonly circumstances: Circumstances | null
+  readonly circumstances: DiagramOverlays | null
 }

@@ -2,12 +2,12 @@
 // the edit is valid.
 
 import { commandProblem, type Place, type RunDocument } from '../../../document/document.ts'
-import { handId } from '../../../document/links/pack.ts'
-import { complaint, parseIntervention } from '../../../document/schema.ts'
+import { userInterventionId } from '../../../document/links/pack.ts'
+import { schemaErrorText, parseIntervention } from '../../../document/schema.ts'
 import type { World } from '../../../engine/world.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
-import { crowdProblem } from '../timeline/limits.ts'
+import { interventionCountProblem } from '../timeline/limits.ts'
 
 export interface StartChange {
   readonly settings?: Readonly<Record<string, number | boolean | string>>
@@ -24,20 +24,20 @@ export function normalizeCommand(command: Command): Command {
 
 function problemWith(place: Place, intervention: Intervention): string | null {
   const parsed = parseIntervention(intervention)
-  if (!parsed.success) return complaint(parsed.issues, 'the intervention')
+  if (!parsed.success) return schemaErrorText(parsed.issues, 'the intervention')
   return commandProblem(place, intervention.do)
 }
 
 /**
  * Validates the user's interventions, and checks that they fit within the limit together with `others` existing ones.
  */
-export function problemWithAll(
+export function interventionsProblem(
   place: Place,
   list: readonly Intervention[],
   others: number = 0,
 ): string | null {
   const wrong = list.map((one) => problemWith(place, one)).find((problem) => problem !== null)
-  return wrong ?? crowdProblem(others + list.length)
+  return wrong ?? interventionCountProblem(others + list.length)
 }
 
 export function problemWithStart(
@@ -62,19 +62,19 @@ export function interventionsHere(
   const interventions: Intervention[] = []
   const moment = commands.some((command) => stopsBeforeBoot(command, world))
     ? { atUs: 0, after: world.nodes.length }
-    : placeHere(world)
+    : currentTiming(world)
   for (const command of commands) {
     const id = freshId({ ...document, added: [...document.added, ...interventions] }, place.scenario)
     interventions.push({ id, ...moment, do: normalizeCommand(command) })
   }
-  return problemWithAll(place, interventions, document.added.length) ?? interventions
+  return interventionsProblem(place, interventions, document.added.length) ?? interventions
 }
 
 /**
  * Returns the timing for a new intervention that follows everything that has already happened in the current
  * microsecond.
  */
-export function placeHere(world: World): Pick<Intervention, 'atUs' | 'after'> {
+export function currentTiming(world: World): Pick<Intervention, 'atUs' | 'after'> {
   const { nowUs, eventsAtNow, interventions, nextIntervention } = world
   const here = interventions.slice(0, nextIntervention).filter(({ atUs }) => atUs === nowUs)
   const after = Math.max(eventsAtNow, ...here.map((one) => one.after ?? 0))
@@ -94,6 +94,6 @@ function stopsBeforeBoot(command: Command, { nowUs, eventsAtNow, nodes }: World)
 export function freshId({ added }: RunDocument, { interventions }: Scenario): string {
   const taken = new Set([...added, ...interventions].map(({ id }) => id))
   let number = added.length + 1
-  while (taken.has(handId(number))) number++
-  return handId(number)
+  while (taken.has(userInterventionId(number))) number++
+  return userInterventionId(number)
 }

@@ -7,12 +7,12 @@ import type { RunDocument } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../../engine/world.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
-import { promisesHold } from '../../../kit/story/claims.ts'
+import { guaranteesHold } from '../../../kit/story/claims.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
 import type { Change, Claim, Row, Scenario, Story } from '../../../kit/story/scenario.ts'
-import { joined, type Telling } from '../timeline/runInfo.ts'
+import { mergeCaptionsByRow, type ResolvedStory } from '../timeline/runInfo.ts'
 
-type Beat = Telling['beats'][number]
+type Beat = ResolvedStory['beats'][number]
 
 /** True if the document contains the variant's entire change. */
 export function hasContrast(document: RunDocument, { contrast }: Scenario): boolean {
@@ -28,7 +28,7 @@ export function hasContrast(document: RunDocument, { contrast }: Scenario): bool
   )
 }
 
-export function putContrast(draft: Draft<RunDocument>, change: Change): void {
+export function applyContrast(draft: Draft<RunDocument>, change: Change): void {
   Object.assign(draft.settings, change.settings)
   draft.broken = [...new Set([...draft.broken, ...(change.rules ?? [])])]
   for (const id of change.without ?? []) draft.planned[id] = null
@@ -63,7 +63,7 @@ function isSame(a: Intervention, b: Intervention): boolean {
 }
 
 /** The recorded run of the variant. */
-interface Changed {
+interface VariantRun {
   readonly whole: Story
   /** Returns the story of the run up to and including this row. */
   readonly upTo: (row: Row) => Story
@@ -76,7 +76,7 @@ interface Changed {
  * Builds a variant's narration. It opens where the runs diverge, states what was changed, and shows each claim at the
  * event that makes it true.
  */
-export function tellContrast(telling: Telling, scenario: Scenario, changed: Changed): Telling {
+export function narrateVariant(telling: ResolvedStory, scenario: Scenario, changed: VariantRun): ResolvedStory {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
   // A story whose button injects the fault has to start at that button.
@@ -94,7 +94,7 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
   // Omit the claim that every guarantee holds. It is tested, but would mislead as a conclusion, because clients may
   // still have been harmed.
   const shown = (scenario.contrast?.claims ?? [])
-    .filter(({ text, holds }) => text !== promisesHold.text && holds(whole))
+    .filter(({ text, holds }) => text !== guaranteesHold.text && holds(whole))
     .map((claim) => ({ row: firstShown(claim, changed, ranges) ?? end, text: `${claim.text}.` }))
   const sentences = [
     { row: openingRow, text: `${scenario.contrast?.say}.` },
@@ -104,7 +104,7 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
       .map(({ say, ...beat }) => ({ ...beat, text: say })),
     ...shown,
   ]
-  const beats = joined(sentences.sort((a, b) => a.row - b.row)).map(
+  const beats = mergeCaptionsByRow(sentences.sort((a, b) => a.row - b.row)).map(
     ({ row, text, ...rest }): Beat => ({ ...rest, row, atUs: row < 0 ? 0 : run.atUs(row), say: text }),
   )
   const isPressTrue = telling.isPressTrue && openingRow === telling.openingRow
@@ -115,7 +115,7 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
  * Returns the first row at which the variant differs. A variant-only step, such as a retry that is not sent, can come
  * before the first differing event.
  */
-function firstDifference({ beats }: Scenario, { whole, partsAt }: Changed): Row | null {
+function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): Row | null {
   const rows = beats
     .filter(({ isForChangedRuns }) => isForChangedRuns)
     .flatMap(({ at }) => momentOf(at(whole))?.row ?? [])
@@ -126,14 +126,14 @@ function firstDifference({ beats }: Scenario, { whole, partsAt }: Changed): Row 
  * Returns the row of the last step before the runs diverge. Earlier steps would only repeat the first half of the
  * lesson.
  */
-function lastSharedStep({ beats, openingRow }: Telling, partsAt: number | null): Row {
+function lastSharedStep({ beats, openingRow }: ResolvedStory, partsAt: number | null): Row {
   return Math.max(openingRow, beats.findLast(({ row }) => row < (partsAt ?? 0))?.row ?? -1)
 }
 
 /** The event that made a claim true, in the first range that has one; null if it was true all along. */
 function firstShown(
   { holds }: Claim,
-  { upTo }: Changed,
+  { upTo }: VariantRun,
   ranges: readonly (readonly [Row, Row])[],
 ): Row | null {
   const range = ranges.find(([from, to]) => from < to && holds(upTo(to)) && !holds(upTo(from)))
@@ -152,7 +152,7 @@ function firstShown(
  * is simulated only as far as needed. Only rows with notes and interventions other than `added` are compared, and
  * timers that send nothing are ignored.
  */
-export function partingRow(
+export function findDivergenceRow(
   spec: WorldSpec,
   endUs: number,
   run: Trace,
@@ -172,7 +172,7 @@ export function partingRow(
     if (!isTelling(run, row)) continue
     do there++
     while (recordsTo(there) && !isTelling(stock, there))
-    if (there >= stock.rows || glimpse(stock, there) !== glimpse(run, row)) return row
+    if (there >= stock.rows || rowSignature(stock, there) !== rowSignature(run, row)) return row
   }
   return null
 }
@@ -182,7 +182,7 @@ function sends(trace: Trace, row: number): boolean {
   return id < trace.messages && trace.sentRow(id) === row
 }
 
-function glimpse(trace: Trace, row: number): string {
+function rowSignature(trace: Trace, row: number): string {
   return JSON.stringify([
     trace.atUs(row),
     trace.kind(row),

@@ -4,7 +4,7 @@
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { RunInfo } from '../frame.ts'
-import type { Telling } from '../timeline/runInfo.ts'
+import type { ResolvedStory } from '../timeline/runInfo.ts'
 import { withoutContrast } from './contrast.ts'
 import { isSandbox } from './sandboxMarker.ts'
 
@@ -22,7 +22,7 @@ export interface OwnActions {
 interface Source {
   readonly place: Place
   readonly document: RunDocument
-  readonly telling: Telling
+  readonly telling: ResolvedStory
   readonly trace: Trace
   readonly interventionRows: ReadonlyMap<string, number>
 }

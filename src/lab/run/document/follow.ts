@@ -1,7 +1,7 @@
 // Updates interventions so that they keep their meaning when a cluster's nodes are renamed, moved, added or removed.
 
 import { commandProblem, nodeProblem, type Place } from '../../../document/document.ts'
-import { cutRegion, deaf, isolate, mute, type Shape } from '../../../kit/chaos/partitions.ts'
+import { cutRegion, cutInboundLinks, isolate, cutOutboundLinks, type Shape } from '../../../kit/chaos/partitions.ts'
 import { readCluster } from '../../../kit/cluster/text.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import { NAMES } from '../../../kit/topology/topology.ts'
@@ -16,10 +16,10 @@ export interface ClusterChange {
 /**
  * Updates all interventions for the changed cluster. A fault that no longer applies is dropped, together with its heal.
  */
-export function allFollowed(list: readonly Intervention[], change: ClusterChange): readonly Intervention[] {
+export function remapInterventions(list: readonly Intervention[], change: ClusterChange): readonly Intervention[] {
   const gone = new Set<string | undefined>()
   const kept = list.flatMap((one) => {
-    const command = followed(one.do, change)
+    const command = remapCommand(one.do, change)
     if (command !== null && commandProblem(change.after, command) === null) return [{ ...one, do: command }]
     gone.add(one.id)
     return []
@@ -31,13 +31,13 @@ export function allFollowed(list: readonly Intervention[], change: ClusterChange
  * Updates a command for the changed cluster. Returns null if none of its targets remain. The result may still name a
  * removed node, so the caller must validate it.
  */
-function followed(command: Command, change: ClusterChange): Command | null {
+function remapCommand(command: Command, change: ClusterChange): Command | null {
   const rename = (name: string) => change.renamed.get(name) ?? name
   const isThere = (id: string) => nodeProblem(change.after.scenario, id) === null
   const isGone = (id: string) => nodeProblem(change.before.scenario, id) === null && !isThere(rename(id))
-  const reword = (text: string) => withoutGone(text, isGone).replace(NAMES, rename)
+  const reword = (text: string) => withoutRemovedNames(text, isGone).replace(NAMES, rename)
   if (command.kind === 'cut') {
-    const again = cutAgain(command, change, rename)
+    const again = recomputeCut(command, change, rename)
     if (again === 'gone') return null
     if (again !== null) return { ...command, name: reword(command.name), links: again.links }
   }
@@ -68,7 +68,7 @@ function followed(command: Command, change: ClusterChange): Command | null {
  * Recomputes a cut around one region or node, so that it also covers nodes that were added. Returns 'gone' if that
  * region or node was removed, and null for any other kind of cut.
  */
-function cutAgain(
+function recomputeCut(
   cut: Shape,
   { before, after }: ClusterChange,
   rename: (name: string) => string,
@@ -83,7 +83,7 @@ function cutAgain(
 }
 
 /** Removes the names of deleted nodes from lists in a title, such as n2 from "n1, n2, n3 cut off". */
-function withoutGone(text: string, isGone: (name: string) => boolean): string {
+function withoutRemovedNames(text: string, isGone: (name: string) => boolean): string {
   return text.replace(/[^\s,]+(?:, [^\s,]+)+/g, (list) =>
     list
       .split(', ')
@@ -104,5 +104,5 @@ function cutsAround(
     return regions.includes(name) ? [cutRegion(name, topology)] : []
   }
   const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
-  return [everyone, servers].flatMap((others) => [isolate, deaf, mute].map((make) => make(name, others)))
+  return [everyone, servers].flatMap((others) => [isolate, cutInboundLinks, cutOutboundLinks].map((make) => make(name, others)))
 }

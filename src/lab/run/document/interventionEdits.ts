@@ -7,13 +7,13 @@ import {
   type PlannedEdit,
   type RunDocument,
 } from '../../../document/document.ts'
-import { LONGEST_US } from '../../../document/schema.ts'
+import { MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { ListedIntervention } from '../frame.ts'
-import { crowdProblem } from '../timeline/limits.ts'
+import { interventionCountProblem } from '../timeline/limits.ts'
 import { freshId } from './checks.ts'
-import { listOf } from './listed.ts'
+import { interventionListOf } from './listed.ts'
 
 /** A duplicate is scheduled this long after its original. */
 const COPY_LATER_US = 10_000
@@ -32,7 +32,7 @@ export type InterventionEdit =
    */
   | { readonly kind: 'earlier' | 'later'; readonly id: string }
 
-export interface Edited {
+export interface EditResult {
   readonly document: RunDocument
   /** A label for the edit, such as "Disable: Crash n1". */
   readonly title: string
@@ -56,19 +56,19 @@ export function editInterventions(
   document: RunDocument,
   place: Place,
   edit: InterventionEdit,
-): Edited | string {
-  const list = listOf(place, document)
+): EditResult | string {
+  const list = interventionListOf(place, document)
   const ids = 'ids' in edit ? edit.ids : [edit.id]
   const stranger = ids.find((id) => !list.some((each) => each.id === id))
   if (stranger !== undefined) return `there is no intervention ${stranger} in this run`
-  const next = edited(document, place, list, edit)
+  const next = applyListEdit(document, place, list, edit)
   if (typeof next === 'string') return next
   const meant = list.filter(({ id }) => ids.includes(id))
   const what = meant.length === 1 ? meant[0]!.title : `${meant.length} interventions`
-  return { document: written(document, place, next), title: `${VERBS[edit.kind]}: ${what}` }
+  return { document: storeList(document, place, next), title: `${VERBS[edit.kind]}: ${what}` }
 }
 
-function edited(document: RunDocument, place: Place, list: List, edit: InterventionEdit): List | string {
+function applyListEdit(document: RunDocument, place: Place, list: List, edit: InterventionEdit): List | string {
   switch (edit.kind) {
     case 'disable':
     case 'enable':
@@ -80,13 +80,13 @@ function edited(document: RunDocument, place: Place, list: List, edit: Intervent
     case 'duplicate':
       return withCopies(document, place, list, edit.ids)
     case 'move':
-      return moved(list, edit.ids, (atUs) => atUs + edit.byUs)
+      return moveInterventions(list, edit.ids, (atUs) => atUs + edit.byUs)
     case 'time':
-      return moved(list, [edit.id], () => edit.atUs)
+      return moveInterventions(list, [edit.id], () => edit.atUs)
     case 'earlier':
-      return swapped(list, edit.id, -1)
+      return swapWithNeighbor(list, edit.id, -1)
     case 'later':
-      return swapped(list, edit.id, 1)
+      return swapWithNeighbor(list, edit.id, 1)
   }
 }
 
@@ -102,7 +102,7 @@ function withState(
  * Moves interventions to new times, ahead of the events in that microsecond. Interventions moved to the same time keep
  * their order.
  */
-function moved(list: List, ids: readonly string[], timeOf: (atUs: number) => number): List | string {
+function moveInterventions(list: List, ids: readonly string[], timeOf: (atUs: number) => number): List | string {
   const met = new Map<number, number>()
   let problem: string | null = null
   const next = list.map((each) => {
@@ -118,12 +118,12 @@ function moved(list: List, ids: readonly string[], timeOf: (atUs: number) => num
 
 function timeProblem(us: number, title: string): string | null {
   if (!Number.isInteger(us)) return `${title} cannot be at ${us} µs: it must be a whole number`
-  if (us >= 0 && us <= LONGEST_US) return null
-  const range = `between 0 and ${milliseconds(LONGEST_US)} ms`
+  if (us >= 0 && us <= MAX_RUN_TIME_US) return null
+  const range = `between 0 and ${milliseconds(MAX_RUN_TIME_US)} ms`
   return `${title} cannot be at ${milliseconds(us)} ms: it must be ${range}`
 }
 
-function swapped(list: List, id: string, step: -1 | 1): List | string {
+function swapWithNeighbor(list: List, id: string, step: -1 | 1): List | string {
   const from = list.findIndex((each) => each.id === id)
   const [each, other] = [list[from]!, list[from + step]]
   if (other === undefined) return `${each.title} is already the ${step < 0 ? 'first' : 'last'} of the list`
@@ -140,7 +140,7 @@ function withCopies(
   list: List,
   ids: readonly string[],
 ): List | string {
-  const problem = crowdProblem(document.added.length + ids.length)
+  const problem = interventionCountProblem(document.added.length + ids.length)
   if (problem !== null) return problem
   const names = new Map<string, string>()
   let taken = document
@@ -151,12 +151,12 @@ function withCopies(
   }
   const copies = list.flatMap((each) => {
     const id = names.get(each.id)
-    return id === undefined ? [] : [{ ...each, id, isPlanned: false, do: renamed(each.do, names) }]
+    return id === undefined ? [] : [{ ...each, id, isPlanned: false, do: retargetHeal(each.do, names) }]
   })
-  return moved([...list, ...copies], [...names.values()], (atUs) => atUs + COPY_LATER_US)
+  return moveInterventions([...list, ...copies], [...names.values()], (atUs) => atUs + COPY_LATER_US)
 }
 
-function renamed(command: Command, names: ReadonlyMap<string, string>): Command {
+function retargetHeal(command: Command, names: ReadonlyMap<string, string>): Command {
   if (command.kind !== 'heal' || command.fault === undefined) return command
   return { ...command, fault: names.get(command.fault) ?? command.fault }
 }
@@ -165,15 +165,15 @@ function renamed(command: Command, names: ReadonlyMap<string, string>): Command 
  * Stores the list in the document. If necessary, `after` values are raised to preserve the list's order within a
  * microsecond.
  */
-function written(document: RunDocument, place: Place, list: List): RunDocument {
+function storeList(document: RunDocument, place: Place, list: List): RunDocument {
   const plain = withList(document, place, list)
   const order = listedInterventions(plain, place.scenario)
   const isInOrder = list.every(({ id }, i) => id === order[i]?.id)
-  return isInOrder ? plain : withList(document, place, counted(list))
+  return isInOrder ? plain : withList(document, place, withStrictOrder(list))
 }
 
 /** Raises `after` values so that each intervention comes strictly after the previous one in the same microsecond. */
-function counted(list: List): List {
+function withStrictOrder(list: List): List {
   let last: Pick<Intervention, 'atUs' | 'after'> | null = null
   return list.map((each) => {
     const least: number = last?.atUs === each.atUs ? (last.after ?? 0) + 1 : 0

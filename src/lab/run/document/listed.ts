@@ -1,18 +1,18 @@
 // The list of a run's interventions as the user sees and edits it.
 
-import { listedInterventions, offIn, type Place, type RunDocument } from '../../../document/document.ts'
+import { listedInterventions, disabledPredicate, type Place, type RunDocument } from '../../../document/document.ts'
 import type { ListedIntervention } from '../frame.ts'
-import { titleFor } from '../timeline/runInfo.ts'
+import { commandTitleOf } from '../timeline/runInfo.ts'
 
 /** Lists the interventions in execution order. Disabled ones appear where they would run. */
-export function listOf({ sim, scenario }: Place, document: RunDocument): readonly ListedIntervention[] {
-  const isOff = offIn(document)
+export function interventionListOf({ sim, scenario }: Place, document: RunDocument): readonly ListedIntervention[] {
+  const isOff = disabledPredicate(document)
   const planned = new Set(scenario.interventions.map(({ id }) => id))
   const all = listedInterventions(document, scenario)
   return all.map((intervention) => ({
     ...intervention,
     isPlanned: planned.has(intervention.id),
     isDisabled: isOff(intervention.id),
-    title: titleFor(sim, intervention.do, all),
+    title: commandTitleOf(sim, intervention.do, all),
   }))
 }

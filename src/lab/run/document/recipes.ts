@@ -9,14 +9,14 @@ import type { Scenario } from '../../../kit/story/scenario.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'
 import type { Grammar } from '../../../kit/topology/grammar.ts'
 import type { StartChange } from './checks.ts'
-import { putContrast, withoutContrast } from './contrast.ts'
-import { allFollowed } from './follow.ts'
+import { applyContrast, withoutContrast } from './contrast.ts'
+import { remapInterventions } from './follow.ts'
 
 /** Mutates the draft, or returns a replacement document. */
 export type Recipe = (draft: Draft<RunDocument>) => undefined | Draft<RunDocument>
 
 /** Applies a recipe directly, for callers without a session or undo history. */
-export function applied(document: RunDocument, recipe: Recipe): RunDocument {
+export function applyRecipe(document: RunDocument, recipe: Recipe): RunDocument {
   return produce(document, recipe)
 }
 
@@ -47,7 +47,7 @@ export function listRecipe(
 export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: boolean): Recipe {
   if (!isOn) return () => structuredClone(withoutContrast(document, scenario)) as never
   return (draft) => {
-    if (scenario.contrast !== undefined) putContrast(draft, scenario.contrast.change)
+    if (scenario.contrast !== undefined) applyContrast(draft, scenario.contrast.change)
   }
 }
 
@@ -78,7 +78,7 @@ export function lineRecipe(
         delete (draft.settings as Record<string, unknown>)[key]
     const planned = change.after.scenario.interventions.map(({ id }) => id)
     for (const id of Object.keys(draft.planned)) if (!planned.includes(id)) delete draft.planned[id]
-    draft.added = allFollowed(current(draft).added, change) as never
+    draft.added = remapInterventions(current(draft).added, change) as never
     draft.disabled = draft.disabled.filter((id) => draft.added.some((one) => one.id === id))
   }
 }

@@ -5,10 +5,10 @@ import type { World } from '../../../engine/world.ts'
 import { type ArrowPicture, isReplyMark } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { RunInfo } from '../frame.ts'
-import type { Narrated } from '../words/narrate.ts'
+import type { NarrationContext } from '../words/narrate.ts'
 import { serversOf } from './clusterOf.ts'
 import type { RecentPast } from './recentPast.ts'
-import { isQuietMessage } from './trails.ts'
+import { isHeartbeatTraffic } from './trails.ts'
 
 export const MAX_ARROWS = 7
 const MAX_SCANNED_MESSAGES = 600
@@ -20,7 +20,7 @@ const FADE_US = 150_000
 const MIN_DATED_US = { refusal: 100_000, other: 500_000 }
 const SILENCE_US = 80_000
 
-type Source = Pick<Narrated, 'sim' | 'trace'>
+type Source = Pick<NarrationContext, 'sim' | 'trace'>
 export type Steps = Pick<RunInfo, 'beats' | 'predict'>
 
 /**
@@ -29,7 +29,7 @@ export type Steps = Pick<RunInfo, 'beats' | 'predict'>
  */
 export function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
   const { label, caption = label } = sim.look(sent.message)
-  return caption === null || isQuietMessage(sim, trace, sent) ? null : caption
+  return caption === null || isHeartbeatTraffic(sim, trace, sent) ? null : caption
 }
 
 /** At most one arrow per direction of a link, the most important first. */

@@ -1,13 +1,13 @@
 // Extracts the logical clock labels for a range of rows from the system's retained notes.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
-import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
+import type { RetainedNote, Sim } from '../../../kit/system/sim.ts'
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 
 /** Returns the clock labels from `fromRow` up to, but not including, `toRow`. */
 export function clocksBetween(
   { clockLabel }: Pick<Sim, 'clockLabel'>,
-  notes: readonly KeptNote[],
+  notes: readonly RetainedNote[],
   fromRow: number,
   toRow: number,
 ): ClockPicture[] {

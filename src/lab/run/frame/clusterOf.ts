@@ -6,16 +6,16 @@ import type { World } from '../../../engine/world.ts'
 import type { ActiveFault, Link, NodeView } from '../../../kit/engineTypes.ts'
 import type { ClusterPicture, LinkPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 import type { PictureView, Sim } from '../../../kit/system/sim.ts'
-import type { Sampled } from '../timeline/sampled.ts'
-import type { Narrated } from '../words/narrate.ts'
-import { badge, disturbance } from '../words/titles.ts'
-import { flying, lostLately } from './flights.ts'
+import type { GaugeSamples } from '../timeline/sampled.ts'
+import type { NarrationContext } from '../words/narrate.ts'
+import { nodeFaultBadge, linkFaultLabel } from '../words/titles.ts'
+import { inFlightPictures, recentlyLostPictures } from './flights.ts'
 import { wallOf } from './walls.ts'
 
 export type SimPicture = ReturnType<Sim['picture']>
 
 /** Builds the view of the world from which a system draws its picture. */
-export function pictureView(world: World, before: NodeView | null, samples?: Sampled): PictureView {
+export function pictureView(world: World, before: NodeView | null, samples?: GaugeSamples): PictureView {
   const lately = samples?.before(world.nowUs) ?? null
   return {
     lately,
@@ -45,7 +45,7 @@ export function pictureNode(world: World, node: NodeView): PictureView['nodes'][
 }
 
 export function clusterOf(
-  narrated: Narrated,
+  narrated: NarrationContext,
   world: World,
   view: PictureView,
   picture: SimPicture,
@@ -60,7 +60,7 @@ export function clusterOf(
       id: node.id,
       status: statusOf(node),
       badges: world.faults.flatMap(({ command }) =>
-        'node' in command && command.node === node.id ? (badge(command) ?? []) : [],
+        'node' in command && command.node === node.id ? (nodeFaultBadge(command) ?? []) : [],
       ),
       unsyncedWrites: node.unsyncedWrites,
     }
@@ -73,7 +73,7 @@ export function clusterOf(
     walls: world.faults.flatMap(({ id, command }) =>
       command.kind === 'cut' ? [wallOf(id, command, isClient)] : [],
     ),
-    flights: [...flying(narrated, world), ...lostLately(narrated, world)],
+    flights: [...inFlightPictures(narrated, world), ...recentlyLostPictures(narrated, world)],
   }
 }
 
@@ -122,7 +122,7 @@ function disturbanceOf(a: string, b: string, faults: readonly ActiveFault[]): st
     if (!('links' in command) || command.kind === 'cut') return []
     const isHere =
       command.links === 'all' || command.links.some(([x, y]) => (x === a && y === b) || (x === b && y === a))
-    return isHere ? (disturbance(command) ?? []) : []
+    return isHere ? (linkFaultLabel(command) ?? []) : []
   })
   return words.length === 0 ? null : [...new Set(words)].join(', ')
 }

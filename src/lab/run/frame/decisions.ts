@@ -3,7 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Decision, NodePicture } from '../../../kit/pictures/picture.ts'
-import { type Narrated, sentence } from '../words/narrate.ts'
+import { type NarrationContext, renderNote } from '../words/narrate.ts'
 
 const DECISION_US = 2_500_000
 const MAX_PER_NODE = 2
@@ -14,7 +14,7 @@ const MAX_SCANNED_OPERATIONS = 50
 /** Adds to each node its most important decisions after `sinceRow`, oldest first. */
 export function withDecisions(
   nodes: readonly NodePicture[],
-  narrated: Narrated,
+  narrated: NarrationContext,
   world: Pick<World, 'rows' | 'nowUs' | 'history'>,
   sinceRow: number,
 ): NodePicture[] {
@@ -31,7 +31,7 @@ export function withDecisions(
     const decisions = kept
       .sort((a, b) => a.note - b.note)
       .map(({ note, rank, atUs }) => ({
-        text: withNames(sentence(sim, trace.noteAtIndex(note)), nodes),
+        text: withNames(renderNote(sim, trace.noteAtIndex(note)), nodes),
         rank,
         atUs,
       }))
@@ -47,7 +47,7 @@ interface Found extends Omit<Decision, 'text'> {
 
 /** The latest decision of each kind on each node, unless the node has crashed since. */
 function findLatest(
-  { sim, trace, interventionOf }: Narrated,
+  { sim, trace, interventionOf }: NarrationContext,
   { rows, nowUs }: Pick<World, 'rows' | 'nowUs'>,
   sinceRow: number,
 ): Found[] {
@@ -70,7 +70,7 @@ function findLatest(
 }
 
 /** Returns the note's index in the system's `decisions`, or -1 if it is not a decision. */
-function rankOf({ sim, trace }: Pick<Narrated, 'sim' | 'trace'>, note: number): number {
+function rankOf({ sim, trace }: Pick<NarrationContext, 'sim' | 'trace'>, note: number): number {
   const code = trace.noteCodeAt(note)
   return sim.decisions.findIndex(
     (kind) =>

@@ -4,19 +4,19 @@ import type { World } from '../../../engine/world.ts'
 import type { Command, Message } from '../../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { lossReason, type Narrated, reasonLost } from '../words/narrate.ts'
-import { isQuietMessage } from './trails.ts'
+import { lossReason, type NarrationContext, reasonLost } from '../words/narrate.ts'
+import { isHeartbeatTraffic } from './trails.ts'
 
 /** A lost message stays on the stage for this long, so that the reason can be read. */
 const LINGER_US = 15_000
 /** The maximum number of rows, and of messages, to scan for recent losses. */
-const MAX_LOOKED_BACK = 400
+const MAX_LOOKBACK = 400
 
-export function flying({ sim, trace }: Narrated, world: World): FlightPicture[] {
+export function inFlightPictures({ sim, trace }: NarrationContext, world: World): FlightPicture[] {
   return world.inFlight().map(({ id, ref, from, to, message, sentUs, arrivesUs, isHeld, doom }) => {
     const lost =
       doom === null ? null : { atUs: doom.atUs, reason: lossReason(doom.why, to, lossOn(world, from, to)) }
-    const isQuiet = isQuietMessage(sim, trace, trace.messageAt(id))
+    const isQuiet = isHeartbeatTraffic(sim, trace, trace.messageAt(id))
     const look = messageLook(sim, from, to, message)
     return { id, ref, from, to, sentUs, arrivesUs, isHeld, isQuiet, ...look, lost }
   })
@@ -30,22 +30,22 @@ function lossOn(world: World, from: string, to: string): Command | null {
   return world.faults.findLast(isHere)?.command ?? null
 }
 
-export function lostLately(narrated: Narrated, world: World): FlightPicture[] {
+export function recentlyLostPictures(narrated: NarrationContext, world: World): FlightPicture[] {
   const { trace, sim } = narrated
   return lostIds(narrated, world).map((id) => {
     const message = trace.messageAt(id)
     const { ref, from, to, sentUs, arrivesUs, endRow } = message
     const look = messageLook(sim, from, to, message.message)
     const lost = { atUs: trace.atUs(endRow), reason: reasonLost(narrated, message) }
-    const isQuiet = isQuietMessage(sim, trace, message)
+    const isQuiet = isHeartbeatTraffic(sim, trace, message)
     return { id, ref, from, to, sentUs, arrivesUs, isHeld: false, isQuiet, ...look, lost }
   })
 }
 
-function lostIds({ trace }: Narrated, world: World): number[] {
+function lostIds({ trace }: NarrationContext, world: World): number[] {
   const ids: number[] = []
   const interventionRows = new Set<number>()
-  for (let row = world.rows - 1; row >= 0 && row > world.rows - MAX_LOOKED_BACK; row--) {
+  for (let row = world.rows - 1; row >= 0 && row > world.rows - MAX_LOOKBACK; row--) {
     if (trace.atUs(row) < world.nowUs - LINGER_US) break
     if (trace.kind(row) === 'lost') ids.push(trace.message(row))
     if (trace.kind(row) === 'intervention') interventionRows.add(row)
@@ -55,12 +55,12 @@ function lostIds({ trace }: Narrated, world: World): number[] {
 
 /** Returns the messages lost directly to an intervention: dropped by the user, or queued at a node when it crashed. */
 function lostByInterventions(
-  trace: Narrated['trace'],
+  trace: NarrationContext['trace'],
   world: World,
   interventionRows: ReadonlySet<number>,
 ): number[] {
   const ids: number[] = []
-  for (let id = world.messages - 1; id >= 0 && id > world.messages - MAX_LOOKED_BACK; id--) {
+  for (let id = world.messages - 1; id >= 0 && id > world.messages - MAX_LOOKBACK; id--) {
     const { fate, endRow } = trace.messageAt(id)
     if (fate === 'lost' && interventionRows.has(endRow)) ids.push(id)
   }

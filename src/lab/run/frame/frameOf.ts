@@ -9,7 +9,7 @@ import type {
   LanePicture,
   NodePicture,
   OperationPicture,
-  PromisePicture,
+  GuaranteePicture,
 } from '../../../kit/pictures/picture.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import type { PictureView, Sim } from '../../../kit/system/sim.ts'
@@ -17,9 +17,9 @@ import { fill } from '../../../kit/system/words.ts'
 import type { FaultChip, FieldChange, Frame } from '../frame.ts'
 import type { Chronicle } from '../timeline/chronicle.ts'
 import type { Origins } from '../timeline/origins.ts'
-import type { Reign } from '../timeline/reigns.ts'
+import type { LeaderPeriod } from '../timeline/reigns.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-import { type Narrated, narrate } from '../words/narrate.ts'
+import { type NarrationContext, narrate } from '../words/narrate.ts'
 import { effectText, faultTitle } from '../words/titles.ts'
 import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
 import { clientStatusOf } from './clientStatus.ts'
@@ -51,8 +51,8 @@ export interface FrameSource {
   readonly chronicle: Chronicle
   readonly origins: Origins
   /** Leadership intervals; null if the system never has a leader. */
-  readonly reigns: readonly Reign[] | null
-  readonly narrated: Narrated
+  readonly reigns: readonly LeaderPeriod[] | null
+  readonly narrated: NarrationContext
   readonly steps: Steps
   readonly recentPast: RecentPast
   readonly isSandbox: boolean
@@ -98,7 +98,7 @@ export function frameOf(source: FrameSource): Frame {
     clientStatus:
       groupStatusesOf(sim, world, timeline.samples) ?? clientStatusOf(sim, world, cluster.nodes, wrong),
     hasTransactions: picture.transactions !== undefined,
-    promises: promisesOf(sim, world),
+    promises: guaranteePicturesOf(sim, world),
     settings: world.settings,
     brokenRules: Object.keys(world.broken).filter((rule) => world.broken[rule]),
     ties: tiesAt(timeline, row),
@@ -245,7 +245,7 @@ function lanesAt(chronicle: Chronicle, row: number, isServer: ReadonlySet<string
   }))
 }
 
-function chipsOf(world: World, end: World, { interventionOf }: Narrated): FaultChip[] {
+function chipsOf(world: World, end: World, { interventionOf }: NarrationContext): FaultChip[] {
   return world.faults.map(({ id, sinceUs, command }) => {
     const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
     const now = effectText(command, receipt)
@@ -259,7 +259,7 @@ function chipsOf(world: World, end: World, { interventionOf }: Narrated): FaultC
 
 const NO_EFFECT = 'no effect on this run'
 
-function promisesOf(sim: Sim, world: World): PromisePicture[] {
+function guaranteePicturesOf(sim: Sim, world: World): GuaranteePicture[] {
   return sim.invariants.map(({ id, title, formal, paper, broken, unless }) => {
     const violation = world.violations.find(({ invariant }) => invariant === id)
     const notMade = unless?.(world.settings) ?? null

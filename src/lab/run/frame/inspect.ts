@@ -14,23 +14,23 @@ export function inspectNodes(world: World): InspectedNode[] {
     id: node.id,
     process: node.process,
     status: statusOf(node),
-    disk: clipped(node.disk),
-    memory: clipped(node.memory),
+    disk: copyTruncated(node.disk),
+    memory: copyTruncated(node.memory),
     unsyncedWrites: node.diskState.journal.length,
     timers: world.timersOf(node.id).map(({ name, dueUs }) => ({ name, dueUs })),
   }))
 }
 
 /** Deep-copies plain state. A long list is reduced to its last items, preceded by a count of the omitted ones. */
-export function clipped(value: unknown): Json {
+export function copyTruncated(value: unknown): Json {
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json
   if (Array.isArray(value)) {
     const hidden = value.length - MAX_ITEMS
-    const shown = (hidden > 0 ? value.slice(hidden) : value).map(clipped)
+    const shown = (hidden > 0 ? value.slice(hidden) : value).map(copyTruncated)
     return hidden > 0 ? [`… ${hidden} before`, ...shown] : shown
   }
   const copy = { ...value } as Record<string, Json>
-  for (const key in copy) copy[key] = clipped(copy[key])
+  for (const key in copy) copy[key] = copyTruncated(copy[key])
   return copy
 }
 

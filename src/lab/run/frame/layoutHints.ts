@@ -5,7 +5,7 @@ import { produce } from 'immer'
 import { type Place, type RunDocument, specOfRun, stockDocument } from '../../../document/document.ts'
 import type { LayoutHints, WallPicture } from '../../../kit/pictures/picture.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
-import { putContrast } from '../document/contrast.ts'
+import { applyContrast } from '../document/contrast.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { wallOf } from './walls.ts'
 
@@ -56,7 +56,7 @@ function usualPartition(servers: readonly string[], clients: readonly string[]):
 function talkingPairs(place: Place): LayoutHints['pairs'] {
   const { contrast } = place.scenario
   const original = stockDocument(place)
-  const variant = contrast ? [produce(original, (draft) => putContrast(draft, contrast.change))] : []
+  const variant = contrast ? [produce(original, (draft) => applyContrast(draft, contrast.change))] : []
   const pairs = [original, ...variant].flatMap((document) => pairsIn(place, document))
   return [...new Map(pairs.map((pair) => [pair.join(' '), pair])).values()]
 }

@@ -4,7 +4,7 @@
 import type { TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import type { LossesPicture } from '../../../kit/pictures/losses.ts'
-import { type Narrated, reasonLost } from '../words/narrate.ts'
+import { type NarrationContext, reasonLost } from '../words/narrate.ts'
 import { captionOf, withFullCaptions } from './arrows.ts'
 import { serversOf } from './clusterOf.ts'
 import type { RecentPast } from './recentPast.ts'
@@ -24,7 +24,7 @@ interface Loss extends TraceMessage {
 
 /** Undefined if nothing but background traffic was lost after `sinceRow`. */
 export function lossesOf(
-  narrated: Narrated,
+  narrated: NarrationContext,
   world: World,
   sinceRow: number,
   recentPast: RecentPast,
@@ -49,7 +49,7 @@ export function lossesOf(
 }
 
 /** In the order in which they were sent. */
-function findLosses(narrated: Narrated, { rows, messages, nowUs }: World, sinceRow: number): Loss[] {
+function findLosses(narrated: NarrationContext, { rows, messages, nowUs }: World, sinceRow: number): Loss[] {
   const { trace } = narrated
   const stepBelow = (value: number, step: number) => Math.max(0, Math.floor(value / step) * step)
   const afterRow = Math.max(sinceRow, trace.rowAt(stepBelow(nowUs - SHOWN_US, STEP.us)))
@@ -112,7 +112,7 @@ function kindOf({ message, reason, fault, to }: Loss): string {
 }
 
 /** In the past tense, because the fault may have healed. */
-function describeReason(narrated: Narrated, servers: ReadonlySet<string>, loss: Loss): string {
+function describeReason(narrated: NarrationContext, servers: ReadonlySet<string>, loss: Loss): string {
   if (loss.reason === 'down') return 'receiver was down'
   if (loss.reason === 'crashed') return 'receiver crashed'
   if (loss.reason === 'loss') return 'packet loss'

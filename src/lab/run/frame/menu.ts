@@ -2,14 +2,14 @@
 // command palette all use this list. Building it has no side effects.
 
 import { PERSISTENT } from '../../../engine/intervention.ts'
-import { planWith } from '../../../engine/plan.ts'
+import { mergePlan } from '../../../engine/plan.ts'
 import type { Plan } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import {
-  alone,
-  deaf,
+  isolateFromServers,
+  cutInboundLinks,
   isolate,
-  mute,
+  cutOutboundLinks,
   type Shape,
   type ShapeName,
   shape,
@@ -53,7 +53,7 @@ function isAlreadyInEffect({ faults, nodes }: World, command: Command): boolean 
 }
 
 function hasAll(plan: Plan, change: Plan): boolean {
-  return isSameJson(planWith(plan, change), plan)
+  return isSameJson(mergePlan(plan, change), plan)
 }
 
 /**
@@ -92,9 +92,9 @@ function nodeMenu(
     cutItem('isolate', 'Isolate it from all nodes', isolate(id, everyone), 'I'),
     ...(isServer
       ? [
-          cutItem('alone', 'Isolate it from the other servers', alone(id, servers)),
-          cutItem('deaf', 'Block incoming messages', deaf(id, servers)),
-          cutItem('mute', 'Block outgoing messages', mute(id, servers)),
+          cutItem('alone', 'Isolate it from the other servers', isolateFromServers(id, servers)),
+          cutItem('deaf', 'Block incoming messages', cutInboundLinks(id, servers)),
+          cutItem('mute', 'Block outgoing messages', cutOutboundLinks(id, servers)),
         ]
       : []),
     ...healItems(world, id),

@@ -3,22 +3,22 @@
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, harm, type Metric, P99_TITLE } from '../../../kit/metrics/metric.ts'
 import {
-  answered,
-  answersTo,
+  answeredMetric,
+  responseTimesOf,
   errorRate,
   longestWait,
-  slowest,
-  within,
+  maxLatency,
+  latencyPercentile,
 } from '../../../kit/metrics/responses.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { leaderlessUs, type Reign } from '../timeline/reigns.ts'
+import { leaderlessUs, type LeaderPeriod } from '../timeline/reigns.ts'
 
 /** The data from which the general metrics are computed. */
-export interface Outcome {
+export interface MetricsInput {
   readonly history: readonly Operation[]
   readonly wrong: ReturnType<Sim['wrong']>
   /** Leadership intervals; null if the system never has a leader. */
-  readonly reigns: readonly Reign[] | null
+  readonly reigns: readonly LeaderPeriod[] | null
   /** The number of messages caused by client operations. */
   readonly caused: number
   readonly nowUs: number
@@ -39,10 +39,10 @@ export function metricsOf(general: readonly Metric[], own: readonly Metric[]): r
 
 export function generalMetrics(
   { leadership, isAnswer }: Pick<Sim, 'leadership' | 'isAnswer'>,
-  { history, wrong, reigns, caused, nowUs }: Outcome,
+  { history, wrong, reigns, caused, nowUs }: MetricsInput,
 ): readonly Metric[] {
   const reads = history.filter(({ f }) => f === 'read')
-  const writes = answersTo(
+  const writes = responseTimesOf(
     history.filter(({ f }) => f !== 'read'),
     nowUs,
     isAnswer,
@@ -53,10 +53,10 @@ export function generalMetrics(
     ...(leadership === undefined || reigns === null
       ? []
       : [duration(leadership.without, leaderlessUs(reigns, 0, nowUs))]),
-    answered('writes answered', writes),
+    answeredMetric('writes answered', writes),
     harm('stale reads', stale, reads.filter(({ outcome }) => outcome === 'ok').length),
     harm('acknowledged writes lost', broken.length - stale),
-    slowest('slowest write', writes),
+    maxLatency('slowest write', writes),
     count('messages per operation', history.length === 0 ? null : caused / history.length),
   ]
 }
@@ -67,11 +67,11 @@ export function generalMetrics(
  */
 export function serviceMetrics(
   { isAnswer }: Pick<Sim, 'isAnswer'>,
-  { history, nowUs }: Pick<Outcome, 'history' | 'nowUs'>,
+  { history, nowUs }: Pick<MetricsInput, 'history' | 'nowUs'>,
   own: readonly Metric[],
 ): readonly Metric[] {
-  const all = answersTo(history, nowUs, isAnswer)
+  const all = responseTimesOf(history, nowUs, isAnswer)
   const hasP99 = own.some(({ title }) => P99_TITLE.test(title))
-  const general = [errorRate(all), longestWait(all), ...(hasP99 ? [] : [within('latency p99', 0.99, all)])]
+  const general = [errorRate(all), longestWait(all), ...(hasP99 ? [] : [latencyPercentile('latency p99', 0.99, all)])]
   return general.filter(({ title }) => !own.some((metric) => metric.title === title))
 }

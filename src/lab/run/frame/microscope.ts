@@ -1,14 +1,14 @@
 // Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing. A
 // write-tracking proxy is avoided because handler code that has seen a proxy runs at half speed from then on.
 
-import { isMutable, mapped, mappedItems } from '../../../engine/clone.ts'
+import { isMutable, copyFields, copyItems } from '../../../engine/clone.ts'
 import type { Node } from '../../../engine/node.ts'
 import type { World } from '../../../engine/world.ts'
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { FieldChange } from '../frame.ts'
 import { statusOf } from './clusterOf.ts'
-import { clipped } from './inspect.ts'
+import { copyTruncated } from './inspect.ts'
 
 type Fields = Record<string, unknown>
 /**
@@ -18,16 +18,16 @@ type Fields = Record<string, unknown>
 type Originals = Map<unknown, unknown>
 type Change = Omit<FieldChange, 'node'>
 
-export interface Examined {
+export interface StepChanges {
   readonly changes: readonly FieldChange[]
   /** The nodes' state before the event. */
   readonly before: readonly NodeView[]
 }
 
 /** Runs the world's next event, and returns what it changed in the given nodes. */
-export function examineStep(world: World, nodes: readonly Node[]): Examined {
+export function examineStep(world: World, nodes: readonly Node[]): StepChanges {
   const originals: Originals = new Map()
-  const states = nodes.map(({ state }) => copied(state, originals))
+  const states = nodes.map(({ state }) => copyTracked(state, originals))
   const before = nodes.map(({ id, process, up, paused, plan }, i) => ({
     id,
     process,
@@ -47,10 +47,10 @@ export function examineStep(world: World, nodes: readonly Node[]): Examined {
   return { changes, before }
 }
 
-function copied<T>(value: T, originals: Originals): T {
+function copyTracked<T>(value: T, originals: Originals): T {
   if (!isMutable(value)) return value
-  const copyPart = (part: unknown) => copied(part, originals)
-  const copy = Array.isArray(value) ? mappedItems(value, copyPart) : mapped(value, copyPart)
+  const copyPart = (part: unknown) => copyTracked(part, originals)
+  const copy = Array.isArray(value) ? copyItems(value, copyPart) : copyFields(value, copyPart)
   originals.set(copy, value)
   return copy as T
 }
@@ -58,7 +58,7 @@ function copied<T>(value: T, originals: Originals): T {
 /** Appends the differences between two values to `found`, with paths such as "disk.log[3].term". */
 function compare(was: unknown, is: unknown, path: string, originals: Originals, found: Change[]): void {
   if (is === undefined || originals.get(was) !== is) {
-    if (!isSameJson(was, is)) found.push({ path, before: clipped(was), after: clipped(is) })
+    if (!isSameJson(was, is)) found.push({ path, before: copyTruncated(was), after: copyTruncated(is) })
   } else if (Array.isArray(was) && Array.isArray(is)) {
     for (let i = 0; i < Math.max(was.length, is.length); i++)
       if (was[i] !== is[i]) compare(was[i], is[i], `${path}[${i}]`, originals, found)

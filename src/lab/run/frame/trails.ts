@@ -5,15 +5,15 @@ import type { Trace, TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import type { TrailPicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { type Narrated, reasonLost } from '../words/narrate.ts'
+import { type NarrationContext, reasonLost } from '../words/narrate.ts'
 
-const MAX_LOUD = 90
-const MAX_QUIET = 90
+const MAX_MESSAGE_TRAILS = 90
+const MAX_HEARTBEAT_TRAILS = 90
 /** Only this many of the most recent messages are examined. */
-const MAX_LOOKED_BACK = 500
+const MAX_SCANNED_MESSAGES = 500
 
 export function trailsOf(
-  narrated: Narrated,
+  narrated: NarrationContext,
   world: World,
   row: number,
   isServer: ReadonlySet<string>,
@@ -22,22 +22,22 @@ export function trailsOf(
   const serves = trace.nodeIds.map((id) => isServer.has(id))
   const loud: TrailPicture[] = []
   const quiet: TrailPicture[] = []
-  const last = Math.max(0, world.messages - MAX_LOOKED_BACK)
-  for (let id = world.messages - 1; id >= last && loud.length < MAX_LOUD; id--) {
+  const last = Math.max(0, world.messages - MAX_SCANNED_MESSAGES)
+  for (let id = world.messages - 1; id >= last && loud.length < MAX_MESSAGE_TRAILS; id--) {
     const endRow = trace.endRow(id)
     if (endRow < 0 || endRow > row || !serves[trace.senderOf(id)] || !serves[trace.receiverOf(id)]) continue
     const trail = trailOf(narrated, id, trace.messageAt(id))
     if (trail.mark !== 'heartbeat') loud.push(trail)
-    else if (quiet.length < MAX_QUIET) quiet.push(trail)
+    else if (quiet.length < MAX_HEARTBEAT_TRAILS) quiet.push(trail)
   }
   return [...loud, ...quiet]
 }
 
-function trailOf(narrated: Narrated, id: number, message: TraceMessage): TrailPicture {
+function trailOf(narrated: NarrationContext, id: number, message: TraceMessage): TrailPicture {
   const { sim, trace } = narrated
   const { from, to, sentUs, arrivesUs, endRow, fate } = message
   const look = sim.look(message.message)
-  const mark = isQuietMessage(sim, trace, message) ? 'heartbeat' : look.mark
+  const mark = isHeartbeatTraffic(sim, trace, message) ? 'heartbeat' : look.mark
   const trail = { id, from, to, sentUs, endUs: trace.atUs(endRow), mark, hue: look.hue, lost: null }
   if (fate !== 'lost') return trail
   const share = arrivesUs > sentUs ? Math.min(1, (trail.endUs - sentUs) / (arrivesUs - sentUs)) : 1
@@ -45,7 +45,7 @@ function trailOf(narrated: Narrated, id: number, message: TraceMessage): TrailPi
 }
 
 /** True for a heartbeat or an immediate reply to one. */
-export function isQuietMessage(
+export function isHeartbeatTraffic(
   sim: Sim,
   trace: Trace,
   { message, sentRow }: Pick<TraceMessage, 'message' | 'sentRow'>,

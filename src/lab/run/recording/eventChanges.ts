@@ -7,25 +7,25 @@ import { examineStep } from '../frame/microscope.ts'
 import type { FieldChange } from '../frame.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
-interface Changed {
+interface EventDiff {
   readonly changes: readonly FieldChange[]
   /** The state of the event's node before the event. */
   readonly before: NodeView | null
 }
 
-export const NO_CHANGES: Changed = { changes: [], before: null }
+export const NO_CHANGES: EventDiff = { changes: [], before: null }
 
 export class EventChanges {
   private readonly housekeeping: readonly string[]
   private readonly timeline: Timeline
-  private last: { readonly row: number; readonly changed: Changed } | null = null
+  private last: { readonly row: number; readonly changed: EventDiff } | null = null
 
   constructor({ housekeeping = [] }: Sim, timeline: Timeline) {
     this.housekeeping = housekeeping
     this.timeline = timeline
   }
 
-  at(row: number): Changed {
+  at(row: number): EventDiff {
     if (row < 0) return NO_CHANGES
     if (this.last?.row !== row) this.last = { row, changed: this.lookAt(row) }
     return this.last.changed
@@ -36,7 +36,7 @@ export class EventChanges {
     this.last = null
   }
 
-  private lookAt(row: number): Changed {
+  private lookAt(row: number): EventDiff {
     const { trace } = this.timeline
     const world = this.timeline.at(row - 1, Math.max(0, trace.atUs(row) - 1))
     const node = world.nodes[trace.node(row)]!

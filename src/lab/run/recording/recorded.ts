@@ -2,11 +2,11 @@
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Intervention, Operation } from '../../../kit/engineTypes.ts'
-import type { Narrated } from '../words/narrate.ts'
+import type { NarrationContext } from '../words/narrate.ts'
 
-export interface Recorded {
+export interface ExportSource {
   readonly document: RunDocument
-  readonly narrated: Narrated
+  readonly narrated: NarrationContext
   readonly history: readonly Operation[]
   readonly interventions: readonly Intervention[]
   /** The time at which the recording ends. */

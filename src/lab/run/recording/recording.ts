@@ -3,14 +3,14 @@
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { markedAt, markOf } from '../../../document/links/marks.ts'
-import { LONGEST_US } from '../../../document/schema.ts'
+import { MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import type { PictureView } from '../../../kit/system/sim.ts'
 import { Editions } from '../diagram/editions.ts'
-import type { Horizon, KnownRun } from '../diagram/known.ts'
+import type { Horizon, VisibleRun } from '../diagram/known.ts'
 import { type Experiment, withBeats } from '../document/experiment.ts'
-import { listOf } from '../document/listed.ts'
+import { interventionListOf } from '../document/listed.ts'
 import { isSandbox, leavesScript } from '../document/sandboxMarker.ts'
 import { measureRecentOutcome } from '../frame/briefOutcome.ts'
 import { pictureView } from '../frame/clusterOf.ts'
@@ -21,22 +21,22 @@ import { type CausalRun, chainOf } from '../timeline/causes.ts'
 import { Chronicle } from '../timeline/chronicle.ts'
 import { endedFaults } from '../timeline/faultSpans.ts'
 import { Origins } from '../timeline/origins.ts'
-import { type Reign, reignsIn } from '../timeline/reigns.ts'
-import { runInfoOf, type Telling } from '../timeline/runInfo.ts'
+import { type LeaderPeriod, findLeaderPeriods } from '../timeline/reigns.ts'
+import { runInfoOf, type ResolvedStory } from '../timeline/runInfo.ts'
 import type { Target } from '../timeline/seek.ts'
-import { type Playhead, seekPlace } from '../timeline/seek.ts'
+import { type Playhead, resolveSeekTarget } from '../timeline/seek.ts'
 import { firstChangeUs, Timeline } from '../timeline/timeline.ts'
-import { doersOf, type Narrated, narrate } from '../words/narrate.ts'
+import { createInterventionLookup, type NarrationContext, narrate } from '../words/narrate.ts'
 import { EventChanges, NO_CHANGES } from './eventChanges.ts'
-import type { Recorded } from './recorded.ts'
-import { tellStory } from './tellStory.ts'
+import type { ExportSource } from './recorded.ts'
+import { resolveStory } from './tellStory.ts'
 
 /** Seeking past the end records at least this much more, so that playback does not stutter. */
 const MIN_EXTENSION_US = 1_000_000
 /**
  * Rows recorded per background slice while a run catches up to its intended length. A slice takes tens of milliseconds.
  */
-const ROWS_AT_ONCE = 10_000
+const ROWS_PER_SLICE = 10_000
 /** A step at the end of the run extends it at most this many times in search of the next stop. */
 const MAX_TRIES = 10
 
@@ -44,7 +44,7 @@ export class Recording {
   readonly place: Place
   readonly timeline: Timeline
   /** The scenario's own story, resolved against this run. */
-  readonly stockTelling: Telling
+  readonly stockTelling: ResolvedStory
   chronicle: Chronicle
   readonly document: RunDocument
   private origins: Origins
@@ -52,7 +52,7 @@ export class Recording {
   private readonly interventions: readonly Intervention[]
   private readonly events: EventChanges
   private recentPast: RecentPast | null = null
-  private ownTelling: Telling | null = null
+  private ownTelling: ResolvedStory | null = null
   /** Interventions added by the author of a handout, as opposed to the current user. */
   private given: readonly Intervention[] = []
   private reachUs = 0
@@ -61,8 +61,8 @@ export class Recording {
   private experiment: Experiment | null = null
   private runInfo: RunInfo | null = null
   /** Cached leadership periods. Undefined until first computed. */
-  private knownReigns: readonly Reign[] | null | undefined
-  private narration: Narrated | null = null
+  private knownReigns: readonly LeaderPeriod[] | null | undefined
+  private narration: NarrationContext | null = null
 
   /**
    * Records the run of a document. With `from`, it shares their common prefix and has the same intended length, but
@@ -99,12 +99,12 @@ export class Recording {
     this.stockTelling = isToldAgain ? this.tell() : from.stockTelling
   }
 
-  get telling(): Telling {
+  get telling(): ResolvedStory {
     return this.ownTelling ?? this.stockTelling
   }
 
   /** Replaces the story of this run. Null restores the scenario's own. */
-  retell(telling: Telling | null, given: readonly Intervention[]): void {
+  retell(telling: ResolvedStory | null, given: readonly Intervention[]): void {
     if (telling === this.ownTelling && given.length === 0) return
     this.ownTelling = telling
     this.given = given
@@ -130,7 +130,7 @@ export class Recording {
   }
 
   allowSeeksUntil(us: number): void {
-    this.seekableUs = Math.max(this.seekableUs, Math.min(us, LONGEST_US))
+    this.seekableUs = Math.max(this.seekableUs, Math.min(us, MAX_RUN_TIME_US))
   }
 
   get hasExperiment(): boolean {
@@ -150,7 +150,7 @@ export class Recording {
 
   /** Records one more slice toward the run's intended length. */
   recordOn(): void {
-    if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_AT_ONCE)
+    if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_PER_SLICE)
   }
 
   /**
@@ -194,7 +194,7 @@ export class Recording {
     if ('row' in target) this.extendToRow(target.row)
     if ('by' in target && target.step === 1) this.extendForStep(target.by, from)
     const { timeline, telling } = this
-    return seekPlace(target, from, {
+    return resolveSeekTarget(target, from, {
       trace: timeline.trace,
       endUs: this.endUs,
       openingRow: telling.openingRow,
@@ -257,7 +257,7 @@ export class Recording {
   }
 
   /** Records the run to its end and returns it for export. */
-  recorded(document: RunDocument): Recorded {
+  recorded(document: RunDocument): ExportSource {
     this.extendTo(this.endUs)
     const { interventions, timeline } = this
     const { end, endUs } = timeline
@@ -265,7 +265,7 @@ export class Recording {
   }
 
   /** Returns the run up to `horizon`, the part that may be shown to the user. */
-  known(horizon: Horizon): KnownRun {
+  known(horizon: Horizon): VisibleRun {
     const { chronicle, origins, editions, interventions, timeline } = this
     const faults = endedFaults(interventions)
     return { ...horizon, narrated: this.narrated(), chronicle, origins, faults, end: timeline.end, editions }
@@ -294,16 +294,16 @@ export class Recording {
   info(): RunInfo {
     const { place, document, timeline, chronicle, telling, experiment } = this
     if (this.runInfo !== null) return this.runInfo
-    const info = runInfoOf(timeline, chronicle, telling, listOf(place, document), this.endUs)
+    const info = runInfoOf(timeline, chronicle, telling, interventionListOf(place, document), this.endUs)
     this.runInfo = experiment === null ? info : { ...info, experiment: withBeats(experiment, info.beats) }
     return this.runInfo
   }
 
   /** Returns the leadership periods, or null for a leaderless system. */
-  private reigns(): readonly Reign[] | null {
+  private reigns(): readonly LeaderPeriod[] | null {
     const { place, chronicle, interventions, timeline } = this
     if (this.knownReigns === undefined)
-      this.knownReigns = reignsIn(place.sim, chronicle, interventions, timeline.end.nodes)
+      this.knownReigns = findLeaderPeriods(place.sim, chronicle, interventions, timeline.end.nodes)
     return this.knownReigns
   }
 
@@ -319,25 +319,25 @@ export class Recording {
     }
   }
 
-  narrated(): Narrated {
+  narrated(): NarrationContext {
     this.narration ??= this.beginNarration()
     return this.narration
   }
 
-  private beginNarration(): Narrated {
+  private beginNarration(): NarrationContext {
     const { sim, scenario } = this.place
     const marks = landmarkByRow(this.info().landmarks)
     return {
       sim,
       trace: this.timeline.trace,
       landmarkOf: (row) => marks.get(row) ?? null,
-      interventionOf: doersOf(this.interventions, [...scenario.interventions, ...this.given]),
+      interventionOf: createInterventionLookup(this.interventions, [...scenario.interventions, ...this.given]),
     }
   }
 
   private record(us: number, mostRows?: number): void {
     const before = this.timeline.rows
-    this.timeline.extendTo(Math.min(us, LONGEST_US), mostRows)
+    this.timeline.extendTo(Math.min(us, MAX_RUN_TIME_US), mostRows)
     this.catchUp()
     if (this.timeline.rows > before) this.narration = null
   }
@@ -371,10 +371,10 @@ export class Recording {
     }
   }
 
-  private tell(): Telling {
+  private tell(): ResolvedStory {
     this.timeline.extendTo(this.place.scenario.durationUs)
     this.catchUp()
-    return tellStory(this.place, this.document, this.timeline)
+    return resolveStory(this.place, this.document, this.timeline)
   }
 }
 

@@ -3,16 +3,16 @@
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
 import { storyOf } from '../../../kit/story/story.ts'
-import { hasContrast, partingRow, tellContrast, withoutContrast } from '../document/contrast.ts'
+import { hasContrast, findDivergenceRow, narrateVariant, withoutContrast } from '../document/contrast.ts'
 import { leavesScript } from '../document/sandboxMarker.ts'
-import { type Telling, tell } from '../timeline/runInfo.ts'
+import { type ResolvedStory, resolveScenarioStory } from '../timeline/runInfo.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
 /** The run must be recorded up to the end of the story. */
-export function tellStory(place: Place, document: RunDocument, timeline: Timeline): Telling {
+export function resolveStory(place: Place, document: RunDocument, timeline: Timeline): ResolvedStory {
   const { scenario } = place
   const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
-  const telling = tell(place, document, story, timeline)
+  const telling = resolveScenarioStory(place, document, story, timeline)
   if (leavesScript(document)) return { ...telling, beats: [], predict: null, isPressTrue: false }
   const upTo = (row: number) => {
     const world = timeline.at(row)
@@ -25,15 +25,15 @@ export function tellStory(place: Place, document: RunDocument, timeline: Timelin
     const answerAt = (row: number) => scenario.predict?.answer(upTo(row))
     return { ...telling, findAnswerRow: () => (answerRow ??= findDecidingRow(telling, answerAt)) }
   }
-  const parts = partsAt(place, document, timeline)
-  return tellContrast(telling, scenario, { whole: story, upTo, run: timeline.trace, partsAt: parts })
+  const parts = findVariantDivergence(place, document, timeline)
+  return narrateVariant(telling, scenario, { whole: story, upTo, run: timeline.trace, partsAt: parts })
 }
 
 /**
  * Returns the row of the step from which the answer no longer changes. If the answer was true all along ("nothing is
  * lost"), returns the last step.
  */
-function findDecidingRow({ beats, predict, answer }: Telling, answerAt: (row: number) => unknown): number {
+function findDecidingRow({ beats, predict, answer }: ResolvedStory, answerAt: (row: number) => unknown): number {
   const askedRow = predict?.row ?? -1
   const rows = [askedRow, ...beats.map(({ row }) => row).filter((row) => row > askedRow)]
   const lastOpen = rows.findLastIndex((row) => {
@@ -48,8 +48,8 @@ function findDecidingRow({ beats, predict, answer }: Telling, answerAt: (row: nu
 }
 
 /** Returns the first row at which the variant diverges from the original run, or null if it does not. */
-function partsAt(place: Place, document: RunDocument, timeline: Timeline): number | null {
+function findVariantDivergence(place: Place, document: RunDocument, timeline: Timeline): number | null {
   const { scenario } = place
   const stock = specOfRun(place, withoutContrast(document, scenario))
-  return partingRow(stock, scenario.durationUs, timeline.trace, scenario.contrast?.change.add ?? [])
+  return findDivergenceRow(stock, scenario.durationUs, timeline.trace, scenario.contrast?.change.add ?? [])
 }

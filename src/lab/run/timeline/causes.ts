@@ -21,7 +21,7 @@ export interface CausalRun {
 }
 
 /** An event's effects are looked for within this many following events. */
-const FARTHEST_EFFECT = 20_000
+const MAX_EFFECT_ROWS = 20_000
 /** Maximum number of messages scanned to find the recipient of an event's sends. */
 const MAX_SENT = 200
 
@@ -48,7 +48,7 @@ export function listEvidence({ trace, basisOf }: CausalRun, row: number): readon
 
 /** Returns the first event that this event caused, or null. */
 export function effectOf({ trace }: CausalRun, row: number): number | null {
-  const end = Math.min(trace.rows, row + FARTHEST_EFFECT)
+  const end = Math.min(trace.rows, row + MAX_EFFECT_ROWS)
   for (let later = row + 1; later < end; later++) if (trace.cause(later) === row) return later
   return null
 }
@@ -112,7 +112,7 @@ function timerCause(run: CausalRun, row: number): number {
   const ofRequest = run.requestFields && requestCause(trace, run.requestFields, row)
   if (typeof ofRequest === 'number') return ofRequest
   for (let fired = row; ; ) {
-    const silenced = run.waits.has(name) ? silencedBy(run, fired) : null
+    const silenced = run.waits.has(name) ? timeoutCause(run, fired) : null
     if (silenced !== null) return silenced
     const armed = trace.cause(fired)
     const isAgain = trace.kind(armed) === 'timer' && trace.label(armed) === name
@@ -126,11 +126,11 @@ function timerCause(run: CausalRun, row: number): number {
  * or a lost message between the two. Returns null if there is none, or if the node contacted several peers and could
  * have needed any of them.
  */
-function silencedBy(run: CausalRun, row: number): number | null {
+function timeoutCause(run: CausalRun, row: number): number | null {
   const { trace } = run
   const armed = trace.cause(row)
   const waiting = trace.nodeIds[trace.node(row)]!
-  const other = onlyOneAsked(trace, armed, row)
+  const other = soleRecipientOf(trace, armed, row)
   if (other === null) return null
   // The peer may have halted while its last message was still in flight, so scan from when it was sent.
   const isItsWord = trace.message(armed) >= 0 && trace.messageAt(trace.message(armed)).from === other
@@ -155,7 +155,7 @@ function isHaltOf({ trace, commandOf }: CausalRun, row: number, node: string): b
 /**
  * Returns the only node that an event sent to, immediately or after a disk sync. Null if there were none or several.
  */
-function onlyOneAsked(trace: Trace, row: number, before: number): string | null {
+function soleRecipientOf(trace: Trace, row: number, before: number): string | null {
   const first = trace.firstSentFrom(row)
   let asked: string | null = null
   for (let id = first; id < Math.min(trace.messages, first + MAX_SENT); id++) {

@@ -14,7 +14,7 @@ const AGE_SHARE = 64
 const COST_SHARE = 2
 export const MAX_CHECKPOINTS = 256
 
-export interface Mark {
+export interface CheckpointInfo {
   /** Number of events before the checkpoint. */
   readonly rows: number
   /** Approximate size, in list items. */
@@ -22,7 +22,7 @@ export interface Mark {
 }
 
 /** Returns the allowed gap in events for a checkpoint of this size that is `ageRows` events old. */
-export function spacing({ size }: Pick<Mark, 'size'>, ageRows = 0): number {
+export function checkpointSpacing({ size }: Pick<CheckpointInfo, 'size'>, ageRows = 0): number {
   return MIN_SPACING + Math.floor(ageRows / AGE_SHARE) + Math.floor(size / COST_SHARE)
 }
 
@@ -30,21 +30,21 @@ export function spacing({ size }: Pick<Mark, 'size'>, ageRows = 0): number {
  * Returns the checkpoints to retain, in order, for a run of `rows` events. The first and the latest are always
  * retained.
  */
-export function thinned<M extends Mark>(marks: readonly M[], rows: number): readonly M[] {
+export function thinCheckpoints<M extends CheckpointInfo>(marks: readonly M[], rows: number): readonly M[] {
   for (let factor = 1; ; factor *= 2) {
-    const kept = thinnedBy(marks, rows, factor)
+    const kept = thinByFactor(marks, rows, factor)
     if (kept.length <= MAX_CHECKPOINTS) return kept
   }
 }
 
 /** Walks back from the latest checkpoint and drops each one whose neighbours are close enough without it. */
-function thinnedBy<M extends Mark>(marks: readonly M[], rows: number, factor: number): readonly M[] {
+function thinByFactor<M extends CheckpointInfo>(marks: readonly M[], rows: number, factor: number): readonly M[] {
   const kept: M[] = []
   for (let i = marks.length - 1; i >= 0; i--) {
     const [mark, older, newer] = [marks[i]!, marks[i - 1], kept.at(-1)]
     const gap =
       older === undefined || newer === undefined ? Number.POSITIVE_INFINITY : newer.rows - older.rows
-    if (gap > factor * spacing(mark, rows - mark.rows)) kept.push(mark)
+    if (gap > factor * checkpointSpacing(mark, rows - mark.rows)) kept.push(mark)
   }
   return kept.reverse()
 }

@@ -7,11 +7,11 @@ import { PERSISTENT } from '../../../engine/intervention.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { ActiveFault, Intervention, Violation } from '../../../kit/engineTypes.ts'
 import type { Hue, LanePicture, TruthPicture } from '../../../kit/pictures/picture.ts'
-import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
+import type { RetainedNote, Sim } from '../../../kit/system/sim.ts'
 import type { Landmark } from '../frame.ts'
 
 /** One segment of a node's lane. `untilUs` is null while the segment is open. */
-interface Stretch {
+interface LaneSegment {
   readonly node: string
   readonly fromUs: number
   readonly fromRow: number
@@ -21,16 +21,16 @@ interface Stretch {
   hue: Hue
 }
 
-interface NodeNow {
+interface NodeLaneState {
   style: 'leads' | 'follows' | 'stands'
   hue: Hue
   isDown: boolean
   isPaused: boolean
-  open: Stretch | null
+  open: LaneSegment | null
 }
 
 /** A snapshot of the index after `rows` rows, from which a fork can resume. */
-interface Mark {
+interface ChronicleSnapshot {
   readonly rows: number
   readonly lanes: number
   readonly truths: number
@@ -39,22 +39,22 @@ interface Mark {
   readonly interventionCount: number
   readonly faults: readonly ActiveFault[]
   /** The state of each node. `openAt` is the index of its open segment in `lanes`, or -1. */
-  readonly nodes: readonly (Omit<NodeNow, 'open'> & { readonly id: string; readonly openAt: number })[]
+  readonly nodes: readonly (Omit<NodeLaneState, 'open'> & { readonly id: string; readonly openAt: number })[]
 }
 
 /** Rows between snapshots. A fork has to reindex at most this many. */
-const MARK_EVERY = 2_000
+const SNAPSHOT_INTERVAL_ROWS = 2_000
 
 export class Chronicle {
-  readonly lanes: Stretch[] = []
+  readonly lanes: LaneSegment[] = []
   readonly truths: (TruthPicture & { readonly row: number })[] = []
   readonly marks: Landmark[] = []
-  readonly notes: KeptNote[] = []
+  readonly notes: RetainedNote[] = []
   /** Maps each intervention id to its trace row. */
   readonly interventionRows = new Map<string, number>()
   private rows = 0
-  private readonly nodes = new Map<string, NodeNow>()
-  private readonly saved: Mark[] = []
+  private readonly nodes = new Map<string, NodeLaneState>()
+  private readonly saved: ChronicleSnapshot[] = []
   private readonly sim: Sim
   private readonly trace: Trace
   private readonly interventions: ReadonlyMap<string, Intervention>
@@ -77,7 +77,7 @@ export class Chronicle {
   /** Indexes the rows recorded since the last call. */
   catchUp(): void {
     for (; this.rows < this.trace.rows; this.rows++) {
-      if (this.rows % MARK_EVERY === 0 && this.rows > 0) this.save()
+      if (this.rows % SNAPSHOT_INTERVAL_ROWS === 0 && this.rows > 0) this.save()
       this.readRow(this.rows)
     }
   }
@@ -103,7 +103,7 @@ export class Chronicle {
    * Copies the state of `other` as of `mark`. Segments that were open then may have been closed since, so they are
    * cloned and reopened.
    */
-  private continueFrom(other: Chronicle, mark: Mark): void {
+  private continueFrom(other: Chronicle, mark: ChronicleSnapshot): void {
     this.rows = mark.rows
     this.faults = mark.faults
     this.saved.push(...other.saved.slice(0, other.saved.indexOf(mark) + 1))
@@ -152,7 +152,7 @@ export class Chronicle {
     for (const node of this.nodes.keys()) this.changeLane(node, row, (now) => this.followFaults(node, now))
   }
 
-  private followFaults(node: string, now: NodeNow): void {
+  private followFaults(node: string, now: NodeLaneState): void {
     const isDown = this.faults.some(isOn('crash', node))
     // A restarted node recovers its term from disk but is no longer a leader.
     if (now.isDown && !isDown) now.style = 'follows'
@@ -160,7 +160,7 @@ export class Chronicle {
     now.isPaused = this.faults.some(isOn('pause', node))
   }
 
-  private changeLane(node: string, row: number, change: (now: NodeNow) => void): void {
+  private changeLane(node: string, row: number, change: (now: NodeLaneState) => void): void {
     const now = this.nodes.get(node) ?? {
       style: 'follows',
       hue: null,

@@ -4,7 +4,7 @@ import { interventionsOf, type Place, type RunDocument, stockDocument } from '..
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import { firstChangeUs } from './timeline.ts'
 
-const known = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
+const differenceCache = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
 
 /**
  * Returns the time of the first difference in µs: 0 if the runs start differently, and null if both documents describe
@@ -12,8 +12,8 @@ const known = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
  */
 export function firstDifferenceUs(a: RunDocument, b: RunDocument, scenario: Scenario): number | null {
   if (a === b) return null
-  const others = known.get(a) ?? new WeakMap<RunDocument, number | null>()
-  known.set(a, others)
+  const others = differenceCache.get(a) ?? new WeakMap<RunDocument, number | null>()
+  differenceCache.set(a, others)
   const before = others.get(b)
   if (before !== undefined) return before
   const found = isSameStart(a, b)

@@ -2,7 +2,7 @@
 // that replaced it.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
-import { inOrder } from '../../../engine/intervention.ts'
+import { sortInterventions } from '../../../engine/intervention.ts'
 import type { ActiveFault, Intervention } from '../../../kit/engineTypes.ts'
 import type { RunInfo } from '../frame.ts'
 import { faultTitle } from '../words/titles.ts'
@@ -17,7 +17,7 @@ export interface EndedFault {
 export function endedFaults(interventions: readonly Intervention[]): readonly EndedFault[] {
   const spans: { fault: Intervention; end: Intervention | null }[] = []
   let faults: readonly ActiveFault[] = []
-  for (const each of inOrder(interventions)) {
+  for (const each of sortInterventions(interventions)) {
     const before = faults
     faults = faultsAfter(before, each)
     const over = new Set(before.filter((fault) => !faults.includes(fault)).map(({ id }) => id))

@@ -1,26 +1,26 @@
 // Messages that explain why a run cannot continue and what the user can do instead.
 
-import { LONGEST_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { MAX_RUN_TIME_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
 import { REDUCE_STATE_ADVICE } from '../../../engine/stateSize.ts'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { MAX_ROWS, type Timeline } from './timeline.ts'
 
 /** Returns the reason why no more of the run can be recorded, or null if more can. */
-export function limitOf(timeline: Timeline): string | null {
+export function runLimitText(timeline: Timeline): string | null {
   if (timeline.isStateTooLarge)
     return `The run ends here: its state exceeds the limit of ${Math.floor(timeline.maxStateBytes / 1_000_000)} MB. ${REDUCE_STATE_ADVICE}`
   if (timeline.isFull)
-    return `The run ends here: it holds at most ${grouped(MAX_ROWS)} events. Rewind to inspect it or to make a change.`
-  if (timeline.endUs >= LONGEST_US)
-    return `The run ends here: it lasts at most ${LONGEST_US / 60_000_000} minutes. Rewind to inspect it or to make a change.`
+    return `The run ends here: it holds at most ${formatThousands(MAX_ROWS)} events. Rewind to inspect it or to make a change.`
+  if (timeline.endUs >= MAX_RUN_TIME_US)
+    return `The run ends here: it lasts at most ${MAX_RUN_TIME_US / 60_000_000} minutes. Rewind to inspect it or to make a change.`
   if (timeline.nextUnrecordedUs() === null)
     return 'No more events are scheduled. Send a request, heal a fault, or rewind.'
   return null
 }
 
 /** Returns an error message if `count` exceeds the limit on manual interventions, otherwise null. */
-export function crowdProblem(count: number): string | null {
+export function interventionCountProblem(count: number): string | null {
   return count <= MAX_INTERVENTIONS
     ? null
-    : `a run has at most ${grouped(MAX_INTERVENTIONS)} manual interventions`
+    : `a run has at most ${formatThousands(MAX_INTERVENTIONS)} manual interventions`
 }

@@ -3,21 +3,21 @@
 // behalf of a client. Messages to and from clients always count as caused by an operation.
 
 import type { Operation } from '../../../engine/observer.ts'
-import { Numbers } from '../../../engine/pages.ts'
+import { Int32Column } from '../../../engine/pages.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
-const NOBODY = -1
+const NO_OPERATION = -1
 /** Marks work for an unidentified operation: a restarted server resumes client work that it recovered from disk. */
-const SOMEBODY = -2
+const UNKNOWN_OPERATION = -2
 
 export class Origins {
   private readonly onBehalf: ReadonlySet<string>
   private readonly isServer: readonly boolean[]
   private readonly trace: Trace
-  private operations = new Numbers()
+  private operations = new Int32Column()
   /** For each row, the cumulative number of messages caused by operations. */
-  private caused = new Numbers()
+  private caused = new Int32Column()
   private messages = 0
   private asked = 0
 
@@ -53,7 +53,7 @@ export class Origins {
 
   /** Returns the id of the operation that caused the event, or null if none is known. */
   of(row: number): number | null {
-    const operation = row < 0 ? NOBODY : this.operations.get(row)
+    const operation = row < 0 ? NO_OPERATION : this.operations.get(row)
     return operation < 0 ? null : operation
   }
 
@@ -70,7 +70,7 @@ export class Origins {
   private isCaused(message: number): boolean {
     const { trace, isServer } = this
     const isClients = !(isServer[trace.senderOf(message)]! && isServer[trace.receiverOf(message)]!)
-    return isClients || this.operations.get(trace.sentBy(message)) !== NOBODY
+    return isClients || this.operations.get(trace.sentBy(message)) !== NO_OPERATION
   }
 
   /** Returns the id of the last operation invoked in this row, or null. */
@@ -86,8 +86,8 @@ export class Origins {
   private inherited(row: number): number {
     const { trace, isServer } = this
     const cause = trace.cause(row)
-    if (cause < 0) return trace.kind(row) !== 'boot' && this.onBehalf.has('restart') ? SOMEBODY : NOBODY
+    if (cause < 0) return trace.kind(row) !== 'boot' && this.onBehalf.has('restart') ? UNKNOWN_OPERATION : NO_OPERATION
     const isOwn = trace.kind(row) === 'timer' && isServer[trace.node(row)] === true
-    return isOwn && !this.onBehalf.has(trace.label(row)) ? NOBODY : this.operations.get(cause)
+    return isOwn && !this.onBehalf.has(trace.label(row)) ? NO_OPERATION : this.operations.get(cause)
   }
 }

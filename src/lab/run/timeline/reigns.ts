@@ -2,14 +2,14 @@
 // that cannot reach a majority does not count, even if it still considers itself the leader.
 
 import type { ActiveFault, Intervention, NodeView } from '../../../kit/engineTypes.ts'
-import { isApart } from '../../../kit/explain/obstacles.ts'
+import { isDisconnected } from '../../../kit/explain/obstacles.ts'
 import type { LanePicture } from '../../../kit/pictures/picture.ts'
 import type { Electorate, Sim } from '../../../kit/system/sim.ts'
 import type { Chronicle } from './chronicle.ts'
 import { endedFaults } from './faultSpans.ts'
 
 /** The period from one change of leader to the next. The last period is open-ended. */
-export interface Reign {
+export interface LeaderPeriod {
   readonly fromUs: number
   /** Null if there is no leader during this period. */
   readonly leader: string | null
@@ -29,12 +29,12 @@ interface Change {
 }
 
 /** Returns the leadership periods in order, starting at time 0. Null for a leaderless system. */
-export function reignsIn(
+export function findLeaderPeriods(
   { leadership, servers: processes }: Pick<Sim, 'leadership' | 'servers'>,
   { lanes, notes }: Pick<Chronicle, 'lanes' | 'notes'>,
   interventions: readonly Intervention[],
   nodes: readonly NodeView[],
-): readonly Reign[] | null {
+): readonly LeaderPeriod[] | null {
   if (leadership === undefined) return null
   const { electorate } = leadership
   const servers = nodes.filter(({ process }) => processes.includes(process)).map(({ id }) => id)
@@ -44,7 +44,7 @@ export function reignsIn(
   const changes = [...laneChanges(lanes, new Set(servers)), ...cuts, ...groupChanges(notes, electorate)].sort(
     (a, b) => a.atUs - b.atUs,
   )
-  const reigns: Reign[] = [{ fromUs: 0, leader: null }]
+  const reigns: LeaderPeriod[] = [{ fromUs: 0, leader: null }]
   for (const [i, { atUs, make }] of changes.entries()) {
     make(cluster)
     if (changes[i + 1]?.atUs === atUs) continue
@@ -89,18 +89,18 @@ function leadersIn({ styles }: ClusterState): readonly string[] {
 function hasMajority(leader: string, { styles, faults, groups }: ClusterState): boolean {
   const goesOn = (id: string) =>
     styles.get(id) !== 'down' && styles.get(id) !== 'paused' && groups.get(id)?.length !== 0
-  const isReached = (id: string) => id === leader || (goesOn(id) && !isApart({ faults }, leader, id))
+  const isReached = (id: string) => id === leader || (goesOn(id) && !isDisconnected({ faults }, leader, id))
   return groups.get(leader)!.every((group) => 2 * group.filter(isReached).length > group.length)
 }
 
 /** Returns the total time without a leader between `fromUs` and `untilUs`. */
-export function leaderlessUs(reigns: readonly Reign[], fromUs: number, untilUs: number): number {
+export function leaderlessUs(reigns: readonly LeaderPeriod[], fromUs: number, untilUs: number): number {
   return reigns.reduce((sum, { fromUs: beginUs, leader }, i) => {
     const endUs = Math.min(reigns[i + 1]?.fromUs ?? untilUs, untilUs)
     return leader === null ? sum + Math.max(0, endUs - Math.max(beginUs, fromUs)) : sum
   }, 0)
 }
 
-export function leaderAt(reigns: readonly Reign[], us: number): string | null {
+export function leaderAt(reigns: readonly LeaderPeriod[], us: number): string | null {
   return reigns.findLast(({ fromUs }) => fromUs <= us)?.leader ?? null
 }

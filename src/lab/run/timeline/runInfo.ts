@@ -13,11 +13,11 @@ import { actionTitle, faultTitle } from '../words/titles.ts'
 import { allLandmarks, type Chronicle } from './chronicle.ts'
 import { isStock } from './difference.ts'
 import { faultSpans } from './faultSpans.ts'
-import { limitOf } from './limits.ts'
+import { runLimitText } from './limits.ts'
 import type { Timeline } from './timeline.ts'
 
 /** A story resolved against one run. */
-export interface Telling {
+export interface ResolvedStory {
   readonly beats: RunInfo['beats']
   readonly predict: RunInfo['predict']
   /** The feedback text for each option of the question. */
@@ -35,7 +35,7 @@ export interface Telling {
   readonly isOwn?: true
 }
 
-export function tell(place: Place, document: RunDocument, story: Story, timeline: Timeline): Telling {
+export function resolveScenarioStory(place: Place, document: RunDocument, story: Story, timeline: Timeline): ResolvedStory {
   const { scenario } = place
   const { trace } = timeline
   const timeOf = (row: number) => (row < 0 ? 0 : trace.atUs(row))
@@ -43,7 +43,7 @@ export function tell(place: Place, document: RunDocument, story: Story, timeline
   const openingRow = openingOf(scenario, story, timeline)
   const isAsked = asked !== null && !isOwnExperiment(document, scenario, timeOf(openingRow))
   return {
-    beats: joined(sentencesOf(scenario, story)).map(({ row, text, ...rest }) => ({
+    beats: mergeCaptionsByRow(sentencesOf(scenario, story)).map(({ row, text, ...rest }) => ({
       ...rest,
       row,
       atUs: timeOf(row),
@@ -58,7 +58,7 @@ export function tell(place: Place, document: RunDocument, story: Story, timeline
     openingRow,
     ...(place.sim.gauges && { warmUp: measureOutcome(place.sim, timeline.at(openingRow)).outcome }),
     isPressTrue:
-      (scenario.press.when?.(story) ?? true) && keepsPromise(scenario, timeline, timeOf(openingRow)),
+      (scenario.press.when?.(story) ?? true) && hasAnnouncedIntervention(scenario, timeline, timeOf(openingRow)),
   }
 }
 
@@ -79,15 +79,15 @@ function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: 
     const intervention = spec.interventions.find(
       ({ id }) => trace.kind(at) === 'intervention' && id === trace.label(at),
     )
-    if (intervention !== undefined && isPromised(press.label, intervention.do)) row = at - 1
+    if (intervention !== undefined && isAnnouncedBy(press.label, intervention.do)) row = at - 1
   }
   return row
 }
 
 /** False if the intervention that the primary button announces was removed from this run. */
-function keepsPromise({ interventions, press }: Scenario, { spec }: Timeline, openingUs: number): boolean {
+function hasAnnouncedIntervention({ interventions, press }: Scenario, { spec }: Timeline, openingUs: number): boolean {
   const promised = interventions.find(
-    ({ atUs, do: command }) => atUs >= openingUs && isPromised(press.label, command),
+    ({ atUs, do: command }) => atUs >= openingUs && isAnnouncedBy(press.label, command),
   )
   return promised === undefined || spec.interventions.some(({ id }) => id === promised.id)
 }
@@ -96,12 +96,12 @@ function keepsPromise({ interventions, press }: Scenario, { spec }: Timeline, op
  * True if the button's label announces this command. Client requests always match. A fault matches only if the label
  * names it, because it may otherwise be part of the setup.
  */
-function isPromised(label: string, { kind }: Command): boolean {
+function isAnnouncedBy(label: string, { kind }: Command): boolean {
   return kind === 'tell' || label.toLowerCase().startsWith(kind)
 }
 
 /** Merges captions that fall on the same row, so that Next always advances the playhead. */
-export function joined(sentences: readonly Sentence[]): Sentence[] {
+export function mergeCaptionsByRow(sentences: readonly Sentence[]): Sentence[] {
   const steps: Sentence[] = []
   for (const sentence of sentences) {
     const last = steps.at(-1)
@@ -115,7 +115,7 @@ export function joined(sentences: readonly Sentence[]): Sentence[] {
 export function runInfoOf(
   timeline: Timeline,
   chronicle: Chronicle,
-  telling: Telling,
+  telling: ResolvedStory,
   interventions: RunInfo['interventions'],
   endUs: number,
 ): RunInfo {
@@ -143,13 +143,13 @@ export function runInfoOf(
     rows,
     endUs,
     isWhole: timeline.endUs >= endUs,
-    limit: limitOf(timeline),
+    limit: runLimitText(timeline),
   }
 }
 
 /** Lists the rows at which Next stops: the story's steps and the user's own interventions. */
 function stopsOf(
-  { beats, predict, isOwn }: Telling,
+  { beats, predict, isOwn }: ResolvedStory,
   { interventionRows }: Chronicle,
   interventions: RunInfo['interventions'],
   { trace }: Timeline,
@@ -163,7 +163,7 @@ function stopsOf(
 }
 
 /** Returns the title of a command. A heal is named after the fault it ends: "Heal: n1 crashed". */
-export function titleFor(sim: Sim, command: Command, interventions: readonly Intervention[]): string {
+export function commandTitleOf(sim: Sim, command: Command, interventions: readonly Intervention[]): string {
   if (command.kind === 'heal' && command.fault !== undefined) {
     const healed = interventions.find(({ id }) => id === command.fault)
     return healed === undefined ? actionTitle(command) : `Heal: ${faultTitle(healed.do)}`

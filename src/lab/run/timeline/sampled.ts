@@ -2,15 +2,15 @@
 
 import type { Samples } from '../../../kit/metrics/timeCharts.ts'
 
-export const EVERY_US = 100_000
+export const SAMPLE_INTERVAL_US = 100_000
 
-export class Sampled implements Samples {
-  readonly everyUs = EVERY_US
+export class GaugeSamples implements Samples {
+  readonly everyUs = SAMPLE_INTERVAL_US
   rows: (readonly number[])[] = []
 
   /** The time at which the next sample is due. */
   get nextUs(): number {
-    return this.rows.length * EVERY_US
+    return this.rows.length * SAMPLE_INTERVAL_US
   }
 
   add(row: readonly number[]): void {
@@ -18,22 +18,22 @@ export class Sampled implements Samples {
   }
 
   /** Returns the samples for another run that is identical up to `us`. */
-  fork(us: number): Sampled {
-    const fork = new Sampled()
+  fork(us: number): GaugeSamples {
+    const fork = new GaugeSamples()
     fork.rows = this.rows.slice()
     fork.truncate(us)
     return fork
   }
 
   truncate(us: number): void {
-    this.rows.length = Math.min(this.rows.length, Math.ceil(us / EVERY_US))
+    this.rows.length = Math.min(this.rows.length, Math.ceil(us / SAMPLE_INTERVAL_US))
   }
 
   /** Returns the sample taken about one second before `us`, and its age. Null at the start of the run. */
   before(us: number): { readonly values: readonly number[]; readonly overUs: number } | null {
-    const at = Math.max(0, Math.min(Math.floor((us - WINDOW_US) / EVERY_US), this.rows.length - 1))
+    const at = Math.max(0, Math.min(Math.floor((us - WINDOW_US) / SAMPLE_INTERVAL_US), this.rows.length - 1))
     const values = this.rows[at]
-    return values === undefined || us === 0 ? null : { values, overUs: us - at * EVERY_US }
+    return values === undefined || us === 0 ? null : { values, overUs: us - at * SAMPLE_INTERVAL_US }
   }
 }
 

@@ -16,7 +16,7 @@ export interface Playhead {
   readonly us: number
 }
 
-interface Marks {
+interface SeekContext {
   readonly trace: Trace
   readonly endUs: number
   readonly openingRow: number
@@ -25,7 +25,7 @@ interface Marks {
   readonly beats: readonly { readonly row: number }[]
 }
 
-export function seekPlace(target: Target, from: Playhead, map: Marks): Playhead {
+export function resolveSeekTarget(target: Target, from: Playhead, map: SeekContext): Playhead {
   if ('row' in target) return onRow(target.row, map)
   if ('us' in target) return atTime(target.us, map)
   if ('to' in target)
@@ -36,18 +36,18 @@ export function seekPlace(target: Target, from: Playhead, map: Marks): Playhead 
   return byMark(target.by === 'beat' ? map.beats : map.landmarks, target.step, from, map)
 }
 
-function onRow(row: number, { trace }: Marks): Playhead {
+function onRow(row: number, { trace }: SeekContext): Playhead {
   const there = Math.min(Math.max(Math.trunc(row), -1), trace.rows - 1)
   return { row: there, us: there < 0 ? 0 : trace.atUs(there) }
 }
 
-function atTime(us: number, { trace, endUs }: Marks): Playhead {
+function atTime(us: number, { trace, endUs }: SeekContext): Playhead {
   const there = Math.min(Math.max(Math.floor(us), 0), endUs)
   return { row: trace.rowAt(there), us: there }
 }
 
 /** Steps by one event. Stepping back from between two events goes to the event that happened last. */
-function byEvent(step: 1 | -1, { row, us }: Playhead, map: Marks): Playhead {
+function byEvent(step: 1 | -1, { row, us }: Playhead, map: SeekContext): Playhead {
   const isBetween = row >= 0 && us > map.trace.atUs(row)
   return onRow(step === 1 ? row + 1 : isBetween ? row : row - 1, map)
 }
@@ -57,7 +57,7 @@ function byMark(
   marks: readonly { readonly row: number }[],
   step: 1 | -1,
   { row }: Playhead,
-  map: Marks,
+  map: SeekContext,
 ): Playhead {
   const found = step === 1 ? marks.find((mark) => mark.row > row) : marks.findLast((mark) => mark.row < row)
   if (found !== undefined) return onRow(found.row, map)

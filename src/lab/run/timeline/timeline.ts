@@ -4,13 +4,13 @@
 
 import { markedAt } from '../../../document/links/marks.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
-import { type Intervention, inOrder } from '../../../engine/intervention.ts'
+import { type Intervention, sortInterventions } from '../../../engine/intervention.ts'
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { type Mark, spacing, thinned } from './checkpoints.ts'
-import { Sampled } from './sampled.ts'
+import { type CheckpointInfo, checkpointSpacing, thinCheckpoints } from './checkpoints.ts'
+import { GaugeSamples } from './sampled.ts'
 
 /** Row limit for a run in the page. At the limit the page shows a notice instead of running out of memory. */
 export const MAX_ROWS = 2_000_000
@@ -22,22 +22,22 @@ const STATE_BYTES_PER_ROW = 45
  * Approximate memory cost of a checkpoint: a fixed amount for its nodes and random streams, plus one reference per list
  * item.
  */
-const BYTES_OF_CHECKPOINT = 20_000
-const BYTES_OF_THING = 16
+const BYTES_PER_CHECKPOINT = 20_000
+const BYTES_PER_ITEM = 16
 
 /** Each reader replays in its own world, so that one does not rewind another. */
 export type Cursor = 'playhead' | 'cards' | 'messages'
 
-export interface Checkpoint extends Mark {
+export interface Checkpoint extends CheckpointInfo {
   readonly us: number
   readonly snapshot: Snapshot
 }
 
 /** The shared prefix that a forked timeline starts with. */
-interface Beginning {
+interface SharedPrefix {
   readonly trace: Trace
   readonly checkpoints: readonly Checkpoint[]
-  readonly samples: Sampled
+  readonly samples: GaugeSamples
   readonly prints: readonly string[]
 }
 
@@ -47,7 +47,7 @@ export type Gauges = Sim['gauges']
 export class Timeline {
   readonly spec: WorldSpec
   readonly trace: Trace
-  readonly samples: Sampled
+  readonly samples: GaugeSamples
   private readonly gauges: Gauges | undefined
   /** The time up to which the run is recorded. */
   endUs = 0
@@ -60,10 +60,10 @@ export class Timeline {
   /** The next checkpoint is due at this many events. */
   private nextMark = 0
 
-  constructor(spec: WorldSpec, gauges?: Gauges, beginning: Beginning | null = null) {
+  constructor(spec: WorldSpec, gauges?: Gauges, beginning: SharedPrefix | null = null) {
     this.spec = spec
     this.gauges = gauges
-    this.samples = beginning?.samples ?? new Sampled()
+    this.samples = beginning?.samples ?? new GaugeSamples()
     this.prints = beginning?.prints ?? []
     this.trace = beginning?.trace ?? new Trace(spec.nodes.map(({ id }) => id))
     this.head = createWorld(spec, { trace: this.trace })
@@ -165,7 +165,7 @@ export class Timeline {
     for (const checkpoint of own) seen.add(checkpoint)
     const worlds = 1 + Math.max(1, this.cursors.size)
     const size = own.reduce((sum, checkpoint) => sum + checkpoint.size, worlds * sizeOf(this.head))
-    return this.trace.bytes(seen) + own.length * BYTES_OF_CHECKPOINT + size * BYTES_OF_THING
+    return this.trace.bytes(seen) + own.length * BYTES_PER_CHECKPOINT + size * BYTES_PER_ITEM
   }
 
   /** The checkpoints in order. The first is at the start of the run. */
@@ -190,7 +190,7 @@ export class Timeline {
     const last = this.checkpoints.at(-1)!
     if (last.rows > 0) this.head.restore(last.snapshot)
     this.endUs = last.us
-    this.nextMark = last.rows + spacing(last)
+    this.nextMark = last.rows + checkpointSpacing(last)
     this.keepPrints(this.prints.filter((_, n) => markedAt(n) <= last.rows))
   }
 
@@ -202,8 +202,8 @@ export class Timeline {
   private mark(): void {
     const { rows, nowUs } = this.head
     const mark = { rows, us: nowUs, size: sizeOf(this.head), snapshot: this.head.snapshot() }
-    this.checkpoints = thinned([...this.checkpoints, mark], rows)
-    this.nextMark = rows + spacing(mark)
+    this.checkpoints = thinCheckpoints([...this.checkpoints, mark], rows)
+    this.nextMark = rows + checkpointSpacing(mark)
   }
 
   private standAt(scratch: World, row: number): void {
@@ -225,27 +225,27 @@ export class Timeline {
 /** Estimates the size of a snapshot in list items: the event queue, the history, and the nodes' disks and memory. */
 function sizeOf(world: World): number {
   let held = 0
-  for (const { disk, memory } of world.nodes) held += thingsIn(disk, 1) + thingsIn(memory, 2)
+  for (const { disk, memory } of world.nodes) held += countListItems(disk, 1) + countListItems(memory, 2)
   // The observer's lists dominate only in systems whose nodes compact their own.
-  const shallow = world.queue.size + world.history.length + Math.max(held, thingsIn(world.truth, 1))
+  const shallow = world.queue.size + world.history.length + Math.max(held, countListItems(world.truth, 1))
   // The engine's estimate can be stale, but it includes deeply nested state.
-  return Math.max(shallow, Math.floor(world.stateSize.mutableBytes / BYTES_OF_THING))
+  return Math.max(shallow, Math.floor(world.stateSize.mutableBytes / BYTES_PER_ITEM))
 }
 
 /** The cost of copying one unfrozen list item, relative to copying a reference. */
-const COPIED = 8
+const COPY_COST = 8
 
 /** Counts the list items in a state, descending at most `depth` levels into objects. */
-function thingsIn(state: unknown, depth: number): number {
+function countListItems(state: unknown, depth: number): number {
   if (typeof state !== 'object' || state === null) return 0
   if (Array.isArray(state)) {
     const last = state.at(-1)
     const isCopied = typeof last === 'object' && last !== null && !Object.isFrozen(last)
-    return isCopied ? state.length * COPIED : state.length
+    return isCopied ? state.length * COPY_COST : state.length
   }
   if (depth === 0) return 0
   let things = 0
-  for (const value of Object.values(state)) things += thingsIn(value, depth - 1)
+  for (const value of Object.values(state)) things += countListItems(value, depth - 1)
   return things
 }
 
@@ -254,7 +254,7 @@ export function firstChangeUs(
   before: readonly Intervention[],
   after: readonly Intervention[],
 ): number | null {
-  const [a, b] = [inOrder(before), inOrder(after)]
+  const [a, b] = [sortInterventions(before), sortInterventions(after)]
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     if (JSON.stringify(a[i]) === JSON.stringify(b[i])) continue
     return Math.min(a[i]?.atUs ?? Number.POSITIVE_INFINITY, b[i]?.atUs ?? Number.POSITIVE_INFINITY)

@@ -3,7 +3,7 @@
 
 import { isDrillId } from '../../../kit/challenge/drillId.ts'
 
-export type Doer = 'you' | 'scenario' | 'search' | 'sweep' | 'drill'
+export type InterventionActor = 'you' | 'scenario' | 'search' | 'sweep' | 'drill'
 
 /** Matches the ids of interventions generated for chaos runs. */
 const CHAOS_ID = /^(chaos|planned|operator|upheaval|region)-(\d|over)/
@@ -12,7 +12,7 @@ export function createGeneratedId(doer: 'scenario' | 'search', index: number): s
   return `${doer}${index + 1}`
 }
 
-export function findDoer(id: string, isPlanned = false): Doer {
+export function findActor(id: string, isPlanned = false): InterventionActor {
   if (isDrillId(id)) return 'drill'
   if (isPlanned || /^scenario\d+$/.test(id)) return 'scenario'
   if (/^search\d+$/.test(id)) return 'search'

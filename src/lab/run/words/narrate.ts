@@ -8,27 +8,27 @@ import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
 import { fill, milliseconds } from '../../../kit/system/words.ts'
 import type { SettingValue } from '../../../kit/system/worldSpec.ts'
 import type { FeedLine, Landmark } from '../frame.ts'
-import { type Doer, findDoer } from './doer.ts'
-import { disturbance, interventionSentence, type Names } from './titles.ts'
+import { type InterventionActor, findActor } from './doer.ts'
+import { linkFaultLabel, interventionSentence, type Names } from './titles.ts'
 
 /** The run data that narration needs. */
-export interface Narrated {
+export interface NarrationContext {
   readonly sim: Sim
   readonly trace: Trace
-  readonly interventionOf: (id: string) => { readonly intervention: Intervention; readonly doer: Doer } | null
+  readonly interventionOf: (id: string) => { readonly intervention: Intervention; readonly doer: InterventionActor } | null
   readonly landmarkOf: (row: number) => Landmark['kind'] | null
 }
 
 /** Returns a lookup from an intervention id to the intervention and its actor. */
-export function doersOf(
+export function createInterventionLookup(
   interventions: readonly Intervention[],
   planned: readonly Intervention[],
-): Narrated['interventionOf'] {
+): NarrationContext['interventionOf'] {
   const byId = new Map(interventions.map((intervention) => [intervention.id, intervention]))
   const isPlanned = new Set(planned.map(({ id }) => id))
   return (id) => {
     const intervention = byId.get(id)
-    return intervention === undefined ? null : { intervention, doer: findDoer(id, isPlanned.has(id)) }
+    return intervention === undefined ? null : { intervention, doer: findActor(id, isPlanned.has(id)) }
   }
 }
 
@@ -39,13 +39,13 @@ interface Note {
 }
 
 /** Returns the feed line for one row. */
-export function narrate(run: Narrated, row: number): FeedLine {
+export function narrate(run: NarrationContext, row: number): FeedLine {
   const { sim, trace } = run
   const kind = trace.kind(row)
   const messageId = trace.message(row)
   const message = messageId < 0 ? null : trace.messageAt(messageId)
-  const notes = inOrderOfWeight(sim, trace.notes(row))
-  const said = notes.map((note) => sentence(sim, note))
+  const notes = sortByImportance(sim, trace.notes(row))
+  const said = notes.map((note) => renderNote(sim, note))
   const plain = plainSentence(run, row, message)
   const isFromOutside = kind === 'intervention' || kind === 'lost'
   const [text = '', ...also] = isFromOutside || said.length === 0 ? [plain, ...said] : said
@@ -67,27 +67,27 @@ export function narrate(run: Narrated, row: number): FeedLine {
 }
 
 /** Sorts notes by importance: landmarks first, observer notes last. */
-function inOrderOfWeight(sim: Sim, notes: readonly Note[]): Note[] {
+function sortByImportance(sim: Sim, notes: readonly Note[]): Note[] {
   const weight = ({ node, code }: Note) => (node === '' ? 2 : sim.landmarks[code] === undefined ? 1 : 0)
   return [...notes].sort((a, b) => weight(a) - weight(b))
 }
 
 /** Returns the node at which an event happened, or '' for an intervention that targets no single node. */
-function nodeOfRow({ trace, interventionOf }: Narrated, row: number): string {
+function nodeOfRow({ trace, interventionOf }: NarrationContext, row: number): string {
   const found = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
   const isNowhere = found !== null && !('node' in found.intervention.do)
   return isNowhere ? '' : (trace.nodeIds[trace.node(row)] ?? '')
 }
 
 /** Renders a note from its template. Without a template, the code and parameters are printed as they are. */
-export function sentence(sim: Pick<Sim, 'words'>, { node, code, params }: Note): string {
+export function renderNote(sim: Pick<Sim, 'words'>, { node, code, params }: Note): string {
   const template = sim.words.notes[code]
   return template === undefined
     ? [node, code, ...params].filter((part) => part !== '').join(' ')
     : fill(template, params, node, sim.words.reasons)
 }
 
-function plainSentence(run: Narrated, row: number, message: TraceMessage | null): string {
+function plainSentence(run: NarrationContext, row: number, message: TraceMessage | null): string {
   const { sim, trace } = run
   const node = trace.nodeIds[trace.node(row)] ?? ''
   switch (trace.kind(row)) {
@@ -115,16 +115,16 @@ function timerSentence({ words }: Sim, timer: string, node: string): string {
 }
 
 /** An intervention row normally has no cause. If it has one, a paused node is handling the command after resuming. */
-function interventionText(run: Narrated, row: number, node: string): string {
+function interventionText(run: NarrationContext, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))
   return found === null || run.trace.cause(row) >= 0
     ? `${node} resumes and runs the commands it received while paused`
     : interventionSentence(found.intervention.do, found.doer, namesOf(run))
 }
 
-export function namesOf({ sim, interventionOf }: Pick<Narrated, 'sim' | 'interventionOf'>): Names {
+export function namesOf({ sim, interventionOf }: Pick<NarrationContext, 'sim' | 'interventionOf'>): Names {
   return {
-    setting: (key, value) => settingWords(sim, key, value),
+    setting: (key, value) => settingChangeText(sim, key, value),
     rule: (id) => sim.rules.find((rule) => rule.id === id)?.title ?? id,
     fault: (id) => interventionOf(id)?.intervention.do ?? null,
     order: (order) => sim.describeOrder?.(order) ?? null,
@@ -132,12 +132,12 @@ export function namesOf({ sim, interventionOf }: Pick<Narrated, 'sim' | 'interve
 }
 
 /** "“PreVote” to on" */
-function settingWords(sim: Sim, key: string, value: SettingValue): string {
+function settingChangeText(sim: Sim, key: string, value: SettingValue): string {
   const spec = sim.settings.find((setting) => setting.key === key)
-  return spec === undefined ? `${key} to ${value}` : `“${spec.title}” to ${valueWords(spec, value)}`
+  return spec === undefined ? `${key} to ${value}` : `“${spec.title}” to ${settingValueText(spec, value)}`
 }
 
-function valueWords(spec: SettingSpec, value: SettingValue): string {
+function settingValueText(spec: SettingSpec, value: SettingValue): string {
   switch (spec.type) {
     case 'time':
       return `${milliseconds(Number(value))} ms`
@@ -150,14 +150,14 @@ function valueWords(spec: SettingSpec, value: SettingValue): string {
   }
 }
 
-function lossSentence(run: Narrated, message: TraceMessage): string {
+function lossSentence(run: NarrationContext, message: TraceMessage): string {
   const what = run.sim.look(message.message).label
   const reason = reasonLost(run, message)
   return `${what} from ${message.from} to ${message.to} is ${/^lost/.test(reason) ? reason : `lost: ${reason}`}`
 }
 
 /** Returns the reason why a message in the trace was lost. */
-export function reasonLost(run: Narrated, { reason, to, fault }: TraceMessage): string {
+export function reasonLost(run: NarrationContext, { reason, to, fault }: TraceMessage): string {
   const found = fault === null ? null : run.interventionOf(fault)
   if (reason === 'dropped')
     return found === null || found.doer === 'you' ? 'you dropped it' : `the ${found.doer} dropped it`
@@ -170,7 +170,7 @@ export function lossReason(reason: string, to: string, fault: Command | null): s
     case 'cut':
       return 'lost in the partition'
     case 'loss':
-      return fault?.kind === 'loss' ? `lost in the network (${disturbance(fault)})` : 'lost in the network'
+      return fault?.kind === 'loss' ? `lost in the network (${linkFaultLabel(fault)})` : 'lost in the network'
     case 'down':
       return `${to} is down`
     case 'crashed':

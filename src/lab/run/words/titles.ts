@@ -11,7 +11,7 @@ import type {
   Order,
 } from '../../../kit/engineTypes.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Doer } from './doer.ts'
+import type { InterventionActor } from './doer.ts'
 
 /** Resolves the ids in a command to display text. */
 export interface Names {
@@ -24,7 +24,7 @@ export interface Names {
   readonly order: (order: Order) => string | null
 }
 
-const IDS_ALONE: Names = {
+const FALLBACK_NAMES: Names = {
   setting: (key, value) => `${key} to ${value}`,
   rule: (id) => id,
   fault: () => null,
@@ -32,18 +32,18 @@ const IDS_ALONE: Names = {
 }
 
 /** Imperative, for buttons, undo and menus: "Crash n1". */
-export function actionTitle(command: Command, order = IDS_ALONE.order): string {
-  const text = phrase(command, { ...IDS_ALONE, order })
+export function actionTitle(command: Command, order = FALLBACK_NAMES.order): string {
+  const text = phrase(command, { ...FALLBACK_NAMES, order })
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
 /** "You crash n1" for the user's own action; "n1 crashes" for any other. */
-export function interventionSentence(command: Command, doer: Doer, names: Names = IDS_ALONE): string {
+export function interventionSentence(command: Command, doer: InterventionActor, names: Names = FALLBACK_NAMES): string {
   if (doer === 'you') return `You ${phrase(command, names)}`
   return eventSentence(resolveHeal(command, names), doer, names)
 }
 
-function eventSentence(command: Command, doer: Doer, names: Names): string {
+function eventSentence(command: Command, doer: InterventionActor, names: Names): string {
   switch (command.kind) {
     case 'crash':
       return `${command.node} crashes${command.loseDisk === true ? ' and loses its disk' : ''}`
@@ -86,11 +86,11 @@ function phrase(given: Command, names: Names): string {
     case 'lyingDisk':
       return `make ${command.node}’s disk ignore fsync`
     case 'clock':
-      return `skew ${command.node}’s clock: ${clockWords(command)}`
+      return `skew ${command.node}’s clock: ${clockSkewText(command)}`
     case 'cut':
       return `cut the network: ${cutTitle(command.name)}`
     case 'latency':
-      return `set the latency ${onLinks(command.links)} to ${latencyWords(command.latency)}`
+      return `set the latency ${onLinks(command.links)} to ${latencyText(command.latency)}`
     case 'loss':
       return `drop ${percent(command.probability)} of messages ${onLinks(command.links)}`
     case 'duplicate':
@@ -102,7 +102,7 @@ function phrase(given: Command, names: Names): string {
       return messagePhrase(command)
     case 'tell': {
       const own = names.order(command.order)
-      return `tell ${command.node}${own === null ? `: ${orderWords(command.order)}` : ` to ${own}`}`
+      return `tell ${command.node}${own === null ? `: ${orderText(command.order)}` : ` to ${own}`}`
     }
     case 'align':
       return `align the ${command.timer} timers of ${command.nodes.join(', ')}`
@@ -152,13 +152,13 @@ export function faultTitle(command: Command): string {
     case 'lyingDisk':
       return `${command.node} ignores fsync`
     case 'clock':
-      return `${command.node} clock ${clockWords(command)}`
+      return `${command.node} clock ${clockSkewText(command)}`
     case 'degrade':
       return `${command.node} ${command.name}`
     case 'cut':
       return cutTitle(command.name)
     case 'latency':
-      return `latency ${latencyWords(command.latency)} ${onLinks(command.links)}`
+      return `latency ${latencyText(command.latency)} ${onLinks(command.links)}`
     case 'loss':
       return `loss ${percent(command.probability)} ${onLinks(command.links)}`
     case 'duplicate':
@@ -189,10 +189,10 @@ export function cutTitle(name: string): string {
 }
 
 /** Returns the label drawn on a link that a fault disturbs, or null if the command is not such a fault. */
-export function disturbance(command: Command): string | null {
+export function linkFaultLabel(command: Command): string | null {
   switch (command.kind) {
     case 'latency':
-      return `latency ${latencyWords(command.latency)}`
+      return `latency ${latencyText(command.latency)}`
     case 'loss':
       return `loss ${percent(command.probability)}`
     case 'duplicate':
@@ -207,7 +207,7 @@ export function disturbance(command: Command): string | null {
 }
 
 /** Returns the short badge for a node fault other than a crash or pause, or null. */
-export function badge(command: Command): string | null {
+export function nodeFaultBadge(command: Command): string | null {
   switch (command.kind) {
     case 'slow':
       return 'slow'
@@ -216,7 +216,7 @@ export function badge(command: Command): string | null {
     case 'lyingDisk':
       return 'ignores fsync'
     case 'clock':
-      return `clock ${clockWords(command)}`
+      return `clock ${clockSkewText(command)}`
     case 'degrade':
       return command.name
     default:
@@ -231,13 +231,13 @@ export function effectText(command: Command, impact: FaultImpact): string {
   const { readings = 0 } = impact
   const parts = (['messages', 'timers', 'writes'] as const)
     .filter((what) => impact[what] > 0)
-    .map((what) => touchedTitle(command, what, impact[what]))
+    .map((what) => impactCountText(command, what, impact[what]))
   if (readings > 0) parts.push(`read the wrong time ${readings === 1 ? 'once' : `${readings} times`}`)
   return parts.length === 0 ? 'no effect on this run' : parts.join(', ')
 }
 
 /** "12 messages lost" */
-export function touchedTitle(
+export function impactCountText(
   command: Command,
   what: Exclude<keyof FaultImpact, 'readings'>,
   count: number,
@@ -287,12 +287,12 @@ function writeFate({ kind }: Command): string {
 
 /** "writes x=7", "runs COMMIT" */
 function orderPredicate(order: Order, names: Names): string {
-  const own = names.order(order) ?? (['read', 'write'].includes(order.name) ? orderWords(order) : null)
-  return own?.replace(/^\w+/, '$&s') ?? `receives the command “${orderWords(order)}”`
+  const own = names.order(order) ?? (['read', 'write'].includes(order.name) ? orderText(order) : null)
+  return own?.replace(/^\w+/, '$&s') ?? `receives the command “${orderText(order)}”`
 }
 
 /** "write x=7", "read x at n1", "timeout". */
-function orderWords({ name, key, value, to, by, voters, ...rest }: Order): string {
+function orderText({ name, key, value, to, by, voters, ...rest }: Order): string {
   const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
   const others = Object.values(rest).filter((part) => typeof part !== 'object')
   const where = to === undefined ? undefined : `at ${to}`
@@ -308,7 +308,7 @@ function orderWords({ name, key, value, to, by, voters, ...rest }: Order): strin
     .join(' ')
 }
 
-function clockWords({
+function clockSkewText({
   offsetUs,
   driftPpm,
 }: {
@@ -320,7 +320,7 @@ function clockWords({
   return [offset, drift].filter((part) => part !== null).join(', ') || 'in sync'
 }
 
-function latencyWords(latency: Distribution): string {
+function latencyText(latency: Distribution): string {
   switch (latency.kind) {
     case 'constant':
       return `${milliseconds(latency.us)} ms`
@@ -335,7 +335,7 @@ function latencyWords(latency: Distribution): string {
     case 'pareto':
       return `at least ${milliseconds((latency.plusUs ?? 0) + latency.minUs)} ms`
     case 'mixture':
-      return `${percent(latency.share)} ${latencyWords(latency.first)}, otherwise ${latencyWords(latency.second)}`
+      return `${percent(latency.share)} ${latencyText(latency.first)}, otherwise ${latencyText(latency.second)}`
   }
 }
 

@@ -2,14 +2,14 @@
 // the CLI prints them after "error:".
 
 /** An input error: a one-sentence description, and the original input so that the user can copy it. */
-export interface Trouble {
+export interface InputProblem {
   readonly sentence: string
   readonly original: string
   /** Set if nothing was opened and the previous run is still shown. */
   readonly isKept?: true
 }
 
-export function troubleOf(reason: string, original: string): Trouble {
+export function toInputProblem(reason: string, original: string): InputProblem {
   return { sentence: asSentence(reason), original }
 }
 

@@ -19,15 +19,15 @@ const NAMES: Readonly<Record<keyof Allowance, readonly [one: string, several: st
 const KINDS = Object.keys(NAMES) as readonly (keyof Allowance)[]
 
 /** "Allowed: 2 faults, any requests and repairs." */
-export function allowanceInWords(allowed: Allowance): string {
+export function allowanceText(allowed: Allowance): string {
   const parts = KINDS.filter((kind) => (allowed[kind] ?? 0) > 0).map((kind) =>
-    counted(kind, allowed[kind] ?? 0),
+    usageText(kind, allowed[kind] ?? 0),
   )
   return `Allowed: ${[...parts, 'any requests and repairs'].join(', ')}.`
 }
 
 /** Returns a message that explains how the run breaks the task's limits, or null if it does not. */
-export function excessOf(
+export function checkAllowance(
   allowed: Allowance,
   start: RunDocument,
   now: RunDocument,
@@ -40,7 +40,7 @@ export function excessOf(
   const used = usedBy(mine, start, now, allowed)
   const kind = KINDS.find((each) => used[each] > (allowed[each] ?? 0))
   if (kind === undefined) return null
-  return `That takes ${counted(kind, used[kind])}, and the task allows ${allowed[kind] ?? 'none'}. Undo one.`
+  return `That takes ${usageText(kind, used[kind])}, and the task allows ${allowed[kind] ?? 'none'}. Undo one.`
 }
 
 function usedBy(
@@ -78,6 +78,6 @@ function changedKeys({ settings: before }: RunDocument, { settings: after }: Run
   )
 }
 
-function counted(kind: keyof Allowance, n: number): string {
+function usageText(kind: keyof Allowance, n: number): string {
   return `${n === 1 ? 'one' : n} ${NAMES[kind][n === 1 ? 0 : 1]}`
 }

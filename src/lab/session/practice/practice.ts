@@ -2,15 +2,15 @@
 // Goals are evaluated once per run, so stepping costs nothing extra.
 
 import { type Place, type RunDocument, stockDocument, withoutPlayhead } from '../../../document/document.ts'
-import type { LinkReading } from '../../../document/links/link.ts'
-import { filled, momentOf } from '../../../kit/story/narration.ts'
+import type { LinkReadResult } from '../../../document/links/link.ts'
+import { fillCaption, momentOf } from '../../../kit/story/narration.ts'
 import type { GoalPart, Practice } from '../../../kit/story/practice.ts'
 import type { Story } from '../../../kit/story/scenario.ts'
 import { storyOf } from '../../../kit/story/story.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
-import { putContrast } from '../../run/document/contrast.ts'
+import { applyContrast } from '../../run/document/contrast.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
-import { allowanceInWords, excessOf } from './allowance.ts'
+import { allowanceText, checkAllowance } from './allowance.ts'
 import { listTaskControls } from './controls.ts'
 import type { PartPicture, PracticePicture } from './picture.ts'
 
@@ -20,17 +20,17 @@ export async function tasksOf({ sim, scenario }: Place): Promise<readonly Practi
 }
 
 /** The run that a task begins with. */
-export function startOf(place: Place, { start = {}, fromMs }: Practice): RunDocument {
-  const draft = structuredClone(stockDocument(place)) as Parameters<typeof putContrast>[0]
-  putContrast(draft, start)
+export function createTaskDocument(place: Place, { start = {}, fromMs }: Practice): RunDocument {
+  const draft = structuredClone(stockDocument(place)) as Parameters<typeof applyContrast>[0]
+  applyContrast(draft, start)
   return { ...(draft as RunDocument), at: { us: fromMs * 1000, row: null } }
 }
 
 /** Returns a task's initial run in the form of a parsed link, so that it opens the same way. */
-export async function readingOf(place: Place, task: string): Promise<LinkReading> {
+export async function readTaskAsLink(place: Place, task: string): Promise<LinkReadResult> {
   const practice = (await tasksOf(place)).find(({ id }) => id === task)
   if (practice === undefined) throw new Error(`${place.scenario.id} has no task ${task}`)
-  return { document: startOf(place, practice), problem: null, task }
+  return { document: createTaskDocument(place, practice), problem: null, task }
 }
 
 interface Run {
@@ -52,16 +52,16 @@ function pictureOf({ place, document, timeline }: Run, practice: Practice): Prac
   const { id, task, allowed, goal, hints } = practice
   const { end, endUs, trace } = timeline
   const story = storyOf(end, trace, endUs, (row) => timeline.at(row))
-  const start = startOf(place, practice)
+  const start = createTaskDocument(place, practice)
   return {
     id,
     task,
     hints,
-    allowed: allowanceInWords(allowed),
+    allowed: allowanceText(allowed),
     isTuned: (allowed.settings ?? 0) + (allowed.rules ?? 0) > 0,
     controls: listTaskControls(place, practice),
     isUntouched: isSameJson(withoutPlayhead(start), withoutPlayhead(document)),
-    excess: excessOf(allowed, start, document, place.scenario),
+    excess: checkAllowance(allowed, start, document, place.scenario),
     parts: goal.map((part) => partOf(part, story, (row) => (row < 0 ? 0 : trace.atUs(row)))),
   }
 }
@@ -69,5 +69,5 @@ function pictureOf({ place, document, timeline }: Run, practice: Practice): Prac
 function partOf({ missing, at, say }: GoalPart, story: Story, timeOf: (row: number) => number): PartPicture {
   const moment = momentOf(at(story))
   if (moment === null) return { missing, met: null }
-  return { missing, met: { row: moment.row, atUs: timeOf(moment.row), says: filled(say, moment) } }
+  return { missing, met: { row: moment.row, atUs: timeOf(moment.row), says: fillCaption(say, moment) } }
 }

@@ -12,14 +12,14 @@ import { lineProblem } from '../../../document/line.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Command, Intervention, Settings } from '../../../kit/engineTypes.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
-import { freshId, placeHere, problemWithAll, problemWithStart } from '../../run/document/checks.ts'
+import { freshId, currentTiming, interventionsProblem, problemWithStart } from '../../run/document/checks.ts'
 import { lineRecipe, startRecipe } from '../../run/document/recipes.ts'
 import { isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { listTriggers, loadSandbox, meanLatencyUs } from './controls.ts'
 import type { SandboxEdit } from './picture.ts'
-import { aimTrigger, MAX_WAIT_US, retimeTriggers } from './triggers.ts'
+import { resolveTrigger, MAX_WAIT_US, retimeTriggers } from './triggers.ts'
 
 /** A client that starts in a sandbox pauses for this many message latencies between requests. */
 const THINK_LATENCIES = 25
@@ -45,7 +45,7 @@ export async function planEdit(
     case 'trigger':
       return armTrigger(sandbox, recording, playhead, edit.id)
     case 'message':
-      return catchMessage(recording, playhead, edit)
+      return interceptMessage(recording, playhead, edit)
     case 'settings':
       return changeSettings(sandbox, recording, edit.title, edit.settings)
   }
@@ -96,7 +96,7 @@ function without(document: RunDocument, removed: readonly Intervention[]): RunDo
 }
 
 function add(recording: Recording, title: string, added: readonly Intervention[], base = recording.document) {
-  const problem = problemWithAll(recording.place, added, base.added.length)
+  const problem = interventionsProblem(recording.place, added, base.added.length)
   return problem ?? { title, document: { ...base, added: [...base.added, ...added] }, focus: added[0]!.id }
 }
 
@@ -104,7 +104,7 @@ function leaveScript(recording: Recording, playhead: Playhead): PlannedEdit | st
   const { place, document } = recording
   if (isSandbox(document, place.scenario)) return 'this run is already a sandbox'
   const world = recording.world(playhead)
-  const here = placeHere(world)
+  const here = currentTiming(world)
   const thinkUs = Math.max(MIN_THINK_US, THINK_LATENCIES * meanLatencyUs(world.settings))
   const isIdle = world.settings.workloadEveryUs === 0
   // The marker intervention needs a command. If the workload is already on, use a no-op that sets a setting to its
@@ -137,7 +137,7 @@ function armTrigger(
   const title = trigger.title(recording.world(playhead).settings)
   // Fork the timeline, because the search may record further ahead than the current run needs.
   const timeline = recording.timeline.fork(recording.timeline.spec)
-  const aimed = aimTrigger(trigger, recording.place, timeline, playhead.us)
+  const aimed = resolveTrigger(trigger, recording.place, timeline, playhead.us)
   if (aimed === null)
     return `“${title}” did not fire: that event does not happen in the next ${MAX_WAIT_US / 1e6} s. Heal the faults first`
   const base = without(
@@ -147,7 +147,7 @@ function armTrigger(
   return add(recording, title, [aimed], base)
 }
 
-function catchMessage(
+function interceptMessage(
   recording: Recording,
   playhead: Playhead,
   { id, delayUs }: Extract<SandboxEdit, { kind: 'message' }>,
@@ -157,7 +157,7 @@ function catchMessage(
   if (!(id >= 0 && id < trace.messages)) return `there is no message ${id}`
   const { ref: message, endRow, arrivesUs } = trace.messageAt(id)
   const hasEnded = endRow >= 0 && endRow <= playhead.row
-  const here = placeHere(hasEnded ? timeline.at(trace.sentRow(id)) : recording.world(playhead))
+  const here = currentTiming(hasEnded ? timeline.at(trace.sentRow(id)) : recording.world(playhead))
   const first: Intervention = {
     id: freshId(document, place.scenario),
     ...here,

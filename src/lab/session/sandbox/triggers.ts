@@ -5,7 +5,7 @@ import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import type { Sandbox, Trigger } from '../../../kit/sandbox/sandbox.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
-import { placeHere } from '../../run/document/checks.ts'
+import { currentTiming } from '../../run/document/checks.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 
 export const MAX_WAIT_US = 20_000_000
@@ -15,7 +15,7 @@ const SCAN_STEP_US = 500_000
  * Returns the intervention for the first event after `armedUs` that fires the trigger, extending the timeline as
  * needed. Returns null if there is no such event by `untilUs`.
  */
-export function aimTrigger(
+export function resolveTrigger(
   trigger: Trigger,
   { sim, scenario }: Place,
   timeline: Timeline,
@@ -35,7 +35,7 @@ export function aimTrigger(
         scenario.topology,
       )
       if (command !== null)
-        return { id: `${trigger.id}@${armedUs}`, ...placeHere(timeline.at(row)), do: command }
+        return { id: `${trigger.id}@${armedUs}`, ...currentTiming(timeline.at(row)), do: command }
     }
   }
 }
@@ -59,6 +59,6 @@ function retime({ triggers }: Sandbox, place: Place, document: RunDocument, id: 
     Number(armed) + MAX_WAIT_US,
     (all[index + 1]?.atUs ?? Number.POSITIVE_INFINITY) - 1,
   )
-  const aimed = aimTrigger(trigger, place, timeline, Number(armed), untilUs)
+  const aimed = resolveTrigger(trigger, place, timeline, Number(armed), untilUs)
   return { ...document, added: document.added.map((each) => (each.id === id ? (aimed ?? each) : each)) }
 }

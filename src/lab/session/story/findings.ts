@@ -5,7 +5,7 @@ import type { Place } from '../../../document/document.ts'
 import type { Probe } from '../../../document/ownStory.ts'
 import type { World } from '../../../engine/world.ts'
 import type { ScenarioNode } from '../../../kit/story/scenario.ts'
-import { fieldProblem, partAt } from '../until/field.ts'
+import { fieldProblem, valueAtPath } from '../until/field.ts'
 
 export type Finding = {
   readonly says: string
@@ -22,7 +22,7 @@ export type Finding = {
 )
 
 /** Evaluates a probe. `world` must be at the probe's time, and `askedUs` is the time of the question. */
-export function findingOf(probe: Probe, place: Place, world: World, askedUs: number): Finding {
+export function evaluateProbe(probe: Probe, place: Place, world: World, askedUs: number): Finding {
   switch (probe.kind) {
     case 'leader':
       return leader(place, world)
@@ -89,7 +89,7 @@ function field({ node: id, path }: Extract<Probe, { kind: 'field' }>, world: Wor
   const problem = fieldProblem({ kind: 'field', node: id, path, sign: 'changes', value: null }, world.nodes)
   if (problem !== null) return { kind: 'unknown', says: `${problem}.` }
   const status = node.up ? (node.paused ? 'paused' : 'up') : 'crashed'
-  const part = partAt({ status, disk: node.disk, memory: node.memory }, path) ?? 'nothing'
+  const part = valueAtPath({ status, disk: node.disk, memory: node.memory }, path) ?? 'nothing'
   const name = `${path.join('.')} of ${id}`
   if (typeof part === 'object' || typeof part === 'function')
     return { kind: 'unknown', says: `${name} is no single value.` }

@@ -5,24 +5,24 @@
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import type { Finding } from './findings.ts'
 
-type OfNodes = Extract<Finding, { kind: 'nodes' }>
+type NodesFinding = Extract<Finding, { kind: 'nodes' }>
 
 const NOBODY = /^(nobody|no|none|neither)$/
 const EVERYBODY = /^(everybody|everyone|every|all|both)$/
 const OTHERWISE = /^(another|other|others|else)$/
 /** Words that negate or qualify a name. An option that contains one cannot be matched automatically. */
-const TURNS = /^(not|but|except|outside|than|cannot|t)$/
-const SAME: readonly (readonly string[])[] = [
+const NEGATIONS = /^(not|but|except|outside|than|cannot|t)$/
+const SYNONYMS: readonly (readonly string[])[] = [
   ['yes', 'true'],
   ['no', 'false'],
   ['nothing', 'none', 'nobody', 'null'],
 ]
 
-export function rightOption(options: readonly string[], finding: Finding): number | null {
+export function findCorrectOption(options: readonly string[], finding: Finding): number | null {
   if (finding.kind === 'unknown') return null
   const fits = options.map((option) => {
     const words = wordsOf(option.split(/:\s|\bbecause\b/)[0]!)
-    if (words.some((word) => TURNS.test(word)) && !/^(yes|no)$/.test(words[0]!)) return null
+    if (words.some((word) => NEGATIONS.test(word)) && !/^(yes|no)$/.test(words[0]!)) return null
     if (finding.kind === 'nodes') return namesNodes(words, finding)
     return namesValue(words, finding.value) || (words.some((word) => OTHERWISE.test(word)) && 'otherwise')
   })
@@ -36,12 +36,12 @@ function wordsOf(text: string): readonly string[] {
 }
 
 function namesValue(words: readonly string[], value: string): boolean {
-  const same = SAME.find(([first]) => first === value)
+  const same = SYNONYMS.find(([first]) => first === value)
   if (same !== undefined) return same.includes(words[0] ?? '')
   return ` ${words.join(' ')} `.includes(` ${wordsOf(value).join(' ')} `)
 }
 
-function namesNodes(words: readonly string[], { nodes, among, isOne }: OfNodes): boolean | 'otherwise' {
+function namesNodes(words: readonly string[], { nodes, among, isOne }: NodesFinding): boolean | 'otherwise' {
   const has = (name = '') => words.includes(name.toLowerCase())
   const byName = among.filter(({ id }) => has(id))
   const named = (byName.length > 0 ? byName : among.filter(({ region }) => has(region))).map(({ id }) => id)

@@ -6,10 +6,10 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sentence } from '../../../kit/story/narration.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { firstDifferenceUs } from '../../run/timeline/difference.ts'
-import { joined, type Telling } from '../../run/timeline/runInfo.ts'
+import { mergeCaptionsByRow, type ResolvedStory } from '../../run/timeline/runInfo.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Finding, findingOf } from './findings.ts'
-import { rightOption } from './options.ts'
+import { type Finding, evaluateProbe } from './findings.ts'
+import { findCorrectOption } from './options.ts'
 
 export function momentAt(trace: Trace, { row, us }: Playhead): StoryMoment {
   return { us, after: Math.max(0, row - trace.rowAt(us - 1)) }
@@ -22,11 +22,11 @@ export function rowAt(recording: Recording, { us, after }: StoryMoment): number 
 }
 
 /** Evaluates a question's probe against the run. Returns null if the question has no probe. */
-export function lookUp(recording: Recording, question: OwnQuestion): Finding | null {
+export function probeQuestion(recording: Recording, question: OwnQuestion): Finding | null {
   if (question.probe === null) return null
   const at = probedAt(question)
   const world = recording.timeline.at(rowAt(recording, at))
-  return findingOf(question.probe, recording.place, world, question.at.us)
+  return evaluateProbe(question.probe, recording.place, world, question.at.us)
 }
 
 function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
@@ -37,9 +37,9 @@ function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
  * Resolves a user-written story against `recording`. `original` is the run that the story was written for: it
  * determines the answer, and captions stop where `recording` diverges from it.
  */
-export function tellOwn(story: OwnStory, recording: Recording, original: Recording): Telling {
-  const question = askable(story.question)
-  const finding = question === null ? null : lookUp(original, question)
+export function resolveCustomStory(story: OwnStory, recording: Recording, original: Recording): ResolvedStory {
+  const question = normalizeQuestion(story.question)
+  const finding = question === null ? null : probeQuestion(original, question)
   const partsUs = firstDifferenceUs(original.document, recording.document, recording.place.scenario)
   const result =
     question === null || finding === null || finding.kind === 'unknown'
@@ -62,10 +62,10 @@ export function tellOwn(story: OwnStory, recording: Recording, original: Recordi
   const rows = [...sentences.map(({ row }) => row), ...(askedRow === null ? [] : [askedRow])]
   const options = question?.options ?? []
   return {
-    beats: joined(sentences).map(({ row, text }) => ({ ...placed(row), say: text })),
+    beats: mergeCaptionsByRow(sentences).map(({ row, text }) => ({ ...placed(row), say: text })),
     predict: question === null ? null : { ...placed(askedRow!), question: question.text, options },
     feedback: options.map(() => (story.learnt.trim() === '' ? '' : (result[0]?.say ?? ''))),
-    answer: (finding === null ? null : rightOption(options, finding)) ?? question?.answer ?? -1,
+    answer: (finding === null ? null : findCorrectOption(options, finding)) ?? question?.answer ?? -1,
     learnt: partsUs === null && story.learnt.trim() !== '' ? story.learnt : null,
     openingRow: rows.length === 0 ? recording.stockTelling.openingRow : Math.min(...rows),
     isPressTrue: false,
@@ -77,7 +77,7 @@ export function tellOwn(story: OwnStory, recording: Recording, original: Recordi
  * Returns the question without its empty options, or null if it has no text. A question with no options is answered
  * aloud.
  */
-function askable(question: OwnQuestion | null): OwnQuestion | null {
+function normalizeQuestion(question: OwnQuestion | null): OwnQuestion | null {
   if (question === null || question.text.trim() === '') return null
   const kept = question.options.flatMap((option, i) => (option.trim() === '' ? [] : [i]))
   const answer = kept.indexOf(question.answer ?? -1)

@@ -3,7 +3,7 @@
 import type { OwnStory } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 
-export function withNames(story: OwnStory, renamed: Readonly<Record<string, string>>): OwnStory {
+export function applyRenamesToStory(story: OwnStory, renamed: Readonly<Record<string, string>>): OwnStory {
   const { question } = story
   if (question === null) return story
   const name = (old: string) => (Object.hasOwn(renamed, old) ? renamed[old]! : old)

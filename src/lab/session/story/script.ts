@@ -3,8 +3,8 @@
 
 import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
 import type { Recording } from '../../run/recording/recording.ts'
-import { rightOption, suggestedOptions } from './options.ts'
-import { lookUp, rowAt } from './ownTelling.ts'
+import { findCorrectOption, suggestedOptions } from './options.ts'
+import { probeQuestion, rowAt } from './ownTelling.ts'
 
 interface Cue {
   readonly row: number
@@ -54,11 +54,11 @@ export function scriptOf(recording: Recording, story: OwnStory | null): Script {
 }
 
 export function probeResultOf(recording: Recording, question: OwnQuestion): ProbeResult | null {
-  const finding = lookUp(recording, question)
+  const finding = probeQuestion(recording, question)
   if (finding === null) return null
   return {
     says: finding.says,
-    answer: rightOption(question.options, finding),
+    answer: findCorrectOption(question.options, finding),
     suggested: suggestedOptions(finding),
   }
 }

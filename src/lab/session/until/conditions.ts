@@ -7,11 +7,11 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { fieldOf } from '../../explain/why/why.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
-import { holds } from './field.ts'
+import { satisfiesComparison } from './field.ts'
 import type { FieldUntil, MarkUntil, Until } from './until.ts'
 
 /** The run being searched, and the context that conditions need. */
-export interface Sought {
+export interface UntilContext {
   readonly sim: Sim
   readonly timeline: Timeline
   /**
@@ -35,17 +35,17 @@ export interface Condition {
   readonly needsWorld: boolean
 }
 
-export function conditionOf(sought: Sought, until: Until): Condition {
+export function conditionOf(sought: UntilContext, until: Until): Condition {
   if (until.kind === 'field') return fieldCondition(sought.timeline, until)
-  return onRows(markTest(sought, until.kind))
+  return rowCondition(markTest(sought, until.kind))
 }
 
 /** Creates a condition that depends only on the row, not on node state. */
-export function onRows(isAt: (row: number) => boolean): Condition {
+export function rowCondition(isAt: (row: number) => boolean): Condition {
   return { isAt, begin: () => {}, needsWorld: false }
 }
 
-function markTest({ sim, timeline, partingRow }: Sought, kind: MarkUntil): (row: number) => boolean {
+function markTest({ sim, timeline, partingRow }: UntilContext, kind: MarkUntil): (row: number) => boolean {
   const { trace } = timeline
   switch (kind) {
     case 'leader change':
@@ -79,7 +79,7 @@ function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
   const field = fieldOf(until.path)
   const read = (world: World) => {
     const part = field(world.nodes[index]!)
-    return until.sign === 'changes' ? clone(part) : holds(until, part)
+    return until.sign === 'changes' ? clone(part) : satisfiesComparison(until, part)
   }
   let was: unknown
   return {
@@ -105,7 +105,7 @@ export interface Match {
 }
 
 /** Returns the first or last match in the rows from `first` to `last` inclusive, or null. */
-export function matchAmong(
+export function findMatchInRows(
   timeline: Timeline,
   conditions: readonly Condition[],
   first: number,

@@ -3,15 +3,15 @@
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { type Path, pathText } from './path.ts'
-import type { FieldUntil, Plain } from './until.ts'
+import type { FieldUntil, ComparisonValue } from './until.ts'
 
 /** The valid first segments of a field path. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
 /** Maximum depth of the fields that are offered. For a list, only its length is offered. */
-const DEEPEST = 3
+const MAX_FIELD_DEPTH = 3
 
 /** Returns the value at a path, or undefined if there is none. */
-export function partAt(value: unknown, path: Path): unknown {
+export function valueAtPath(value: unknown, path: Path): unknown {
   let part = value
   for (const key of path) {
     if (part === null || part === undefined) return undefined
@@ -21,8 +21,8 @@ export function partAt(value: unknown, path: Path): unknown {
 }
 
 /** True if the field's value satisfies the comparison. A missing value is treated as null. */
-export function holds({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part: unknown): boolean {
-  const is = (part ?? null) as Plain
+export function satisfiesComparison({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part: unknown): boolean {
+  const is = (part ?? null) as ComparisonValue
   if (sign === '=') return is === value
   if (sign === '≠') return is !== value
   if (typeof is !== 'number' || typeof value !== 'number') return false
@@ -59,16 +59,16 @@ function partProblem({ node, path, sign, value }: FieldUntil, state: unknown): s
   if (!(first in (state as object)))
     return `${node} has no ${pathText(path.slice(0, 2))}; try ${Object.keys(state as object).join(', ')}`
   for (let depth = 2; depth < path.length; depth++) {
-    const whole = partAt(state, path.slice(1, depth))
+    const whole = valueAtPath(state, path.slice(1, depth))
     if (whole === null || whole === undefined) return null
     const isLength = path[depth] === 'length' && Array.isArray(whole)
     if (typeof whole !== 'object' || (Array.isArray(whole) && typeof path[depth] !== 'number' && !isLength))
       return `${pathText(path.slice(0, depth))} of ${node} is ${kindOf(whole)}: it has no ${quoted(path[depth])}`
   }
-  return valueProblem(`${name} of ${node}`, partAt(state, path.slice(1)), sign, value)
+  return valueProblem(`${name} of ${node}`, valueAtPath(state, path.slice(1)), sign, value)
 }
 
-function valueProblem(name: string, is: unknown, sign: FieldUntil['sign'], value: Plain): string | null {
+function valueProblem(name: string, is: unknown, sign: FieldUntil['sign'], value: ComparisonValue): string | null {
   if (sign === 'changes' || is === null || is === undefined) return null
   if (typeof is === 'object') return `${name} is ${kindOf(is)}: name a part of it, or wait until it changes`
   if (value === null || typeof is === typeof value) return null
@@ -89,6 +89,6 @@ export function fieldsOf({ disk, memory }: Pick<NodeView, 'disk' | 'memory'>): r
 function partsOf(value: unknown, path: Path): readonly Path[] {
   if (Array.isArray(value)) return [[...path, 'length']]
   if (typeof value !== 'object' || value === null) return path.length > 1 ? [path] : []
-  if (path.length > DEEPEST) return []
+  if (path.length > MAX_FIELD_DEPTH) return []
   return Object.entries(value).flatMap(([key, part]) => partsOf(part, [...path, key]))
 }

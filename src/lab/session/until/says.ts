@@ -1,26 +1,26 @@
 // Result messages for run-until searches.
 
 import { fill, milliseconds } from '../../../kit/system/words.ts'
-import { grouped } from '../../../kit/util/result.ts'
-import { type Narrated, narrate, sentence } from '../../run/words/narrate.ts'
-import { isLeaderNote, type Sought } from './conditions.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
+import { type NarrationContext, narrate, renderNote } from '../../run/words/narrate.ts'
+import { isLeaderNote, type UntilContext } from './conditions.ts'
 import { pathText } from './path.ts'
 import { type Until, untilText, valueText } from './until.ts'
 
 /** "n3 leads term 4, at 812 ms, 1,204 events on" */
 export function foundText(
-  narrated: Narrated,
-  sought: Sought,
+  narrated: NarrationContext,
+  sought: UntilContext,
   until: Until,
   from: number,
   row: number,
 ): string {
   const events = Math.abs(row - from)
-  const far = `${grouped(events)} ${events === 1 ? 'event' : 'events'} ${row > from ? 'on' : 'back'}`
-  return `${whatText(narrated, sought, until, row)}, at ${milliseconds(narrated.trace.atUs(row))} ms, ${far}`
+  const far = `${formatThousands(events)} ${events === 1 ? 'event' : 'events'} ${row > from ? 'on' : 'back'}`
+  return `${matchText(narrated, sought, until, row)}, at ${milliseconds(narrated.trace.atUs(row))} ms, ${far}`
 }
 
-function whatText(narrated: Narrated, { sim, timeline }: Sought, until: Until, row: number): string {
+function matchText(narrated: NarrationContext, { sim, timeline }: UntilContext, until: Until, row: number): string {
   const line = narrate(narrated, row)
   if (until.kind === 'field') return fieldText(until)
   if (until.kind === 'divergence') return `The runs part: ${line.text}`
@@ -36,7 +36,7 @@ function whatText(narrated: Narrated, { sim, timeline }: Sought, until: Until, r
     .find(({ code, params }) =>
       until.kind === 'leader change' ? isLeaderNote(sim, code, params) : sim.landmarks[code] === until.kind,
     )
-  return note === undefined ? line.text : sentence(sim, note)
+  return note === undefined ? line.text : renderNote(sim, note)
 }
 
 function fieldText({ node, path, sign, value }: Extract<Until, { kind: 'field' }>): string {
@@ -46,11 +46,11 @@ function fieldText({ node, path, sign, value }: Extract<Until, { kind: 'field' }
 }
 
 /** "“commit” did not come within 12,345 events, up to 60,812 ms" */
-export function nothingText(until: Until, rows: number, us: number): string {
+export function notFoundText(until: Until, rows: number, us: number): string {
   const wish = `“${untilText(until)}”`
-  return `${wish} did not come within ${grouped(rows)} events, up to ${milliseconds(us)} ms`
+  return `${wish} did not come within ${formatThousands(rows)} events, up to ${milliseconds(us)} ms`
 }
 
-export function nothingBackText(until: Until, us: number): string {
+export function notFoundBeforeText(until: Until, us: number): string {
   return `“${untilText(until)}” did not come before ${milliseconds(us)} ms`
 }

@@ -8,14 +8,14 @@ import { type Path, pathText } from './path.ts'
  * The event kinds that a search can target. They come from a system's landmarks, the observer, or the comparison with
  * another run.
  */
-export const MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
-export type MarkUntil = (typeof MARKS)[number]
+export const UNTIL_MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
+export type MarkUntil = (typeof UNTIL_MARKS)[number]
 
 export const SIGNS = ['=', '≠', '>', '<', 'changes'] as const
 export type Sign = (typeof SIGNS)[number]
 
 /** A value that a field can be compared with. */
-export type Plain = number | boolean | string | null
+export type ComparisonValue = number | boolean | string | null
 
 export interface FieldUntil {
   readonly kind: 'field'
@@ -23,7 +23,7 @@ export interface FieldUntil {
   readonly path: Path
   readonly sign: Sign
   /** Ignored if `sign` is 'changes'. */
-  readonly value: Plain
+  readonly value: ComparisonValue
 }
 
 export type Until = { readonly kind: MarkUntil } | FieldUntil
@@ -37,25 +37,25 @@ export function untilText(until: Until): string {
 }
 
 /** Formats a comparison value. Null is shown as "none". */
-export function valueText(value: Plain): string {
+export function valueText(value: ComparisonValue): string {
   return value === null ? 'none' : String(value)
 }
 
 /** Parses a condition. The node and field are validated later, against the run. */
 export function readUntil(text: string): Result<Until> {
   const trimmed = text.trim()
-  const mark = MARKS.find((each) => each === trimmed.toLowerCase())
+  const mark = UNTIL_MARKS.find((each) => each === trimmed.toLowerCase())
   if (mark !== undefined) return { ok: true, value: { kind: mark } }
   const parts = /^(\S+)\s+(\S+?)\s*(=|==|≠|!=|>|<|\bchanges)\s*(.*)$/.exec(trimmed)
   if (parts === null) return { ok: false, error: `cannot read ${quoted(text)}: try ${EXAMPLES}` }
   const [, node = '', typed = '', sign = '', value = ''] = parts
   const path = readPath(typed)
   if (path === null) return { ok: false, error: `cannot read the field ${quoted(typed)}: try memory.role` }
-  return fieldUntil(node, path, SIGN_AS_TYPED[sign] ?? (sign as Sign), value)
+  return fieldUntil(node, path, SIGN_ALIASES[sign] ?? (sign as Sign), value)
 }
 
-const EXAMPLES = `${MARKS.join(', ')}, “n1 memory.role = leader” or “n1 disk.log.length changes”`
-const SIGN_AS_TYPED: Readonly<Record<string, Sign>> = { '==': '=', '!=': '≠' }
+const EXAMPLES = `${UNTIL_MARKS.join(', ')}, “n1 memory.role = leader” or “n1 disk.log.length changes”`
+const SIGN_ALIASES: Readonly<Record<string, Sign>> = { '==': '=', '!=': '≠' }
 
 /** Parses "disk.log[3].term" or "disk.log.3.term". Returns null if the text is not a path. */
 export function readPath(text: string): Path | null {
@@ -80,7 +80,7 @@ export function fieldUntil(node: string, path: Path, sign: Sign, typed: string):
 }
 
 /** Parses a value: "none" is null, digits are a number, and quotes force a string. Returns undefined for empty text. */
-function readValue(typed: string): Plain | undefined {
+function readValue(typed: string): ComparisonValue | undefined {
   const text = typed.trim()
   if (text === '') return undefined
   if (text === 'none' || text === 'null') return null

@@ -1,6 +1,6 @@
 // Generates the random cluster that `sweep --any-cluster` uses for a seed.
 
-import { diceFrom } from '../../../kit/chaos/random.ts'
+import { createRandomSource } from '../../../kit/chaos/random.ts'
 import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
 import { ofKind } from '../../../kit/cluster/nodes.ts'
 import { REGION_SETS } from '../../../kit/cluster/regionSets.ts'
@@ -21,12 +21,12 @@ export function drawCluster({ kit, randomDesigns }: Sim, seed: string): string {
  * the built-in region sets.
  */
 export function drawLine(kit: ClusterKit, seed: string): string {
-  const dice = diceFrom(seed, 'any cluster')
+  const dice = createRandomSource(seed, 'any cluster')
   const preset = readCluster(dice.pick(kit.presets).line, kit)
   if (!preset.ok) throw new Error(`assertion failed: ${preset.error}`)
   const used = kit.kinds.filter(({ name }) => ofKind(preset.value.nodes, name).length > 0)
-  let cluster = resized(preset.value, used[0]!, dice.integer(1, 9))
-  for (const kind of used) if (kind.isClient) cluster = resized(cluster, kind, dice.integer(1, 3))
+  let cluster = resizeCluster(preset.value, used[0]!, dice.integer(1, 9))
+  for (const kind of used) if (kind.isClient) cluster = resizeCluster(cluster, kind, dice.integer(1, 3))
   return writeCluster(spreadOver(cluster, dice.pick(REGION_SETS)), kit)
 }
 
@@ -34,7 +34,7 @@ export function drawLine(kit: ClusterKit, seed: string): string {
  * Sets the number of nodes of one kind, within that kind's limits. The cluster is returned unchanged if those nodes
  * have options, as shard replicas do, because such nodes depend on each other.
  */
-export function resized(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
+export function resizeCluster(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
   if (ofKind(cluster.nodes, name).some(({ options }) => options.length > 0)) return cluster
   const length = Math.min(most, Math.max(least, count))
   const fresh = Array.from(

@@ -15,7 +15,7 @@ export interface OddsShare extends OddsJob {
  * Distributes `count` futures over the workers. Calls `take` as results arrive, and `fail` if a worker dies. Returns a
  * function that terminates the workers immediately.
  */
-export function askOdds(
+export function runFuturesInWorkers(
   workers: readonly WorkerWire[],
   job: OddsJob,
   count: number,

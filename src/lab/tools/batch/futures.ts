@@ -23,7 +23,7 @@ export interface Future {
 }
 
 /** Returns the command that reseeds the random streams to start the future with this number. */
-export function otherDice(number: number): Extract<Command, { kind: 'dice' }> {
+export function reseedCommand(number: number): Extract<Command, { kind: 'dice' }> {
   return { kind: 'dice', salt: `future ${number}` }
 }
 

@@ -10,10 +10,10 @@ import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { Harm } from '../../../kit/outcome/outcome.ts'
 import { harmTitle } from '../../../kit/outcome/text.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { placeHere } from '../../run/document/checks.ts'
+import { currentTiming } from '../../run/document/checks.ts'
 import { Chronicle } from '../../run/timeline/chronicle.ts'
-import { leaderAt, leaderlessUs, reignsIn } from '../../run/timeline/reigns.ts'
-import { type Future, otherDice } from './futures.ts'
+import { leaderAt, leaderlessUs, findLeaderPeriods } from '../../run/timeline/reigns.ts'
+import { type Future, reseedCommand } from './futures.ts'
 
 export interface OddsJob {
   /** The run. Its playhead is the branch point, from which the random numbers differ. */
@@ -32,7 +32,7 @@ export class Odds {
   private readonly moment: ReturnType<World['snapshot']>
   private readonly fromUs: number
   private readonly untilUs: number
-  private readonly place: ReturnType<typeof placeHere>
+  private readonly place: ReturnType<typeof currentTiming>
   private readonly harms: readonly Harm[]
 
   constructor(sims: readonly Sim[], { document, horizonUs }: OddsJob) {
@@ -47,14 +47,14 @@ export class Odds {
     this.chronicle = new Chronicle(sim, this.trace, this.spec.interventions)
     this.chronicle.catchUp()
     this.moment = world.snapshot()
-    this.place = placeHere(world)
+    this.place = currentTiming(world)
     this.fromUs = world.nowUs
     this.untilUs = world.nowUs + (sim.ending?.afterUs ?? horizonUs)
     this.harms = measureOutcome(sim, world).outcome.harms
   }
 
   future(number: number): Future {
-    const roll = { id: 'dice', ...this.place, do: otherDice(number) }
+    const roll = { id: 'dice', ...this.place, do: reseedCommand(number) }
     const interventions = [...this.spec.interventions, roll]
     // The trace is only needed to find the leaders, and recording it is slow.
     const trace = this.sim.leadership === undefined ? null : this.trace.fork(this.trace.rows)
@@ -92,7 +92,7 @@ export class Odds {
   ): Pick<Future, 'leader' | 'leaderlessUs'> {
     const chronicle = this.chronicle.fork(trace, interventions, this.trace.rows)
     chronicle.catchUp()
-    const reigns = reignsIn(this.sim, chronicle, interventions, world.nodes)
+    const reigns = findLeaderPeriods(this.sim, chronicle, interventions, world.nodes)
     if (reigns === null) return NEVER_LED
     return {
       leader: leaderAt(reigns, this.untilUs),

@@ -6,7 +6,7 @@ import type { Wire } from '../wire.ts'
 import type { OddsShare } from './askOdds.ts'
 import type { Future } from './futures.ts'
 
-const PORTION = 5
+const BATCH_SIZE = 5
 
 export function serveOdds(registry: Registry, wire: Wire): void {
   wire.addEventListener('message', async ({ data }) => {
@@ -16,7 +16,7 @@ export function serveOdds(registry: Registry, wire: Wire): void {
     let futures: Future[] = []
     for (let number = share.first; number < share.count; number += share.stride) {
       futures.push(odds.future(number))
-      if (futures.length < PORTION) continue
+      if (futures.length < BATCH_SIZE) continue
       wire.postMessage(futures)
       futures = []
     }

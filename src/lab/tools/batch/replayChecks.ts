@@ -13,11 +13,11 @@ const ODD_US = 7_919
 type ReplayCheck = (spec: WorldSpec, endUs: number) => World
 
 export const REPLAY_CHECKS: Readonly<Record<string, ReplayCheck>> = {
-  again: straight,
+  again: runUninterrupted,
   'event by event': (spec, endUs) => {
     const world = createWorld(spec)
     while (world.step(endUs));
-    return stood(world, endUs)
+    return advanceToEnd(world, endUs)
   },
   'in odd steps': inSteps(ODD_US),
   'at 60 frames a second': inSteps(FRAME_60_US),
@@ -30,7 +30,7 @@ export const REPLAY_CHECKS: Readonly<Record<string, ReplayCheck>> = {
       world = createWorld(spec)
       world.restore(saved)
     }
-    return stood(world, endUs)
+    return advanceToEnd(world, endUs)
   },
   'recorded and sought': (spec, endUs) => {
     const timeline = new Timeline(spec)
@@ -43,16 +43,16 @@ export const REPLAY_CHECKS: Readonly<Record<string, ReplayCheck>> = {
     first.advanceTo(Math.floor(endUs / 2))
     const fork = createWorld({ ...spec, interventions: [...spec.interventions] })
     fork.restore(first.snapshot())
-    return stood(fork, endUs)
+    return advanceToEnd(fork, endUs)
   },
 }
 
 /** The reference execution: advances to `endUs` in a single call. */
-export function straight(spec: WorldSpec, endUs: number): World {
-  return stood(createWorld(spec), endUs)
+export function runUninterrupted(spec: WorldSpec, endUs: number): World {
+  return advanceToEnd(createWorld(spec), endUs)
 }
 
-function stood(world: World, endUs: number): World {
+function advanceToEnd(world: World, endUs: number): World {
   world.advanceTo(endUs)
   return world
 }
@@ -61,6 +61,6 @@ function inSteps(stepUs: number): ReplayCheck {
   return (spec, endUs) => {
     const world = createWorld(spec)
     for (let us = 0; us < endUs; us += stepUs) world.advanceTo(us)
-    return stood(world, endUs)
+    return advanceToEnd(world, endUs)
   }
 }

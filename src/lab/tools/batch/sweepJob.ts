@@ -12,7 +12,7 @@ import {
 } from '../../../document/document.ts'
 import { linePart } from '../../../document/line.ts'
 import { writeLink } from '../../../document/links/link.ts'
-import { LONGEST_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { MAX_RUN_TIME_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
 import { LATEST_DICE } from '../../../engine/dice.ts'
 import type { Settings } from '../../../engine/process.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -44,7 +44,7 @@ export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string):
     dice: LATEST_DICE,
     settings: changedSettings(scenarioOf(sims, cluster), settings),
     broken: rules,
-    added: [...base.added, ...faults.filter(({ atUs }) => atUs <= LONGEST_US)].slice(0, MAX_INTERVENTIONS),
+    added: [...base.added, ...faults.filter(({ atUs }) => atUs <= MAX_RUN_TIME_US)].slice(0, MAX_INTERVENTIONS),
   }
   return withStory(document, null, null)
 }
@@ -61,7 +61,7 @@ export async function seedLink(
 ): Promise<string | null> {
   const run = seedDocument(sims, job, seed)
   const document = row < 0 ? run : withPlayheadAt(scenarioOf(sims, run), run, row)
-  const limitUs = run.added.length < MAX_INTERVENTIONS ? LONGEST_US : run.added.at(-1)!.atUs - 1
+  const limitUs = run.added.length < MAX_INTERVENTIONS ? MAX_RUN_TIME_US : run.added.at(-1)!.atUs - 1
   return (document.at?.us ?? 0) > limitUs ? null : writeLink(document, sims)
 }
 

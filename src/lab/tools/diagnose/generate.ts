@@ -4,7 +4,7 @@
 import { placeOf, unknownScenario } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import { createWorld } from '../../../engine/world.ts'
-import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
 import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeRequests } from '../../../kit/outcome/text.ts'
@@ -17,7 +17,7 @@ import { narrateRun, withPlayhead } from '../search/result.ts'
 import { type Candidate, NEVER, type Setup, toSpec } from '../search/schedule.ts'
 import { createSetup, settingsOf } from '../search/setups.ts'
 import { defaultPlaceOf } from '../search/space.ts'
-import { seconds } from '../search/targets.ts'
+import { roundedSecondsText } from '../search/targets.ts'
 import { type Script, writeWalkthrough } from '../search/walkthrough.ts'
 import { CLUES, type Clue, readClues, type Window } from './clues.ts'
 import { END_US, INTERVAL_US, INTERVALS, type Observation, observe } from './evidence.ts'
@@ -53,7 +53,7 @@ export async function generateIncident(
 ): Promise<Result<Incident>> {
   const sim = sims.find(({ id }) => id === system)
   if (sim === undefined) return { ok: false, error: unknownScenario(sims, system) }
-  const dice = diceFrom(seed, `incident ${system}`)
+  const dice = createRandomSource(seed, `incident ${system}`)
   for (let i = 0; i < MAX_SETUPS; i++) {
     const puzzle = await drawPuzzle(drawSetup(sim, dice), dice)
     if (puzzle !== null) return { ok: true, value: { system, seed, ...puzzle } }
@@ -64,7 +64,7 @@ export async function generateIncident(
   }
 }
 
-function drawSetup(sim: Sim, dice: Dice): Setup {
+function drawSetup(sim: Sim, dice: RandomSource): Setup {
   const own = defaultPlaceOf(sim)
   const topology = dice.pick(sim.chaosTopologies ?? []) ?? sim.scenarios[0]!.topology
   const place = sim.kit
@@ -77,7 +77,7 @@ function drawSetup(sim: Sim, dice: Dice): Setup {
  * Generates an incident for a setup. Returns null if the setup is too large, is unhealthy without a fault, or offers no
  * fault that users would notice.
  */
-async function drawPuzzle(setup: Setup, dice: Dice): Promise<Omit<Incident, 'system' | 'seed'> | null> {
+async function drawPuzzle(setup: Setup, dice: RandomSource): Promise<Omit<Incident, 'system' | 'seed'> | null> {
   const { servers } = listNodes(setup.place)
   if (servers.length > MAX_SERVERS) return null
   const healthy = observe({ ...setup, moves: [] })
@@ -192,8 +192,8 @@ async function explain(truth: Hypothesis, offered: readonly Group[], window: Win
   const account = await narrateRun(run, { us: END_US, row: whole.at!.row! })
   const script: Script = {
     title: 'The incident',
-    opening: `There is no fault in the first ${seconds(atUs)}.`,
-    closing: `The run ends at ${seconds(END_US)}. ${describeRequests(truth.outcome)}.`,
+    opening: `There is no fault in the first ${roundedSecondsText(atUs)}.`,
+    closing: `The run ends at ${roundedSecondsText(END_US)}. ${describeRequests(truth.outcome)}.`,
     verdict: '',
     focusUs: END_US,
     reword: (action) => `${suspect.node} ${action.atUs === atUs ? suspect.phrase : 'recovered'}`,

@@ -3,7 +3,7 @@
 import type { Command } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
-import { between, deaf, isolate, mute } from '../../../kit/chaos/partitions.ts'
+import { between, cutInboundLinks, isolate, cutOutboundLinks } from '../../../kit/chaos/partitions.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { listDegradations } from '../search/moves.ts'
 
@@ -36,8 +36,8 @@ export function listSuspects(sim: Sim, world: World): Suspect[] {
         ['crash', 'crashed', { kind: 'crash', node }],
         ['pause', 'was paused', { kind: 'pause', node }],
         ['isolated', 'was cut off from the network', { kind: 'cut', ...isolate(node, everyone) }],
-        ['inbound', 'could not receive', { kind: 'cut', ...deaf(node, everyone) }],
-        ['outbound', 'could not send', { kind: 'cut', ...mute(node, everyone) }],
+        ['inbound', 'could not receive', { kind: 'cut', ...cutInboundLinks(node, everyone) }],
+        ['outbound', 'could not send', { kind: 'cut', ...cutOutboundLinks(node, everyone) }],
         ['loss', 'had packet loss', { kind: 'loss', links, probability: 0.4 }],
         [
           'latency',

@@ -3,24 +3,24 @@
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
 import type { GradeControl, GradeRequest, Scorecard } from '../grade/types.ts'
-import { ask } from './askSearch.ts'
+import { requestTask } from './askSearch.ts'
 import type { Runner } from './tasks.ts'
 
 /** Fetches the brief of a challenge. Returns null for a scenario without a challenge. */
-export function askChallenge(runner: Runner, challenge: string): Promise<ChallengeBrief | null> {
-  return ask(runner, 'challenge', { challenge })
+export function requestChallenge(runner: Runner, challenge: string): Promise<ChallengeBrief | null> {
+  return requestTask(runner, 'challenge', { challenge })
 }
 
 /**
  * Grades a design, or returns null if cancelled. Throws `BadSearchRequest` for a design that cannot be graded. The
  * result does not depend on the number of runners.
  */
-export async function askGrade(
+export async function requestGrade(
   runners: readonly Runner[],
   design: GradeRequest,
   { signal, onProgress }: GradeControl = {},
 ): Promise<Scorecard | null> {
-  const titles = await ask(runners[0]!, 'trials', { design })
+  const titles = await requestTask(runners[0]!, 'trials', { design })
   const results: TrialResult[] = []
   let claimed = 0
   let finished = 0
@@ -29,7 +29,7 @@ export async function askGrade(
       const index = claimed++
       const text = `${titles[index]}: run ${index + 1} of ${titles.length}`
       onProgress?.({ share: finished / titles.length, text })
-      results[index] = await ask(runner, 'trial', { design, index })
+      results[index] = await requestTask(runner, 'trial', { design, index })
       finished++
     }
   }
@@ -37,5 +37,5 @@ export async function askGrade(
     claimed = titles.length
     throw error
   })
-  return signal?.aborted ? null : ask(runners[0]!, 'scorecard', { design, results })
+  return signal?.aborted ? null : requestTask(runners[0]!, 'scorecard', { design, results })
 }

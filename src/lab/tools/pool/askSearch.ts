@@ -1,7 +1,7 @@
 // The caller's side of a search: distributes numbered attempts to the workers and reads their results in order. The
 // lowest-numbered success wins, so the result does not depend on the number of workers or on their speed.
 
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { Incident } from '../diagnose/incident.ts'
 import type { Budget } from '../search/space.ts'
 import type {
@@ -49,26 +49,26 @@ export function connectRunner(worker: Wire): Runner {
   }
 }
 
-export function askSearchOptions(runner: Runner, subject: SearchSubject): Promise<SearchOptions> {
-  return ask(runner, 'options', { subject })
+export function requestSearchOptions(runner: Runner, subject: SearchSubject): Promise<SearchOptions> {
+  return requestTask(runner, 'options', { subject })
 }
 
-export function askIncident(runner: Runner, system: string, seed: string): Promise<Incident> {
-  return ask(runner, 'incident', { system, seed })
+export function requestIncident(runner: Runner, system: string, seed: string): Promise<Incident> {
+  return requestTask(runner, 'incident', { system, seed })
 }
 
-export async function askSearch(
+export async function requestSearch(
   runners: readonly Runner[],
   request: SearchRequest,
   { signal, onProgress }: SearchControl = {},
 ): Promise<SearchResult> {
   const runner = runners[0]!
-  const log = new AttemptLog(await ask(runner, 'budget', { request }))
+  const log = new AttemptLog(await requestTask(runner, 'budget', { request }))
   let hasFailed = false
   const work = async (each: Runner) => {
     while (!log.isOver && !signal?.aborted && !hasFailed) {
       const { first, count } = log.claim()
-      log.record(first, count, await ask(each, 'attempts', { request, first, count }))
+      log.record(first, count, await requestTask(each, 'attempts', { request, first, count }))
       onProgress?.(log.progress())
     }
   }
@@ -78,14 +78,14 @@ export async function askSearch(
   })
   const attempt = log.success ?? log.fallback
   while (attempt !== null && !signal?.aborted) {
-    const progress = await ask(runner, 'shrink', { request, attempt, tried: log.tried })
+    const progress = await requestTask(runner, 'shrink', { request, attempt, tried: log.tried })
     if (progress === null) break
     onProgress?.(progress)
   }
-  return ask(runner, 'result', { request, attempt, tried: log.tried, isCancelled: !log.isOver })
+  return requestTask(runner, 'result', { request, attempt, tried: log.tried, isCancelled: !log.isOver })
 }
 
-export async function ask<Name extends keyof Tasks>(
+export async function requestTask<Name extends keyof Tasks>(
   runner: Runner,
   name: Name,
   args: Tasks[Name]['args'],
@@ -141,7 +141,7 @@ class AttemptLog {
     return {
       phase: 'searching',
       share: Math.min(1, this.share()),
-      text: `${counted(this.tried.runs, 'run')} tried`,
+      text: `${pluralize(this.tried.runs, 'run')} tried`,
     }
   }
 

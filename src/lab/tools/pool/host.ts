@@ -3,7 +3,7 @@
 import { writeLink } from '../../../document/links/link.ts'
 import type { Registry } from '../../../document/registry.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { generateIncident } from '../diagnose/generate.ts'
@@ -137,6 +137,6 @@ function shrinkSlice(shrinking: Shrinking): SearchProgress | null {
   if (shrinking.isShrunk)
     return { phase: 'shrinking', share: 1, text: 'Found a failure. Looking for a safer setting' }
   const { moves, events } = shrinker.best
-  const text = `Found a failure. Shrinking it: ${counted(moves.length, 'intervention')}, ${counted(events, 'event')}`
+  const text = `Found a failure. Shrinking it: ${pluralize(moves.length, 'intervention')}, ${pluralize(events, 'event')}`
   return { phase: 'shrinking', share: shrinker.spentShare, text }
 }

@@ -6,12 +6,12 @@ import type { MessageRef } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { isFault } from '../../explain/impact/isFault.ts'
 import { estimateHopUs, isSoleInstance, listNodes, type Roster } from './cluster.ts'
 import { drawLogUniform, drawSome } from './draws.ts'
 import { type DrawnMove, MOVES, type MoveContext } from './moves.ts'
-import { type Meter, metered } from './replay.ts'
+import { type Meter, runMetered } from './replay.ts'
 import {
   activeAt,
   type Candidate,
@@ -45,7 +45,7 @@ export class AimedRun {
   private faults = 0
   private readonly setup: Setup
   private readonly limits: FaultLimits | null
-  private readonly dice: Dice
+  private readonly dice: RandomSource
   private readonly trace: Trace
   private readonly roster: Roster
   readonly hopUs: number
@@ -54,7 +54,7 @@ export class AimedRun {
   private readonly actions = new Map<string, boolean>()
 
   /** `prefix` holds moves that are already decided. They must start no later than the tactic does. */
-  constructor(setup: Setup, limits: FaultLimits | null, dice: Dice, prefix: readonly Move[] = []) {
+  constructor(setup: Setup, limits: FaultLimits | null, dice: RandomSource, prefix: readonly Move[] = []) {
     this.moves = prefix
     this.setup = setup
     this.limits = limits
@@ -79,7 +79,7 @@ export class AimedRun {
       violations = world.violations.length
       return world.rows < maxEvents
     }
-    metered(
+    runMetered(
       world,
       meter,
       () => this.candidate,

@@ -4,7 +4,7 @@
 import { nodesOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { World } from '../../../engine/world.ts'
-import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
 import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
 import { classifyCommand } from './moves.ts'
@@ -16,7 +16,7 @@ import {
   type Meter,
   runToHorizon,
   runUntilFailure,
-  wholeRun,
+  fullHorizonOf,
 } from './replay.ts'
 import {
   type Candidate,
@@ -55,14 +55,14 @@ const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
 /** How long past the failure time the run must stay correct once the rules are restored. */
 const RESTORED_MARGIN_US = 500_000
 
-interface Played {
+interface FinishedRun {
   readonly candidate: Candidate
   readonly world: World
 }
 
 export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): FailingRun | null {
   const space = spaceOfAttempt(whole, attempt)
-  const dice = diceFrom(space.seed, `attempt ${attempt}`)
+  const dice = createRandomSource(space.seed, `attempt ${attempt}`)
   const goals = [space.goal, ...(attempt < FALLBACK_ATTEMPTS && space.fallback ? [space.fallback] : [])]
   const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
   const isChaos = space.fixed === null && (attempt + 1) % chaosEvery === 0
@@ -76,13 +76,13 @@ export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): F
 }
 
 /** Finds the moment at which a finished run first showed its failure, if it has one. */
-export function locateFailure({ candidate, world }: Played, goal: Goal, meter: Meter): FailingRun | null {
+export function locateFailure({ candidate, world }: FinishedRun, goal: Goal, meter: Meter): FailingRun | null {
   if (detectFailure(goal, candidate, world) === null) return null
   return runUntilFailure(candidate, goal, { untilUs: world.nowUs, maxEvents: world.rows + 1 }, meter)
 }
 
 /** Yields one targeted run, followed by its continuations if it was a near miss. */
-function* playAimed(space: SearchSpace, dice: Dice, attempt: number, meter: Meter): Generator<Played> {
+function* playAimed(space: SearchSpace, dice: RandomSource, attempt: number, meter: Meter): Generator<FinishedRun> {
   const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
   const pace = measurePace(space.goal, run)
   const tactic = drawTactic(space, dice, pace, attempt)
@@ -112,7 +112,7 @@ export function measurePace({ targets }: Goal, { world, hopUs, candidate }: Aime
   }
 }
 
-function playChaos(space: SearchSpace, dice: Dice, meter: Meter): Played {
+function playChaos(space: SearchSpace, dice: RandomSource, meter: Meter): FinishedRun {
   const { sim } = space
   const plan = (dice.unit() < 1 / 3 && dice.pick(sim.faultPlans ?? [])) || null
   const setup = drawSetup(space, dice, { plan })
@@ -149,7 +149,7 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
   const goal = goalOf(run.failure)
   if (
     run.failure.target !== 'guarantee' &&
-    !detectFailure(goal, run, runToHorizon(run, wholeRun(run), meter))
+    !detectFailure(goal, run, runToHorizon(run, fullHorizonOf(run), meter))
   )
     return null
   if (space.rules.length === 0) return run
@@ -157,14 +157,14 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
   const horizon = { untilUs: run.endUs + RESTORED_MARGIN_US, maxEvents: 2 * run.events + 200 }
   const world = runToHorizon(restored, horizon, meter)
   if (world.violations.length > 0 || detectFailure(goal, restored, world)) return null
-  return run.moves.some(losesDisk) && mattersWithDisks(run, meter) ? null : run
+  return run.moves.some(losesDisk) && rulesMatterWithoutDiskLoss(run, meter) ? null : run
 }
 
 /**
  * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so it
  * counts only for rules that have no effect without it.
  */
-function mattersWithDisks(run: FailingRun, meter: Meter): boolean {
+function rulesMatterWithoutDiskLoss(run: FailingRun, meter: Meter): boolean {
   const moves = run.moves.map((move) =>
     losesDisk(move) ? { ...move, command: { kind: 'crash', node: move.victims[0]! } as const } : move,
   )

@@ -1,9 +1,9 @@
 // Random draws of the search. They use exact arithmetic only, so every browser makes the same ones.
 
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 
 /** Draws a log-uniform integer: each doubling between the bounds is equally likely. */
-export function drawLogUniform(dice: Dice, min: number, max: number): number {
+export function drawLogUniform(dice: RandomSource, min: number, max: number): number {
   const lows = [Math.max(1, Math.floor(min))]
   while (2 * lows.at(-1)! < max) lows.push(2 * lows.at(-1)!)
   const low = dice.pick(lows)
@@ -11,11 +11,11 @@ export function drawLogUniform(dice: Dice, min: number, max: number): number {
 }
 
 /** Draws a log-uniform duration, rounded to two significant digits for readability. */
-export function drawRoundUs(dice: Dice, minUs: number, maxUs: number): number {
+export function drawRoundUs(dice: RandomSource, minUs: number, maxUs: number): number {
   return Number(drawLogUniform(dice, minUs, maxUs).toPrecision(2))
 }
 
-export function drawSome<T>(dice: Dice, items: readonly T[], count: number): T[] {
+export function drawSome<T>(dice: RandomSource, items: readonly T[], count: number): T[] {
   const left = [...items]
   return Array.from(
     { length: Math.min(count, left.length) },
@@ -23,6 +23,6 @@ export function drawSome<T>(dice: Dice, items: readonly T[], count: number): T[]
   )
 }
 
-export function drawRunSeed(dice: Dice): string {
+export function drawRunSeed(dice: RandomSource): string {
   return String(dice.integer(1, 99_999))
 }

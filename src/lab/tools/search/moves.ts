@@ -6,16 +6,16 @@ import type { Node } from '../../../engine/node.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import {
-  alone,
+  isolateFromServers,
   between,
-  deaf,
+  cutInboundLinks,
   isolate,
-  mute,
+  cutOutboundLinks,
   oneWay,
   type Shape,
   split,
 } from '../../../kit/chaos/partitions.ts'
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 import type { ActionSpec, NodeAction, Sim } from '../../../kit/system/sim.ts'
 import type { Roster } from './cluster.ts'
 import { drawRoundUs, drawSome } from './draws.ts'
@@ -24,7 +24,7 @@ import type { FaultKind } from './types.ts'
 export interface MoveContext extends Roster {
   readonly sim: Sim
   readonly world: World
-  readonly dice: Dice
+  readonly dice: RandomSource
   readonly hopUs: number
   /** The target server of the move. `peer` is a node that it communicates with. */
   readonly node: NodeId
@@ -59,9 +59,9 @@ export const MOVES: Readonly<Record<string, MoveShape>> = {
   wipe: fault('diskLoss', ({ node }) => ({ kind: 'crash', node, loseDisk: true })),
   pause: fault('pause', ({ node }) => ({ kind: 'pause', node })),
   isolate: partition(({ node, everyone }) => isolate(node, everyone)),
-  alone: partition(({ node, servers }) => alone(node, servers)),
-  deaf: partition(({ node, servers }) => deaf(node, servers)),
-  mute: partition(({ node, servers }) => mute(node, servers)),
+  alone: partition(({ node, servers }) => isolateFromServers(node, servers)),
+  deaf: partition(({ node, servers }) => cutInboundLinks(node, servers)),
+  mute: partition(({ node, servers }) => cutOutboundLinks(node, servers)),
   cutLink: partition(({ node, peer }) => ({
     name: `${node} cannot reach ${peer}`,
     links: between([node], [peer]),
@@ -208,7 +208,7 @@ function drawRequest({ sim, world, dice, clients, servers }: MoveContext): Drawn
   if (client === undefined || !isIdle(world, client)) return null
   const offered = sim.actions.filter((action) => action.appliesTo(client))
   const plain = offered.filter(({ key }) => key !== undefined)
-  const command = tell(world, client, dice.pick(plain.length > 0 ? plain : offered))
+  const command = actionCommand(world, client, dice.pick(plain.length > 0 ? plain : offered))
   return (
     command && { command: dice.unit() < 0.3 ? sendTo(command, dice.pick(servers)) : command, victims: [] }
   )
@@ -241,8 +241,8 @@ function drawOperation(context: MoveContext): DrawnMove | null {
   const nodeActions = (sim.nodeActions?.(node, world) ?? []).filter(({ command }) => command.kind === 'tell')
   const { chaosOrders, chaosCommands = [] } = sim
   const sources: (readonly [id: string, draw: () => Command | null])[] = [
-    ...actions.map((action) => [action.id, () => tell(world, node, action)] as const),
-    ...nodeActions.map((action) => [action.id, () => fillIn(context, action)] as const),
+    ...actions.map((action) => [action.id, () => actionCommand(world, node, action)] as const),
+    ...nodeActions.map((action) => [action.id, () => randomizeAction(context, action)] as const),
     ...(isClient ? [] : chaosOrders).map(
       (order) => [order.name, (): Command => ({ kind: 'tell', node: node.id, order })] as const,
     ),
@@ -252,7 +252,7 @@ function drawOperation(context: MoveContext): DrawnMove | null {
   return command && { command, victims: [] }
 }
 
-function tell(world: World, node: Node, action: ActionSpec | undefined): Command | null {
+function actionCommand(world: World, node: Node, action: ActionSpec | undefined): Command | null {
   const receiver = action?.to === undefined ? node : world.nodes.find(({ process }) => process === action.to)
   if (action === undefined || receiver === undefined) return null
   return { kind: 'tell', node: receiver.id, order: action.order(node, world.history) }
@@ -262,7 +262,7 @@ function tell(world: World, node: Node, action: ActionSpec | undefined): Command
  * Randomizes the client and the choices of a menu action. Menus always use the first client, but two operators can
  * race.
  */
-function fillIn({ dice, clients }: MoveContext, { command, choice }: NodeAction): Command {
+function randomizeAction({ dice, clients }: MoveContext, { command, choice }: NodeAction): Command {
   if (command.kind !== 'tell') return command
   const node = clients.includes(command.node) ? dice.pick(clients) : command.node
   const chosen = choice && { [choice.field]: choice.among.filter(() => dice.unit() < 0.6) }

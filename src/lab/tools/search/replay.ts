@@ -31,7 +31,7 @@ export function goalOf({ target, id }: Failure): Goal {
 }
 
 /** Returns the horizon up to which the page and `netsplit run` simulate the run. */
-export function wholeRun({ place, endUs }: Pick<FailingRun, 'place' | 'endUs'>): Horizon {
+export function fullHorizonOf({ place, endUs }: Pick<FailingRun, 'place' | 'endUs'>): Horizon {
   return { untilUs: Math.max(place.scenario.durationUs, endUs), maxEvents: MAX_RUN_EVENTS }
 }
 
@@ -50,7 +50,7 @@ export function runUntilFailure(
   let failure: Failure | null = null
   let nextCheck = needsOutcome(goal) ? 0 : Number.POSITIVE_INFINITY
   let violations = 0
-  metered(
+  runMetered(
     world,
     meter,
     () => candidate,
@@ -70,7 +70,7 @@ export function runUntilFailure(
 
 export function runToHorizon(candidate: Candidate, { untilUs, maxEvents }: Horizon, meter: Meter): World {
   const world = createWorld(toSpec(candidate))
-  metered(
+  runMetered(
     world,
     meter,
     () => candidate,
@@ -93,7 +93,7 @@ export class RunCrashed extends Error {
 }
 
 /** Charges the world's events to the meter. A run that outgrows the memory limit simply ends there. */
-export function metered(world: World, meter: Meter, candidate: () => Candidate, run: () => void): void {
+export function runMetered(world: World, meter: Meter, candidate: () => Candidate, run: () => void): void {
   try {
     run()
   } catch (error) {

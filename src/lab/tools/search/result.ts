@@ -6,7 +6,7 @@ import type { Settings } from '../../../engine/process.ts'
 import { createWorld } from '../../../engine/world.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
 import { type Account, withoutFuture } from '../../explain/account/picture.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
@@ -15,7 +15,7 @@ import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
 import { type Candidate, toDocument, toSpec } from './schedule.ts'
-import { scriptFailure, scriptSafer } from './scripts.ts'
+import { createFailureScript, createSaferScript } from './scripts.ts'
 import { settingsOf } from './setups.ts'
 import type { SearchSpace } from './space.ts'
 import {
@@ -41,7 +41,7 @@ export async function reportFailure(
   return {
     found: true,
     link: await writeLink(document, [space.sim]),
-    walkthrough: await writeWalkthrough(run, document, account, scriptFailure(run), leadUp),
+    walkthrough: await writeWalkthrough(run, document, account, createFailureScript(run), leadUp),
     interventions: run.moves.length,
     events: run.events,
     failure: run.failure,
@@ -120,7 +120,7 @@ async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<Safe
     restoredRules,
     givesUp,
     link: await writeLink(document, [sim]),
-    walkthrough: await writeWalkthrough(safer, told, account, scriptSafer(run, title, givesUp)),
+    walkthrough: await writeWalkthrough(safer, told, account, createSaferScript(run, title, givesUp)),
     outcome,
     document,
   }
@@ -145,13 +145,13 @@ function describeEffort({ goal, faults, limits, sim }: SearchSpace, { runs, even
       ? `a violation of ${named.join(' or ')}`
       : list(goal.targets.map((id) => TARGET_TITLES[id]))
   const sentences = [
-    `Tried ${counted(runs, 'run')} (${counted(events, 'event')}) ${limits ? 'of this configuration' : 'with various clusters and settings'}.`,
+    `Tried ${pluralize(runs, 'run')} (${pluralize(events, 'event')}) ${limits ? 'of this configuration' : 'with various clusters and settings'}.`,
     `Looked for: ${targets}.`,
     `Faults: ${list(faults.map((kind) => FAULT_TITLES[kind])) || 'none'}.`,
     ...(limits === null || faults.length === 0
       ? []
       : [
-          `Limits: ${counted(limits.maxFaults, 'fault')} per run, ${counted(limits.maxFaultyNodes, 'faulty node')} at a time.`,
+          `Limits: ${pluralize(limits.maxFaults, 'fault')} per run, ${pluralize(limits.maxFaultyNodes, 'faulty node')} at a time.`,
         ]),
   ]
   return { runs, events, text: sentences.join(' ') }

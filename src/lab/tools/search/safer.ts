@@ -2,7 +2,7 @@
 // so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
 
 import type { Settings } from '../../../engine/process.ts'
-import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
@@ -10,13 +10,13 @@ import { changedSettings } from '../batch/sweepJob.ts'
 import { AimedRun } from './aimedRun.ts'
 import { confirmFailure, locateFailure, measurePace, runAttempt } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
-import { type FailingRun, goalOf, type Meter, runToHorizon, wholeRun } from './replay.ts'
+import { type FailingRun, goalOf, type Meter, runToHorizon, fullHorizonOf } from './replay.ts'
 import type { DesignChange } from './saferDesigns.ts'
 import { type Candidate, withRulesRestored } from './schedule.ts'
 import { settingsOf, withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
 import { drawFocusedTactic } from './tactic.ts'
-import { detectFailure, type Goal, SINGLE_POINT } from './targets.ts'
+import { detectFailure, type Goal, SINGLE_POINT_OF_FAILURE } from './targets.ts'
 import type { Failure, SettingChange } from './types.ts'
 
 export interface SaferCandidate extends Candidate {
@@ -55,11 +55,11 @@ export function* findSafer(
   foundAfterEvents: number,
 ): Generator<void, SaferCandidate | null> {
   const meter = { runs: 0, events: 0 }
-  const dice = diceFrom(space.seed, 'safer')
+  const dice = createRandomSource(space.seed, 'safer')
   const events = Math.min(MAX_RECHECK_EVENTS, Math.max(MIN_RECHECK_EVENTS, RECHECK_FACTOR * foundAfterEvents))
   for (const candidate of listCandidates(run, designs, meter)) {
     if (meter.events > BASE_EVENTS + 2 * events) break
-    const outcome = runSafely(candidate, run, meter)
+    const outcome = outcomeIfSafe(candidate, run, meter)
     yield
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
@@ -92,7 +92,7 @@ function* listCandidates(
     return { ...same, document: changed, changes, givesUp }
   }
   const fingerprintOf = (change: RankedChange) =>
-    runToHorizon(toCandidate(change), wholeRun(run), meter).fingerprint()
+    runToHorizon(toCandidate(change), fullHorizonOf(run), meter).fingerprint()
   for (const change of rankChanges(place.sim, settings)) {
     // The faults exceeded what the protocol tolerates, so a setting that adds no guarantee only shifts the timing.
     if (run.failure.target === 'guarantee' && change.gains.length === 0) continue
@@ -120,15 +120,15 @@ function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boo
 /**
  * Runs the candidate and returns its outcome. Returns null if the failure persists or a guarantee is violated instead.
  */
-function runSafely(candidate: Candidate, run: FailingRun, meter: Meter): RunOutcome | null {
+function outcomeIfSafe(candidate: Candidate, run: FailingRun, meter: Meter): RunOutcome | null {
   const goal = goalOf(run.failure)
-  const { untilUs, maxEvents } = wholeRun(run)
+  const { untilUs, maxEvents } = fullHorizonOf(run)
   const world = runToHorizon(
     candidate,
     { untilUs: Math.max(untilUs, SAFER_TIME_FACTOR * run.endUs), maxEvents },
     meter,
   )
-  const anyOutage = { ...goal, ids: goal.ids && [...goal.ids, 'outage', SINGLE_POINT] }
+  const anyOutage = { ...goal, ids: goal.ids && [...goal.ids, 'outage', SINGLE_POINT_OF_FAILURE] }
   if (world.violations.length > 0 || detectFailure(anyOutage, candidate, world) !== null) return null
   return measureOutcome(candidate.place.sim, world).outcome
 }
@@ -141,7 +141,7 @@ function* breaksAgain(
   space: SearchSpace & { readonly fixed: Candidate },
   original: FailingRun,
   events: number,
-  dice: Dice,
+  dice: RandomSource,
   meter: Meter,
 ): Generator<void, boolean> {
   const { goal, fixed } = space

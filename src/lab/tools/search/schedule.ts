@@ -74,11 +74,11 @@ export function toInterventions(
   return steps.map(({ move, atUs, isEnd }, i) => {
     const id = createGeneratedId(doer, i)
     if (!isEnd) ids.set(move, id)
-    return { id, atUs, do: isEnd ? endOf(move.command, ids.get(move)!) : move.command }
+    return { id, atUs, do: isEnd ? endCommandOf(move.command, ids.get(move)!) : move.command }
   })
 }
 
-function endOf(command: Command, id: string): Command {
+function endCommandOf(command: Command, id: string): Command {
   return command.kind === 'message' ? { ...command, act: 'deliver' } : { kind: 'heal', fault: id }
 }
 

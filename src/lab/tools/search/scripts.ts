@@ -1,7 +1,7 @@
 // Opening and closing captions for the two walkthroughs of a search: the failing run and the safer run.
 
-import { listed } from '../../../kit/explain/obstacles.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { FailingRun } from './replay.ts'
 import { countFaults } from './schedule.ts'
 import { TARGET_TITLES } from './types.ts'
@@ -9,7 +9,7 @@ import type { Script } from './walkthrough.ts'
 
 const MAX_NAMED_GUARANTEES = 2
 
-export function scriptFailure({ failure, moves, document, place, endUs }: FailingRun): Script {
+export function createFailureScript({ failure, moves, document, place, endUs }: FailingRun): Script {
   const faults = countFaults(moves)
   const rules = place.sim.rules
     .filter(({ id }) => document.broken.includes(id))
@@ -17,7 +17,7 @@ export function scriptFailure({ failure, moves, document, place, endUs }: Failin
   const unsafe = rules.length === 0 ? '' : ` The protocol is broken on purpose: ${rules.join(', ')}.`
   return {
     title: failure.target === 'anomaly' ? 'Anomaly' : TARGET_TITLES[failure.target],
-    opening: `This run fails ${faults === 0 ? 'without any fault' : `after ${counted(faults, 'fault')}`}.${unsafe}`,
+    opening: `This run fails ${faults === 0 ? 'without any fault' : `after ${pluralize(faults, 'fault')}`}.${unsafe}`,
     closing: failure.explanation,
     verdict: failure.text,
     focusUs: endUs,
@@ -25,14 +25,14 @@ export function scriptFailure({ failure, moves, document, place, endUs }: Failin
 }
 
 /** `title` starts a sentence: "With the rule restored". */
-export function scriptSafer(
+export function createSaferScript(
   { failure: { target }, endUs }: FailingRun,
   title: string,
   givesUp: readonly string[],
 ): Script {
   const named = givesUp.slice(0, MAX_NAMED_GUARANTEES).map((each) => `“${each}”`)
-  const more = givesUp.length > named.length ? [counted(givesUp.length - named.length, 'more guarantee')] : []
-  const cost = givesUp.length === 0 ? '' : ` In exchange, it gives up ${listed([...named, ...more])}.`
+  const more = givesUp.length > named.length ? [pluralize(givesUp.length - named.length, 'more guarantee')] : []
+  const cost = givesUp.length === 0 ? '' : ` In exchange, it gives up ${joinWithAnd([...named, ...more])}.`
   return {
     title: 'Safer setting',
     opening: `${title}, the same run starts again.`,

@@ -6,7 +6,7 @@ import { lineProblem } from '../../../document/line.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { drawSettings } from '../../../kit/chaos/chaos.ts'
 import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
 import type { Cluster, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
 import { ofKind } from '../../../kit/cluster/nodes.ts'
@@ -14,7 +14,7 @@ import { clusterOfNodes, writeCluster } from '../../../kit/cluster/text.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { defaultSettings, startSettings } from '../../../kit/system/worldSpec.ts'
-import { resized } from '../batch/anyCluster.ts'
+import { resizeCluster } from '../batch/anyCluster.ts'
 import { changedSettings, withLineOf } from '../batch/sweepJob.ts'
 import { drawChaosSettings, drawTopology } from '../batch/trial.ts'
 import { drawRunSeed } from './draws.ts'
@@ -29,7 +29,7 @@ const MAX_REDRAWS = 12
  */
 export function drawSetup(
   space: SearchSpace,
-  dice: Dice,
+  dice: RandomSource,
   chaos?: { readonly plan: FaultPlan | null },
 ): Setup {
   const { sim, fixed, pinned } = space
@@ -42,7 +42,7 @@ export function drawSetup(
     return createSetup(placeOf(own, { line: sim.randomDesigns.draw(seed) }), settings, space.rules, seed)
   }
   const isOwnTiming = chaos === undefined && sim.kit !== undefined && dice.unit() < 0.25
-  const settings = drawUnwaived(space, dice, (each) => ({
+  const settings = drawSettingsWithGuarantee(space, dice, (each) => ({
     ...defaultSettings(sim),
     ...(isOwnTiming
       ? { ...drawSettings(each, sim.swarm), ...own.scenario.settings }
@@ -57,7 +57,7 @@ export function drawSetup(
  * Picks one of the goal's guarantees and redraws the settings, a limited number of times, until it applies. Settings
  * that waive a guarantee cannot violate it.
  */
-function drawUnwaived({ sim, goal }: SearchSpace, dice: Dice, draw: (seed: string) => Settings): Settings {
+function drawSettingsWithGuarantee({ sim, goal }: SearchSpace, dice: RandomSource, draw: (seed: string) => Settings): Settings {
   const unless = dice.pick(sim.invariants.filter(({ id }) => goal.ids?.includes(id) ?? true))?.unless
   let settings = draw(drawRunSeed(dice))
   for (let i = 0; i < MAX_REDRAWS && unless?.(settings); i++) settings = draw(drawRunSeed(dice))
@@ -70,7 +70,7 @@ function drawPlace(
   settings: Settings,
   plan: FaultPlan | null,
   prefersSmall: boolean,
-  dice: Dice,
+  dice: RandomSource,
 ): Place {
   const drawOne = () => drawTopology(sim, sim.scenarios[0]!, plan, drawRunSeed(dice))
   const smallest = defaultPlaceOf(sim).scenario.topology
@@ -89,14 +89,14 @@ function drawPlace(
  * Enlarges the smallest cluster. Stale reads and lost updates usually need two clients, and quorum errors often need
  * four or five servers.
  */
-function varySmallest({ kit }: Sim, cluster: Cluster, dice: Dice): Cluster {
+function varySmallest({ kit }: Sim, cluster: Cluster, dice: RandomSource): Cluster {
   const countOf = ({ name }: NodeKind) => ofKind(cluster.nodes, name).length
   const [main, client] = [kit!.kinds[0]!, kit!.kinds.find(({ isClient }) => isClient)]
   // Nodes with names of their own, such as the databases of a shop, are not interchangeable.
   const isNumbered = ofKind(cluster.nodes, main.name).every(({ id }, i) => id === main.prefix + (i + 1))
   const larger =
-    isNumbered && dice.unit() < 0.4 ? resized(cluster, main, countOf(main) + dice.integer(1, 2)) : cluster
-  const { nodes } = client && countOf(client) === 1 ? resized(larger, client, 2) : larger
+    isNumbered && dice.unit() < 0.4 ? resizeCluster(cluster, main, countOf(main) + dice.integer(1, 2)) : cluster
+  const { nodes } = client && countOf(client) === 1 ? resizeCluster(larger, client, 2) : larger
   const rankOf = ({ kind }: ClusterNode) => cluster.nodes.findIndex((node) => node.kind === kind)
   return { ...cluster, nodes: [...nodes].sort((a, b) => rankOf(a) - rankOf(b)) }
 }

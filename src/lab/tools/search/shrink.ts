@@ -2,11 +2,11 @@
 // interventions but leaves the run long, so the shrinker also retries the remaining moves in shorter runs, and varies
 // times and seeds.
 
-import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
 import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
-import { type FailingRun, goalOf, type Horizon, type Meter, runUntilFailure, wholeRun } from './replay.ts'
+import { type FailingRun, goalOf, type Horizon, type Meter, runUntilFailure, fullHorizonOf } from './replay.ts'
 import { type Candidate, isWithinLimits, type Move, trimMoves } from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
@@ -25,7 +25,7 @@ const MIN_BUDGET = 250_000
 const MAX_BUDGET = 3_000_000
 const BUDGET_PER_EVENT = 200
 /** Shrinking stops after this many consecutive rounds without an improvement. */
-const PATIENCE = 4
+const MAX_IDLE_ROUNDS = 4
 /** A run with more moves or events than this is hard to follow, so it gets a larger budget and more rounds. */
 const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
 const TRIES_PER_ROUND = 60
@@ -34,7 +34,7 @@ export class Shrinker {
   best: FailingRun
   private readonly space: SearchSpace
   private readonly goal: Goal
-  private readonly dice: Dice
+  private readonly dice: RandomSource
   private readonly baseBudget: number
   private readonly meter: Meter = { runs: 0, events: 0 }
 
@@ -42,7 +42,7 @@ export class Shrinker {
     this.space = space
     this.best = found
     this.goal = goalOf(found.failure)
-    this.dice = diceFrom(space.seed, 'shrink')
+    this.dice = createRandomSource(space.seed, 'shrink')
     this.baseBudget = Math.min(MAX_BUDGET, MIN_BUDGET + BUDGET_PER_EVENT * found.events)
   }
 
@@ -65,7 +65,7 @@ export class Shrinker {
   /** Yields after each try, so that the caller can report progress or stop. `best` is always a failing run. */
   *steps(): Generator<void> {
     if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
-    for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : PATIENCE) && this.spentShare < 1; ) {
+    for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1; ) {
       const before = costOf(this.best)
       yield* this.removeMoves()
       yield* this.repeat(() => this.aimAgain())
@@ -112,7 +112,7 @@ export class Shrinker {
   /** Removes every move that the failure does not need, even if the run gets longer as a result. */
   private *removeUnneeded(): Generator<void> {
     for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; yield) {
-      if (!this.tryWithin(this.without(i, 1), wholeRun(this.best))) i++
+      if (!this.tryWithin(this.without(i, 1), fullHorizonOf(this.best))) i++
       else {
         i = 0
         for (let tries = 0; tries < TRIES_PER_ROUND; tries++)
@@ -185,7 +185,7 @@ export class Shrinker {
   }
 
   private horizonUs(): number {
-    return Math.max(wholeRun(this.best).untilUs, this.best.endUs + 1_000_000)
+    return Math.max(fullHorizonOf(this.best).untilUs, this.best.endUs + 1_000_000)
   }
 }
 

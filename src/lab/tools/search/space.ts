@@ -15,14 +15,14 @@ import type { Settings } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { checkRule, checkSetting, startSettings } from '../../../kit/system/worldSpec.ts'
-import { grouped, quoted, type Result } from '../../../kit/util/result.ts'
+import { formatThousands, quoted, type Result } from '../../../kit/util/result.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { changedSettings } from '../batch/sweepJob.ts'
 import { listNodes } from './cluster.ts'
 import { listDegradations } from './moves.ts'
 import { runToHorizon } from './replay.ts'
 import type { Setup } from './schedule.ts'
-import { type Goal, listTargets, SINGLE_POINT } from './targets.ts'
+import { type Goal, listTargets, SINGLE_POINT_OF_FAILURE } from './targets.ts'
 import { MIN_TRAFFIC_ATTEMPTS } from './traffic.ts'
 import {
   FAULT_TITLES,
@@ -132,7 +132,7 @@ function goalsFor(
     return { goal: { targets, ids: null }, fallback: null }
   }
   const only = (ids: readonly string[] | null): Goal => ({ targets: [target], ids })
-  if (target === 'outage') return { goal: only(['outage']), fallback: only([SINGLE_POINT]) }
+  if (target === 'outage') return { goal: only(['outage']), fallback: only([SINGLE_POINT_OF_FAILURE]) }
   if (namedGuarantees.length > 0) return { goal: only(namedGuarantees), fallback: only(null) }
   return { goal: only(null), fallback: null }
 }
@@ -155,7 +155,7 @@ function findProblem(
   const counts = { ...limits, budget }
   for (const [name, value] of Object.entries(counts))
     if (value !== undefined && !(Number.isInteger(value) && value >= 1 && value <= MAX_BUDGET))
-      return `${name} is ${quoted(value)}: it must be a whole number from 1 to ${grouped(MAX_BUDGET)}`
+      return `${name} is ${quoted(value)}: it must be a whole number from 1 to ${formatThousands(MAX_BUDGET)}`
   return null
 }
 

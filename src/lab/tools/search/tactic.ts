@@ -1,7 +1,7 @@
 // The parameters of one generated run. Each run uses only a few kinds of move, so that those kinds interact often
 // (Groce et al., "Swarm Testing", ISSTA 2012).
 
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { MS, S } from '../../../kit/util/time.ts'
 import { drawLogUniform, drawSome } from './draws.ts'
 import { classifyCommand, MOVES, type MoveKind } from './moves.ts'
@@ -70,7 +70,7 @@ export interface Pace {
   readonly recoveryUs: number | null
 }
 
-export function drawTactic(space: SearchSpace, dice: Dice, pace: Pace, attempt: number): Tactic {
+export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, attempt: number): Tactic {
   const { hopUs, waitUs, isQuiet, recoveryUs } = pace
   const isTimed = dice.unit() < 0.1
   const shapes = drawShapes(space, dice, attempt)
@@ -116,7 +116,7 @@ export function drawTactic(space: SearchSpace, dice: Dice, pace: Pace, attempt: 
  */
 export function drawContinuation(
   space: SearchSpace,
-  dice: Dice,
+  dice: RandomSource,
   pace: Pace,
   before: Tactic,
   startUs: number,
@@ -136,7 +136,7 @@ export function drawContinuation(
 }
 
 /** Repeats the kinds of move of a failing run, after the same triggers and for similar times. */
-export function drawFocusedTactic(space: SearchSpace, dice: Dice, pace: Pace, run: FailingRun): Tactic {
+export function drawFocusedTactic(space: SearchSpace, dice: RandomSource, pace: Pace, run: FailingRun): Tactic {
   const tactic = drawTactic(space, dice, pace, 0)
   const { moves, endUs } = run
   const origins = moves.flatMap(({ origin }) => origin ?? [])
@@ -191,7 +191,7 @@ function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
 }
 
 /** One or two faults that stay long enough for a failover, and for requests on both sides of it. */
-function withLastingFault(tactic: Tactic, dice: Dice): Tactic {
+function withLastingFault(tactic: Tactic, dice: RandomSource): Tactic {
   const startUs = drawLogUniform(dice, 100 * MS, S)
   return {
     ...tactic,
@@ -204,7 +204,7 @@ function withLastingFault(tactic: Tactic, dice: Dice): Tactic {
 }
 
 /** Overload builds up over seconds, and recovery is measured against a healthy start. */
-function withLongFaults(tactic: Tactic, dice: Dice, recoveryUs: number): Tactic {
+function withLongFaults(tactic: Tactic, dice: RandomSource, recoveryUs: number): Tactic {
   return {
     ...tactic,
     landmarkShare: 0,
@@ -222,7 +222,7 @@ function withLongFaults(tactic: Tactic, dice: Dice, recoveryUs: number): Tactic 
   }
 }
 
-function drawShapes({ fixed, faults, target }: SearchSpace, dice: Dice, attempt: number): string[] {
+function drawShapes({ fixed, faults, target }: SearchSpace, dice: RandomSource, attempt: number): string[] {
   const isGentle = fixed === null && attempt < FIRST_DISK_LOSS_ATTEMPT && faults.length > 1
   const allowed = faults.filter((kind) => kind !== 'diskLoss' || !isGentle)
   // Crashes and partitions cause most failures, so they get extra weight.
@@ -245,7 +245,7 @@ function drawShapes({ fixed, faults, target }: SearchSpace, dice: Dice, attempt:
   return kinds.flatMap((kind) => drawShape(dice, kind, isAllowed))
 }
 
-function drawShape(dice: Dice, kind: MoveKind, isAllowed: (name: string) => boolean): string[] {
+function drawShape(dice: RandomSource, kind: MoveKind, isAllowed: (name: string) => boolean): string[] {
   return drawSome(
     dice,
     Object.keys(MOVES).filter((name) => MOVES[name]!.kind === kind && isAllowed(name)),

@@ -24,7 +24,7 @@ const HARM_FIELDS = {
 } as const
 
 /** The failure id of an outage that is fully explained by a fault on a component without a replica. */
-export const SINGLE_POINT = 'singlePointOfFailure'
+export const SINGLE_POINT_OF_FAILURE = 'singlePointOfFailure'
 
 /** Longer than a failover, including the client's retries. */
 const MIN_WAIT_US = 3_000_000
@@ -128,7 +128,7 @@ function listBlocked({ place, moves }: Candidate, world: World): Finding[] {
     .filter(({ node, sinceUs }) => world.nowUs - sinceUs >= waitUs && isHealthy(node))
     .map(({ node }) => ({
       id: 'blocked',
-      text: `${node} is healthy, but has been blocked with its locks held for ${seconds(waitUs)}`,
+      text: `${node} is healthy, but has been blocked with its locks held for ${roundedSecondsText(waitUs)}`,
       explanation: 'It voted to commit, so it can neither commit nor abort until it learns the decision.',
       ...now(world),
     }))
@@ -137,7 +137,7 @@ function listBlocked({ place, moves }: Candidate, world: World): Finding[] {
 function listOutages({ place, moves }: Candidate, world: World, outcome: RunOutcome): Finding[] {
   const [outageUs, waitUs] = [(outcome.longestOutageMs ?? 0) * 1000, minWaitUs(world)]
   if (outageUs < waitUs) return []
-  const text = `No request succeeded for ${seconds(waitUs)}`
+  const text = `No request succeeded for ${roundedSecondsText(waitUs)}`
   const onSoleInstances = moves.filter(
     ({ atUs, victims }) => atUs <= world.nowUs && victims.some((node) => isSoleInstance(place, node)),
   )
@@ -153,13 +153,13 @@ function listOutages({ place, moves }: Candidate, world: World, outcome: RunOutc
   const [node] = onSoleInstances[0]!.victims
   const isServer = place.sim.servers.includes(world.nodes[world.indexOf[node!]!]!.process)
   if (!isServer) return []
-  return [{ id: SINGLE_POINT, text, explanation: `${node} is a single point of failure.`, ...now(world) }]
+  return [{ id: SINGLE_POINT_OF_FAILURE, text, explanation: `${node} is a single point of failure.`, ...now(world) }]
 }
 
 function now({ row, nowUs }: World): Pick<Failure, 'event' | 'atMs'> {
   return { event: row + 1, atMs: nowUs / 1000 }
 }
 
-export function seconds(us: number): string {
+export function roundedSecondsText(us: number): string {
   return `${Math.round(us / 100_000) / 10} s`
 }

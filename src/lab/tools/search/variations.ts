@@ -2,10 +2,10 @@
 
 import type { Place } from '../../../document/document.ts'
 import type { Command } from '../../../engine/intervention.ts'
-import type { Dice } from '../../../kit/chaos/random.ts'
+import type { RandomSource } from '../../../kit/chaos/random.ts'
 import type { ClusterNode } from '../../../kit/cluster/cluster.ts'
 import { ofKind } from '../../../kit/cluster/nodes.ts'
-import { allFollowed } from '../../run/document/follow.ts'
+import { remapInterventions } from '../../run/document/follow.ts'
 import { drawLogUniform, drawRunSeed } from './draws.ts'
 import { isReadOrWrite } from './moves.ts'
 import type { FailingRun } from './replay.ts'
@@ -58,7 +58,7 @@ function isAlike(a: ClusterNode, b: ClusterNode): boolean {
 function withPlace({ place: before, document, moves }: Candidate, after: Place): Candidate {
   const change = { before, after, renamed: new Map() }
   const kept = moves.flatMap((move) =>
-    allFollowed([{ id: '', atUs: 0, do: move.command }], change).map(({ do: command }) => ({
+    remapInterventions([{ id: '', atUs: 0, do: move.command }], change).map(({ do: command }) => ({
       ...move,
       command,
     })),
@@ -86,7 +86,7 @@ export function closeGap(moves: readonly Move[], fromUs: number, lengthUs: numbe
 }
 
 /** Keeps only the moves shortly before the failure, shifts them to the start of the run, and draws a new seed. */
-export function drawEnding(run: FailingRun, dice: Dice): Candidate {
+export function drawEnding(run: FailingRun, dice: RandomSource): Candidate {
   const fromUs = Math.max(0, run.endUs - drawLogUniform(dice, 50_000, 3_000_000))
   const moves = run.moves.filter(
     ({ atUs, untilUs }) => atUs >= fromUs || (untilUs !== NEVER && untilUs > fromUs),
@@ -95,7 +95,7 @@ export function drawEnding(run: FailingRun, dice: Dice): Candidate {
   return withSeed(withMoves(run, closeGap(moves, leadUs, fromUs - leadUs)), drawRunSeed(dice))
 }
 
-export function drawVariation(space: SearchSpace, run: FailingRun, dice: Dice): Candidate {
+export function drawVariation(space: SearchSpace, run: FailingRun, dice: RandomSource): Candidate {
   const varied = dice.pick(VARIATIONS)(run, dice, space)
   const candidate = withMoves(
     varied,
@@ -104,7 +104,7 @@ export function drawVariation(space: SearchSpace, run: FailingRun, dice: Dice): 
   return run.moves.length === 0 || dice.unit() < 0.4 ? withSeed(candidate, drawRunSeed(dice)) : candidate
 }
 
-type Variation = (run: FailingRun, dice: Dice, space: SearchSpace) => Candidate
+type Variation = (run: FailingRun, dice: RandomSource, space: SearchSpace) => Candidate
 
 const shortenGap: Variation = (run, dice) => {
   const timesUs = [
@@ -165,7 +165,7 @@ const VARIATIONS: readonly Variation[] = [
   changeWorkload,
 ]
 
-function changeOne(run: FailingRun, dice: Dice, change: (move: Move) => Move[]): Candidate {
+function changeOne(run: FailingRun, dice: RandomSource, change: (move: Move) => Move[]): Candidate {
   const chosen = dice.pick(run.moves)
   return withMoves(
     run,

@@ -8,7 +8,7 @@ import type { Account, AccountLine } from '../../explain/account/picture.ts'
 import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
-import { doersOf, narrate } from '../../run/words/narrate.ts'
+import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
 import { momentAt } from '../../session/story/ownTelling.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
@@ -85,7 +85,7 @@ function listContext(
   told: readonly AccountLine[],
 ): AccountLine[] {
   const { trace, spec, end } = timeline
-  const narrated = { sim, trace, landmarkOf: () => null, interventionOf: doersOf(spec.interventions, []) }
+  const narrated = { sim, trace, landmarkOf: () => null, interventionOf: createInterventionLookup(spec.interventions, []) }
   const replies = end.history.flatMap(({ outcome, completedRow: row }) =>
     outcome === 'ok' && row !== null && row <= endRow ? [row] : [],
   )

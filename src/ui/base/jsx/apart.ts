@@ -4,11 +4,11 @@
 import { createElement, Fragment, type ReactNode } from 'react'
 
 /** SVG text elements are exempt: browser translators skip them, and they cannot contain an HTML wrapper. */
-const IN_FIGURES: ReadonlySet<unknown> = new Set(['text', 'tspan'])
+const SVG_TEXT_ELEMENTS: ReadonlySet<unknown> = new Set(['text', 'tspan'])
 
 /** Non-text children keep their index in the list, because React identifies them by position. */
-export function apart(type: unknown, children: readonly ReactNode[]): ReactNode {
-  if (!children.some(isText) || IN_FIGURES.has(type)) return children
+export function isolateText(type: unknown, children: readonly ReactNode[]): ReactNode {
+  if (!children.some(isText) || SVG_TEXT_ELEMENTS.has(type)) return children
   const joined = join(children)
   const shown = joined.filter((child) => !isNothing(child))
   // A fragment's only child may still have siblings outside the fragment, so it must be wrapped.

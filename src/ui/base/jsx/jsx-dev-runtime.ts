@@ -2,7 +2,7 @@
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, type JSXSource, jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime'
-import { apart } from './apart.ts'
+import { isolateText } from './apart.ts'
 
 export { Fragment, type JSX }
 
@@ -15,6 +15,6 @@ export function jsxDEV(
   self?: unknown,
 ): ReactElement {
   if (!isStatic) return reactJsxDEV(type, props, key, false, source, self)
-  const children = apart(type, props.children as readonly ReactNode[])
+  const children = isolateText(type, props.children as readonly ReactNode[])
   return reactJsxDEV(type, { ...props, children }, key, Array.isArray(children), source, self)
 }

@@ -4,11 +4,11 @@
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, jsx, jsxs as reactJsxs } from 'react/jsx-runtime'
-import { apart } from './apart.ts'
+import { isolateText } from './apart.ts'
 
 export { Fragment, type JSX, jsx }
 
 export function jsxs(type: ElementType, props: { children: readonly ReactNode[] }, key?: Key): ReactElement {
-  const children = apart(type, props.children)
+  const children = isolateText(type, props.children)
   return (Array.isArray(children) ? reactJsxs : jsx)(type, { ...props, children }, key)
 }

@@ -3,7 +3,7 @@
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { useWorkspace } from '../../state/workspace.ts'
 
-interface WrittenProps extends Omit<ComponentProps<'textarea'>, 'onChange'> {
+interface InlineTextAreaProps extends Omit<ComponentProps<'textarea'>, 'onChange'> {
   readonly label: string
   readonly value: string
   readonly onChange: (text: string) => void
@@ -12,7 +12,7 @@ interface WrittenProps extends Omit<ComponentProps<'textarea'>, 'onChange'> {
 }
 
 /** A text area that grows with its content. An invisible copy of the text behind it sets the height. */
-export function Written({ label, onChange, hasLines = false, className = '', ...rest }: WrittenProps) {
+export function InlineTextArea({ label, onChange, hasLines = false, className = '', ...rest }: InlineTextAreaProps) {
   return (
     <div className={`written ${className}`} data-text={rest.value || rest.placeholder}>
       <textarea
@@ -66,7 +66,7 @@ export function TimeField({ label, us, mostUs, onChange }: TimeFieldProps) {
   )
 }
 
-export function Small({
+export function SmallIconButton({
   label,
   onPress,
   children,

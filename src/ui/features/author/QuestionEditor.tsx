@@ -9,7 +9,7 @@ import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { ProbeResult } from '../../../lab/session/story/script.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { isLater, momentAfter, questionAt, withItem, withoutOption } from './edits.ts'
-import { Small, TimeField, Written } from './Fields.tsx'
+import { SmallIconButton, TimeField, InlineTextArea } from './Fields.tsx'
 import { ProbeEditor } from './ProbeEditor.tsx'
 import type { Draft } from './useDraft.ts'
 
@@ -26,7 +26,7 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
   return (
     <section aria-labelledby="own-question">
       <h3 id="own-question">Your question</h3>
-      <Written
+      <InlineTextArea
         className="large"
         label="Question"
         placeholder="What do you ask at this moment?"
@@ -42,7 +42,7 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
         onChange={(changed) => change('Choose the right answer', changed, true)}
       />
       <p className="soft" role="status">
-        {result?.says} {lacking(question, result)}
+        {result?.says} {missingPartsText(question, result)}
       </p>
       {suggested.length > 0 && (
         <button
@@ -102,7 +102,7 @@ function LaterIntervention({ at, change }: { at: StoryMoment; change: Change }) 
   )
 }
 
-function lacking({ text, options, answer }: OwnQuestion, result: ProbeResult | null): string {
+function missingPartsText({ text, options, answer }: OwnQuestion, result: ProbeResult | null): string {
   if (text.trim() === '')
     return options.length > 0 || result !== null ? 'Nothing is asked until the question has a text.' : ''
   if (options.length === 0) return 'Without answers to choose from, it is answered aloud.'
@@ -140,7 +140,7 @@ function Options({
               }
             />
           </label>
-          <Written
+          <InlineTextArea
             label={`Answer ${index + 1}`}
             placeholder={index === 0 ? 'an answer to choose' : 'one more answer'}
             maxLength={STORY_LIMITS.option}
@@ -151,12 +151,12 @@ function Options({
           />
           {byRun === index && <span className="quiet">the run says so</span>}
           {index < options.length && (
-            <Small
+            <SmallIconButton
               label={`Delete answer ${index + 1}`}
               onPress={() => change('Delete an answer', withoutOption(question, index))}
             >
               <X size={14} aria-hidden />
-            </Small>
+            </SmallIconButton>
           )}
         </li>
       ))}

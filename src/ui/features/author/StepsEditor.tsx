@@ -7,8 +7,8 @@ import type { OwnStep } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { inTimeOrder, swapped, withItem } from './edits.ts'
-import { Small, Written } from './Fields.tsx'
+import { inTimeOrder, swapSteps, withItem } from './edits.ts'
+import { SmallIconButton, InlineTextArea } from './Fields.tsx'
 import type { Draft } from './useDraft.ts'
 
 /** Replaces the steps and focuses the one at index `focus`. */
@@ -57,7 +57,7 @@ function Step({ index, draft, arrange }: { index: number; draft: Draft; arrange:
   const name = `step ${index + 1}`
   const write = (changed: Partial<OwnStep>) =>
     draft.change(`Write ${name}`, { steps: withItem(steps, index, { ...step, ...changed }) }, true)
-  const swap = (other: number) => () => arrange(`Move ${name}`, swapped(steps, index, other), other)
+  const swap = (other: number) => () => arrange(`Move ${name}`, swapSteps(steps, index, other), other)
   const moveHere = () => {
     const moved = { ...step, at: draft.here }
     const all = inTimeOrder(withItem(steps, index, moved))
@@ -71,19 +71,19 @@ function Step({ index, draft, arrange }: { index: number; draft: Draft; arrange:
           {milliseconds(step.at.us)}
         </button>
         {index > 0 && (
-          <Small label={`Tell ${name} earlier`} onPress={swap(index - 1)}>
+          <SmallIconButton label={`Tell ${name} earlier`} onPress={swap(index - 1)}>
             <ArrowUp size={14} aria-hidden />
-          </Small>
+          </SmallIconButton>
         )}
         {index + 1 < steps.length && (
-          <Small label={`Tell ${name} later`} onPress={swap(index + 1)}>
+          <SmallIconButton label={`Tell ${name} later`} onPress={swap(index + 1)}>
             <ArrowDown size={14} aria-hidden />
-          </Small>
+          </SmallIconButton>
         )}
-        <Small label={`Move ${name} to the playhead`} onPress={moveHere}>
+        <SmallIconButton label={`Move ${name} to the playhead`} onPress={moveHere}>
           <LocateFixed size={14} aria-hidden />
-        </Small>
-        <Small
+        </SmallIconButton>
+        <SmallIconButton
           label={`Delete ${name}`}
           onPress={() =>
             arrange(
@@ -94,16 +94,16 @@ function Step({ index, draft, arrange }: { index: number; draft: Draft; arrange:
           }
         >
           <X size={14} aria-hidden />
-        </Small>
+        </SmallIconButton>
       </div>
-      <Written
+      <InlineTextArea
         label={`Sentence of ${name}`}
         placeholder="What happens here?"
         maxLength={STORY_LIMITS.sentence}
         value={step.say}
         onChange={(say) => write({ say })}
       />
-      <Written
+      <InlineTextArea
         className="aside"
         hasLines
         label={`Note on ${name}`}

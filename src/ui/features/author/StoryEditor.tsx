@@ -3,10 +3,10 @@
 import { useEffect, useState } from 'react'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import { stopWriting } from '../../actions/authoring.ts'
-import { localLinkWarning, wholeLink } from '../../actions/links.ts'
+import { localLinkWarning, toAbsoluteLink } from '../../actions/links.ts'
 import { present } from '../../state/presentation/talk.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { Written } from './Fields.tsx'
+import { InlineTextArea } from './Fields.tsx'
 import { QuestionEditor } from './QuestionEditor.tsx'
 import { StepsEditor } from './StepsEditor.tsx'
 import { useDraft } from './useDraft.ts'
@@ -19,7 +19,7 @@ export function StoryEditor() {
     <div className="author">
       <Head />
       <div className="author-sheet">
-        <Written
+        <InlineTextArea
           label="Title"
           placeholder="Title"
           maxLength={STORY_LIMITS.title}
@@ -29,7 +29,7 @@ export function StoryEditor() {
         <QuestionEditor draft={draft} />
         <section>
           <h3>Notes, only for you</h3>
-          <Written
+          <InlineTextArea
             hasLines
             label="Notes"
             placeholder="What to ask next, what to listen for"
@@ -41,7 +41,7 @@ export function StoryEditor() {
         <StepsEditor draft={draft} />
         <section>
           <h3>Told at the end</h3>
-          <Written
+          <InlineTextArea
             label="Told at the end"
             placeholder="Why it turned out this way"
             maxLength={STORY_LIMITS.sentence}
@@ -89,7 +89,7 @@ function HandOver() {
   const [link, setLink] = useState('')
   // `tree` is a deliberate extra dependency: the link changes with every edit.
   useEffect(() => {
-    void lab.link({ for: 'audience' }).then((text) => setLink(wholeLink(text)))
+    void lab.link({ for: 'audience' }).then((text) => setLink(toAbsoluteLink(text)))
   }, [lab, tree])
   const begin = () => {
     stopWriting()

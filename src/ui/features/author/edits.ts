@@ -3,7 +3,7 @@
 import type { OwnQuestion, OwnStep, OwnStory, StoryMoment } from '../../../document/ownStory.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 
-export const NO_STORY: OwnStory = { title: '', steps: [], question: null, learnt: '', notes: '' }
+export const EMPTY_STORY: OwnStory = { title: '', steps: [], question: null, learnt: '', notes: '' }
 
 /** Long enough for an election or a failover across continents, and a write after it. */
 const PROBE_AFTER_US = 5_000_000
@@ -39,7 +39,7 @@ export function inTimeOrder(steps: readonly OwnStep[]): readonly OwnStep[] {
 }
 
 /** Swaps the contents of two steps. The moments stay in place, because steps must remain in time order. */
-export function swapped(steps: readonly OwnStep[], a: number, b: number): readonly OwnStep[] {
+export function swapSteps(steps: readonly OwnStep[], a: number, b: number): readonly OwnStep[] {
   if (steps[a] === undefined || steps[b] === undefined) return steps
   return steps.map(({ at }, i) => ({ ...steps[i === a ? b : i === b ? a : i]!, at }))
 }

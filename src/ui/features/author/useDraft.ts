@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import type { OwnStory, StoryMoment } from '../../../document/ownStory.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { NO_STORY } from './edits.ts'
+import { EMPTY_STORY } from './edits.ts'
 
 export interface Draft {
   readonly story: OwnStory
@@ -21,7 +21,7 @@ export function useDraft(): Draft {
   const { lab } = useWorkspace()
   const [unsent, setUnsent] = useState<OwnStory | null>(null)
   const kept = useLabPart((state) => state.story)
-  const story = unsent ?? kept ?? NO_STORY
+  const story = unsent ?? kept ?? EMPTY_STORY
   const change: Draft['change'] = (title, changed, isTyping = false) => {
     const next = { ...story, ...changed }
     setUnsent(next)

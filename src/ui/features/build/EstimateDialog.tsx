@@ -2,7 +2,7 @@
 // load to the design.
 
 import { useState } from 'react'
-import { type Estimate, estimated, rounded } from '../../../kit/metrics/estimate.ts'
+import { type EstimateInput, estimateLoad, formatSiPrefix } from '../../../kit/metrics/estimate.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
 import type { LineProblem } from '../../../lab/session/state.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
@@ -10,7 +10,7 @@ import { useLab, useWorkspace } from '../../state/workspace.ts'
 import './build.css'
 
 const FIELDS: readonly {
-  readonly key: keyof Estimate
+  readonly key: keyof EstimateInput
   readonly title: string
   readonly factor: number
   readonly max: number
@@ -23,14 +23,14 @@ const FIELDS: readonly {
   { key: 'years', title: 'Retention (years)', factor: 1, max: 100 },
 ]
 
-const TYPED = { usersADay: '1000000', requests: '10', writes: '10', bytes: '1000', peak: '2', years: '5' }
+const DEFAULT_INPUTS = { usersADay: '1000000', requests: '10', writes: '10', bytes: '1000', peak: '2', years: '5' }
 
 export function EstimateDialog() {
   const { lab, view } = useWorkspace()
   const { line } = useLab()
-  const [typed, setTyped] = useState<Record<keyof Estimate, string>>(TYPED)
+  const [typed, setTyped] = useState<Record<keyof EstimateInput, string>>(DEFAULT_INPUTS)
   const estimate = readEstimate(typed)
-  const found = estimate === null ? null : estimated(estimate)
+  const found = estimate === null ? null : estimateLoad(estimate)
   const [problem, setProblem] = useState<LineProblem | null>(null)
   const perS = Math.round(found?.peakPerS ?? 0)
   const isCurrent = line?.grammar === LATEST_GRAMMAR
@@ -68,12 +68,12 @@ export function EstimateDialog() {
           ))}
           {found !== null &&
             [
-              ['Average load', `${rounded(found.perS)}/s`],
-              ['Peak load', `${rounded(found.peakPerS)}/s`],
-              ['Peak reads', `${rounded(found.readsPerS)}/s`],
-              ['Peak writes', `${rounded(found.writesPerS)}/s`],
-              ['Storage', `${rounded(found.storageBytes)}B`],
-              ['Bandwidth', `${rounded(found.peakBitsPerS)}bit/s`],
+              ['Average load', `${formatSiPrefix(found.perS)}/s`],
+              ['Peak load', `${formatSiPrefix(found.peakPerS)}/s`],
+              ['Peak reads', `${formatSiPrefix(found.readsPerS)}/s`],
+              ['Peak writes', `${formatSiPrefix(found.writesPerS)}/s`],
+              ['Storage', `${formatSiPrefix(found.storageBytes)}B`],
+              ['Bandwidth', `${formatSiPrefix(found.peakBitsPerS)}bit/s`],
             ].map(([title, value]) => (
               <div key={title} style={{ display: 'contents' }}>
                 <span>{title}</span>
@@ -106,7 +106,7 @@ export function EstimateDialog() {
   )
 }
 
-function readEstimate(typed: Readonly<Record<keyof Estimate, string>>): Estimate | null {
+function readEstimate(typed: Readonly<Record<keyof EstimateInput, string>>): EstimateInput | null {
   const numbers = FIELDS.map(({ key, factor, max }) => {
     const text = typed[key].replace(/[\s,_]/g, '')
     const value = text === '' ? Number.NaN : Number(text)
@@ -114,5 +114,5 @@ function readEstimate(typed: Readonly<Record<keyof Estimate, string>>): Estimate
   })
   return numbers.some(([, value]) => Number.isNaN(value))
     ? null
-    : (Object.fromEntries(numbers) as unknown as Estimate)
+    : (Object.fromEntries(numbers) as unknown as EstimateInput)
 }

@@ -5,7 +5,7 @@ import type { ChallengeBrief, ModelAnswer } from '../../../kit/challenge/brief.t
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { LinkField } from '../../actions/LinkField.tsx'
 import { LocalLinkWarning } from '../../actions/LocalLinkWarning.tsx'
-import { wholeLink } from '../../actions/links.ts'
+import { toAbsoluteLink } from '../../actions/links.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { useEditor } from '../design/useEditor.ts'
 import { List } from './Requirements.tsx'
@@ -15,7 +15,7 @@ export function Guide({ brief, onClose }: { readonly brief: ChallengeBrief; read
   const editor = useEditor()
   const questions = useLabPart(({ scenario }) => scenario.design?.asks)
   const [link, setLink] = useState('')
-  useEffect(() => void lab.link({ for: 'audience' }).then(wholeLink).then(setLink), [lab])
+  useEffect(() => void lab.link({ for: 'audience' }).then(toAbsoluteLink).then(setLink), [lab])
   const load = ({ title, line }: ModelAnswer) => {
     onClose()
     void editor.write(line, `Load “${title}”`)

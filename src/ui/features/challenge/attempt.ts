@@ -4,7 +4,7 @@
 import { useSyncExternalStore } from 'react'
 import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
 import type { GradeProgress } from '../../../lab/tools/grade/types.ts'
-import { askGrade } from '../../../lab/tools/pool/askGrade.ts'
+import { requestGrade } from '../../../lab/tools/pool/askGrade.ts'
 import { createStore, type Store } from '../../base/store.ts'
 import type { SearchPool } from '../../state/searchPool.ts'
 import { loadGrade, loadHintCount, saveGrade, saveHintCount } from './storage.ts'
@@ -50,7 +50,7 @@ export class Attempt {
     update({ progress: { share: 0, text: 'Starting' }, error: null })
     try {
       const request = { challenge: this.challenge, line: design.text }
-      const card = await askGrade(pool.runners, request, { onProgress: (progress) => update({ progress }) })
+      const card = await requestGrade(pool.runners, request, { onProgress: (progress) => update({ progress }) })
       if (this.pool === pool) this.setResult(card && { ...design, card })
     } catch (error) {
       if (this.pool === pool) this.setResult(null, error instanceof Error ? error.message : String(error))

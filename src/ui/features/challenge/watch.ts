@@ -1,7 +1,7 @@
 // "Watch it" opens a grading run in the sandbox. The run gets its own session, so the design's undo history is
 // preserved.
 
-import { keptOf } from '../../../lab/session/kept.ts'
+import { toStoredSession } from '../../../lab/session/kept.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
 import { identifyRun } from '../../state/hooks/useGradedDrill.ts'
 import { addHistoryEntry, routeOf } from '../../state/hooks/useRoute.ts'
@@ -15,7 +15,7 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   player.pause()
   // Rewind first, because returning to the design replays it up to its playhead.
   await lab.seek({ to: 'opening' })
-  const design = { link: await linkHere(workspace), kept: keptOf(lab.getState()) }
+  const design = { link: await linkHere(workspace), kept: toStoredSession(lab.getState()) }
   if (routeOf(location.hash).page === 'lab') await addHistoryEntry(workspace)
   const state = await openLink(workspace, `${watch.link}&see=view:sandbox`, null, { isApart: true })
   if (state.trouble?.isKept) return

@@ -21,7 +21,7 @@ import {
   rename,
   undoActions,
 } from './editor.ts'
-import { changed, readDistance, withDistance } from './edits.ts'
+import { updateNodes, readDistance, withDistance } from './edits.ts'
 import { Field } from './Field.tsx'
 import { type Sketch, sketchOf } from './sketch.ts'
 import './cluster.css'
@@ -118,7 +118,7 @@ function NodeFields({ sketch, node }: { readonly sketch: Sketch; readonly node: 
       .split(',')
       .map((option) => option.trim())
       .filter(Boolean)
-    return sketch.edit(`Change the options of ${id}`, changed(sketch.cluster, [id], { options: list }))
+    return sketch.edit(`Change the options of ${id}`, updateNodes(sketch.cluster, [id], { options: list }))
   }
   return (
     <>

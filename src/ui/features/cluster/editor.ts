@@ -8,12 +8,12 @@ import { type Action, action } from '../../actions/action.ts'
 import { startSandbox } from '../../state/sandbox.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import {
-  changed,
+  updateNodes,
   freeName,
   idsIn,
   nameProblem,
   newNode,
-  renamed,
+  renameInCluster,
   withNode,
   withoutNodes,
   withPreset,
@@ -36,7 +36,7 @@ export function rename({ lab, view }: Workspace, from: string, to: string): stri
   const { cluster, kit } = sketch
   const problem =
     nameProblem(cluster, to, kit) ??
-    sketch.edit(`Rename ${from} to ${to}`, renamed(cluster, from, to), { [from]: to })
+    sketch.edit(`Rename ${from} to ${to}`, renameInCluster(cluster, from, to), { [from]: to })
   if (problem === null && !cluster.regions.includes(from)) view.set({ selection: { kind: 'node', id: to } })
   return problem
 }
@@ -46,7 +46,7 @@ export function remove(workspace: Workspace, name: string): void {
   const { cluster } = sketchOf(workspace.lab)
   const region = cluster.regions.find((other) => other !== name) ?? null
   const next = cluster.regions.includes(name)
-    ? changed(cluster, idsIn(cluster, name), { region })
+    ? updateNodes(cluster, idsIn(cluster, name), { region })
     : withoutNodes(cluster, [name])
   edit(workspace, `Remove ${name}`, next)
   workspace.view.set({ selection: null })
@@ -60,7 +60,7 @@ export function moveToRegion(workspace: Workspace, id: string, name: string | nu
   const { cluster } = sketchOf(workspace.lab)
   const region = name ?? freeName(cluster, 'region')
   const ids = cluster.regions.length === 0 ? idsIn(cluster, null) : [id]
-  edit(workspace, `Move ${id} to ${region}`, changed(cluster, ids, { region, place: null }))
+  edit(workspace, `Move ${id} to ${region}`, updateNodes(cluster, ids, { region, place: null }))
 }
 
 function addNode(workspace: Workspace, kind: NodeKind): void {

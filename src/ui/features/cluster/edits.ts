@@ -1,7 +1,7 @@
 // Every change that the editor can make to a cluster, as a pure function.
 
 import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
-import { distanceBetween, LONGEST_DISTANCE_US } from '../../../kit/cluster/distances.ts'
+import { distanceBetween, MAX_DISTANCE_US } from '../../../kit/cluster/distances.ts'
 import { REGION_DISTANCE_US } from '../../../kit/cluster/freeForm.ts'
 import { spreadOver } from '../../../kit/cluster/regions.ts'
 import { readCluster } from '../../../kit/cluster/text.ts'
@@ -57,7 +57,7 @@ export function withoutNodes(cluster: Cluster, ids: readonly string[]): Cluster 
   )
 }
 
-export function changed(cluster: Cluster, ids: readonly string[], change: Partial<ClusterNode>): Cluster {
+export function updateNodes(cluster: Cluster, ids: readonly string[], change: Partial<ClusterNode>): Cluster {
   return withNodes(
     cluster,
     cluster.nodes.map((node) => (ids.includes(node.id) ? { ...node, ...change } : node)),
@@ -74,7 +74,7 @@ export function withDistance(cluster: Cluster, between: Distance['between'], us:
 }
 
 /** Renames a node or a region, including references to it in other nodes' options. */
-export function renamed({ nodes, regions, distances }: Cluster, from: string, to: string): Cluster {
+export function renameInCluster({ nodes, regions, distances }: Cluster, from: string, to: string): Cluster {
   const name = (old: string): string => (old === from ? to : old)
   const option = (text: string): string =>
     text
@@ -111,9 +111,9 @@ export function nameProblem(cluster: Cluster, name: string, kit: ClusterKit): st
 export function readDistance(text: string): Result<number> {
   const [, number, unit] = /^(\d+(?:\.\d+)?)\s*(ms|s)?$/.exec(text.trim()) ?? []
   const us = Math.round(Number(number) * (unit === 's' ? 1_000_000 : 1_000))
-  if (us <= LONGEST_DISTANCE_US) return { ok: true, value: us }
+  if (us <= MAX_DISTANCE_US) return { ok: true, value: us }
   return {
     ok: false,
-    error: `“${quoted(text)}” is not a distance: write 0 to ${LONGEST_DISTANCE_US / 1000} ms`,
+    error: `“${quoted(text)}” is not a distance: write 0 to ${MAX_DISTANCE_US / 1000} ms`,
   }
 }

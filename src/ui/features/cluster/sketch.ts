@@ -112,7 +112,7 @@ export class Sketch {
     const { line, ...edit } = draft
     this.isSending = true
     try {
-      await this.lab.setLine(line, { ...edit, renamed: allRenamed(sent) })
+      await this.lab.setLine(line, { ...edit, renamed: composeRenames(sent) })
     } finally {
       this.isSending = false
     }
@@ -121,7 +121,7 @@ export class Sketch {
 }
 
 /** Composes the renames of several edits into one map from original to final names. */
-function allRenamed(edits: readonly LineEdit[]): Record<string, string> {
+function composeRenames(edits: readonly LineEdit[]): Record<string, string> {
   const names = new Map<string, string>()
   for (const [from, to] of edits.flatMap(({ renamed = {} }) => Object.entries(renamed))) {
     const first = [...names].find(([, now]) => now === from)?.[0]

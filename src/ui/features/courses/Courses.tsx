@@ -5,9 +5,9 @@ import { COURSES } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import type { Course } from '../../../kit/catalog/catalog.ts'
 import { useStore } from '../../base/store.ts'
-import { useShownAt } from '../../state/hooks/useShownAt.ts'
+import { useScrollToHeading } from '../../state/hooks/useShownAt.ts'
 import { countOf } from '../../state/progress/progress.ts'
-import { change, progressStore } from '../../state/progress/storage.ts'
+import { updateProgress, progressStore } from '../../state/progress/storage.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
 import { ProgressSummary } from '../progress/ProgressSummary.tsx'
 import { courseLink, storiesOf } from './course.ts'
@@ -23,7 +23,7 @@ interface Props {
 export function Courses({ open, titles }: Props) {
   // Scroll only to a course named in the initial URL. One that is expanded by a click is already in view.
   const [named] = useState(open)
-  useShownAt(named === null ? null : `course-${named}`)
+  useScrollToHeading(named === null ? null : `course-${named}`)
   return (
     <section className="courses" aria-labelledby="group-courses">
       <header>
@@ -66,7 +66,7 @@ function Line({ course, isOpen }: { course: Course; isOpen: boolean }) {
 
 function Stories({ course, titles }: { course: Course; titles: Props['titles'] }) {
   const { stories: played } = useStore(progressStore).progress
-  const enter = () => change((progress) => ({ ...progress, course: course.id }))
+  const enter = () => updateProgress((progress) => ({ ...progress, course: course.id }))
   return (
     <div className="course-parts">
       {course.parts.map(({ title, stories }) => (

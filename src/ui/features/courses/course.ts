@@ -11,6 +11,6 @@ export function courseLink(id: string): string {
 }
 
 /** Extracts the course id from the part of a `courseLink` URL after the gallery's path. Null if it names no course. */
-export function courseNamed(place: string | null): string | null {
+export function parseCourseId(place: string | null): string | null {
   return /^course\/(.+)$/.exec(place ?? '')?.[1] ?? null
 }

@@ -4,7 +4,7 @@ import { ChevronDown, Plus } from 'lucide-react'
 import type { Design, OptionValue } from '../../../design/design.ts'
 import {
   connect,
-  type Edited,
+  type DesignEditResult,
   renameComponent,
   setCount,
   setKind,
@@ -16,7 +16,7 @@ import type { ComponentModel, DesignModel, OptionField } from '../../../design/m
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { nameWithRegion } from '../../actions/regions.ts'
-import { isSame } from '../../base/selectable.ts'
+import { isSameStageItem } from '../../base/selectable.ts'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { useSampledFrame } from './DesignCanvas.tsx'
 import { connectTo } from './edits.ts'
@@ -33,7 +33,7 @@ export function ComponentPanel({ component, model }: Props) {
   const editor = useEditor()
   const { name, kind, count, placement, options } = component
   const index = model.components.indexOf(component)
-  const change = (what: string, apply: (design: Design) => Edited) =>
+  const change = (what: string, apply: (design: Design) => DesignEditResult) =>
     editor.tryEdit({ title: `Change ${what.toLowerCase()} of ${name}`, apply })
   const onSet = ({ key, title }: OptionField, value: OptionValue | null) =>
     change(title, (design) => setOption(design, name, key, value))
@@ -42,7 +42,7 @@ export function ComponentPanel({ component, model }: Props) {
       title: `Rename ${name}`,
       apply: (design) => renameComponent(design, name, typed),
       select: ({ components }, selection) =>
-        isSame(selection, { kind: 'node', id: name })
+        isSameStageItem(selection, { kind: 'node', id: name })
           ? { kind: 'node', id: components[index]!.name }
           : selection,
       isRename: true,

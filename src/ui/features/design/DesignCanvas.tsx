@@ -3,7 +3,7 @@
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react'
 import type { DesignModel } from '../../../design/model.ts'
 import type { Frame } from '../../../lab/run/frame.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { useStore } from '../../base/store.ts'
 import { FlowFigure } from '../../figures/flow/FlowFigure.tsx'
 import { type FlowEditing, parseEditorKey } from '../../figures/flow/scene.ts'
@@ -32,7 +32,7 @@ export function DesignCanvas() {
     const onConnect = (from: string, to: string) => void editor.edit(connectTo(from, to))
     return {
       editing: { problems: findProblems(model), dropTarget, onConnect } satisfies FlowEditing,
-      onSelect: (thing: Thing | null) => editor.select(thing && resolveScaler(thing, model)),
+      onSelect: (thing: StageItem | null) => editor.select(thing && resolveScaler(thing, model)),
     }
   }, [editor, model, dropTarget])
   const onKeyDown = (event: KeyboardEvent) => {
@@ -93,7 +93,7 @@ function findProblems(model: DesignModel | null): FlowEditing['problems'] {
 }
 
 /** Maps an autoscaler to the component it scales, because the design models it as an option of that component. */
-function resolveScaler(thing: Thing, model: DesignModel | null): Thing {
+function resolveScaler(thing: StageItem, model: DesignModel | null): StageItem {
   const name = thing.kind === 'link' ? thing.a : String(thing.id)
   const isComponent = model?.components.some((component) => component.name === name)
   return isComponent ? thing : { kind: 'node', id: name.replace(/-scaler$/, '') }

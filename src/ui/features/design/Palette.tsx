@@ -2,7 +2,7 @@
 
 import { type PointerEvent, useRef, useState } from 'react'
 import { type Kind, kindSpecOf } from '../../../design/kinds.ts'
-import { isSame, type Thing } from '../../base/selectable.ts'
+import { isSameStageItem, type StageItem } from '../../base/selectable.ts'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { parseEditorKey } from '../../figures/flow/scene.ts'
 import { distance, type Point } from '../../figures/shared/geometry.ts'
@@ -35,7 +35,7 @@ export function Palette() {
   )
 }
 
-function describePress(selection: Thing | null): string {
+function describePress(selection: StageItem | null): string {
   if (selection === null) return 'Drop on a connection to insert, or on a component to connect.'
   return selection.kind === 'link'
     ? `Or press one to insert it between ${selection.a} and ${selection.b}.`
@@ -62,7 +62,7 @@ function Item({ kind }: { readonly kind: Kind }) {
     if (!press.current.isDrag) return
     setAt({ x, y })
     const { target } = findDrop(x, y)
-    if (!isSame(target, editor.store.get().dropTarget)) editor.store.set({ dropTarget: target })
+    if (!isSameStageItem(target, editor.store.get().dropTarget)) editor.store.set({ dropTarget: target })
   }
   const onPointerUp = ({ clientX, clientY }: PointerEvent) => {
     const { isOnCanvas, target } = findDrop(clientX, clientY)
@@ -94,7 +94,7 @@ function Item({ kind }: { readonly kind: Kind }) {
   )
 }
 
-function findDrop(x: number, y: number): { isOnCanvas: boolean; target: Thing | null } {
+function findDrop(x: number, y: number): { isOnCanvas: boolean; target: StageItem | null } {
   const element = document.elementFromPoint(x, y)
   return {
     isOnCanvas: Boolean(element?.closest('.design-canvas')),

@@ -6,7 +6,7 @@ import type { DesignModel } from '../../../design/model.ts'
 import { formatQuantity } from '../../../design/options/quantity.ts'
 import { openDialog } from '../../actions/build.ts'
 import { Boundary } from '../../base/Boundary.tsx'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { ComponentPanel } from './ComponentPanel.tsx'
 import { ConnectionPanel } from './ConnectionPanel.tsx'
@@ -34,7 +34,7 @@ export function Properties({ brief, isTextOpen }: PropertiesProps) {
 
 interface PanelProps extends PropertiesProps {
   readonly model: DesignModel
-  readonly selection: Thing | null
+  readonly selection: StageItem | null
 }
 
 function Panel({ model, selection, brief, isTextOpen }: PanelProps) {

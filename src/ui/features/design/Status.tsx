@@ -1,7 +1,7 @@
 // Status messages for the whole design: why it cannot run, its slice, its grammar, and the faults in its run.
 
 import type { ReactNode } from 'react'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Upgrade } from '../build/Upgrade.tsx'
@@ -56,7 +56,7 @@ export function Status({ children }: { readonly children?: ReactNode }) {
       {slice !== undefined && <p className="design-slice">{slice}</p>}
       {actions > 0 && (
         <p>
-          {`This run replays ${counted(actions, 'action')} from the sandbox. `}
+          {`This run replays ${pluralize(actions, 'action')} from the sandbox. `}
           <button type="button" className="btn framed" onClick={clear}>
             Run without faults
           </button>

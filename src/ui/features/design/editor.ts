@@ -2,12 +2,12 @@
 // text that can run goes to the lab; any other stays in the view as a draft.
 
 import type { Design } from '../../../design/design.ts'
-import type { Edited } from '../../../design/edit.ts'
+import type { DesignEditResult } from '../../../design/edit.ts'
 import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 import type { DesignModel } from '../../../design/model.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
 import type { LineProblem } from '../../../lab/session/state.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { createStore } from '../../base/store.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
@@ -19,8 +19,8 @@ export interface EditorState {
   readonly problem: LineProblem | null
   readonly isParsed: boolean
   /** The selected component (kind 'node') or connection (kind 'link'). */
-  readonly selection: Thing | null
-  readonly dropTarget: Thing | null
+  readonly selection: StageItem | null
+  readonly dropTarget: StageItem | null
   readonly isBusy: boolean
   readonly past: readonly Step[]
   readonly future: readonly Step[]
@@ -35,9 +35,9 @@ interface Step {
 export interface Edit {
   /** For undo: "Add cache". */
   readonly title: string
-  readonly apply: (design: Design) => Edited
+  readonly apply: (design: Design) => DesignEditResult
   /** Returns the item to select in the edited design. */
-  readonly select?: (design: Design, selection: Thing | null) => Thing | null
+  readonly select?: (design: Design, selection: StageItem | null) => StageItem | null
   /** Set for a rename, so that existing faults are moved to the renamed servers. */
   readonly isRename?: boolean
 }
@@ -73,7 +73,7 @@ export class Editor {
     })
   }
 
-  select = (selection: Thing | null): void => this.store.set({ selection })
+  select = (selection: StageItem | null): void => this.store.set({ selection })
 
   /** Applies an edit. Resolves to an error message if it is rejected, otherwise null. */
   tryEdit({ title, apply, select, isRename }: Edit): Promise<string | null> {
@@ -163,7 +163,7 @@ export class Editor {
   private async commit(
     text: string,
     title: string,
-    reselect?: (old: Thing | null) => Thing | null,
+    reselect?: (old: StageItem | null) => StageItem | null,
     isRename = false,
   ) {
     const { lab, view, player } = this.workspace

@@ -1,14 +1,14 @@
 // Translates canvas gestures into design edits.
 
 import { type Connection, type Design, findComponent } from '../../../design/design.ts'
-import { addComponent, connect, disconnect, type Edited, removeComponent } from '../../../design/edit.ts'
+import { addComponent, connect, disconnect, type DesignEditResult, removeComponent } from '../../../design/edit.ts'
 import { type Kind, nounOf } from '../../../design/kinds.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import type { Edit } from './editor.ts'
 
 const FRONT_KINDS: readonly Kind[] = ['balancer', 'cdn', 'limiter']
 
-export function addAt(kind: Kind, target: Thing | null): Edit {
+export function addAt(kind: Kind, target: StageItem | null): Edit {
   let name = ''
   return {
     title: `Add ${nounOf(kind)}`,
@@ -26,8 +26,8 @@ export function addAt(kind: Kind, target: Thing | null): Edit {
  * Connects a new component at the drop target. Users only make calls and databases only receive them, so neither is
  * inserted into a connection.
  */
-function attach(design: Design, name: string, kind: Kind, target: Thing | null): Edited {
-  const unconnected: Edited = { ok: true, value: design }
+function attach(design: Design, name: string, kind: Kind, target: StageItem | null): DesignEditResult {
+  const unconnected: DesignEditResult = { ok: true, value: design }
   if (target?.kind === 'link') {
     if (kind === 'users') return connect(design, name, target.b)
     if (kind === 'store') return connect(design, target.a, name)
@@ -53,7 +53,7 @@ function attach(design: Design, name: string, kind: Kind, target: Thing | null):
 }
 
 /** Inserts a component between `calls` and their callee. The calls keep their order and options. */
-function insert(design: Design, name: string, calls: readonly Connection[], to: string): Edited {
+function insert(design: Design, name: string, calls: readonly Connection[], to: string): DesignEditResult {
   const connections = design.connections.map((call) => (calls.includes(call) ? { ...call, to: name } : call))
   // Put the new component just before its callee. The text lists components in order, so it then remains a single
   // chain.
@@ -70,7 +70,7 @@ export function connectTo(from: string, to: string): Edit {
   return { title: `Connect ${from} to ${to}`, apply: (design) => connect(design, from, to) }
 }
 
-export function remove(target: Thing): Edit {
+export function remove(target: StageItem): Edit {
   const select = () => null
   if (target.kind === 'link')
     return {
@@ -86,7 +86,7 @@ export function remove(target: Thing): Edit {
  * Removes a component. If it has exactly one callee, its callers are connected to that callee, so deleting undoes
  * inserting.
  */
-function removeAndBridge(design: Design, name: string): Edited {
+function removeAndBridge(design: Design, name: string): DesignEditResult {
   const { components, connections } = design
   const users = components.filter(({ kind }) => kind === 'users')
   if (users.length === 1 && users[0]!.name === name)

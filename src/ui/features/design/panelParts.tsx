@@ -3,7 +3,7 @@
 import { Trash2, X } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
 import type { Notice } from '../../../kit/topology/grammar.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { remove } from './edits.ts'
 import { useEditor } from './useEditor.ts'
 
@@ -12,7 +12,7 @@ export function keepFocus({ currentTarget }: MouseEvent): void {
   currentTarget.closest('aside')?.focus({ preventScroll: true })
 }
 
-export function PanelHeader({ target, children }: { readonly target: Thing; readonly children: ReactNode }) {
+export function PanelHeader({ target, children }: { readonly target: StageItem; readonly children: ReactNode }) {
   const editor = useEditor()
   const buttons = [
     ['Delete', Trash2, () => editor.edit(remove(target))],

@@ -3,7 +3,7 @@
 import { scaleLinear } from 'd3-scale'
 import { line } from 'd3-shape'
 import { type PointerEvent, useRef, useState } from 'react'
-import { grouped } from '../../../kit/util/result.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import type { Solution, Timings } from '../../../lab/tools/diagnose/incident.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import type { Metric } from './metrics.ts'
@@ -71,7 +71,7 @@ export function Chart({ metric: { title, unit, values, others }, intervalMs, fau
               <g key={tick} transform={`translate(0 ${y(tick)})`}>
                 <line x1={MARGIN.left} x2={width - MARGIN.right} />
                 <text x={MARGIN.left - 5} dy="0.32em" textAnchor="end">
-                  {grouped(tick)}
+                  {formatThousands(tick)}
                 </text>
               </g>
             ))}

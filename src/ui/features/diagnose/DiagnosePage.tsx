@@ -4,7 +4,7 @@ import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { SANDBOXES } from '../../../catalog/index.ts'
 import type { Incident } from '../../../lab/tools/diagnose/incident.ts'
-import { askIncident } from '../../../lab/tools/pool/askSearch.ts'
+import { requestIncident } from '../../../lab/tools/pool/askSearch.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { createStore, useStore } from '../../base/store.ts'
@@ -70,7 +70,7 @@ function Loader({ system, seed }: Pick<Incident, 'system' | 'seed'>) {
     if (isLoaded) return
     const { runners, end } = startSearchPool(workspace, 1)
     let isStale = false
-    askIncident(runners[0]!, system, seed).then(
+    requestIncident(runners[0]!, system, seed).then(
       (next) => isStale || latest.set({ incident: next, choice: null }),
       ({ message }: Error) => isStale || setError(message.replace(/^./, (letter) => letter.toUpperCase())),
     )

@@ -29,7 +29,7 @@ export function listClientMetrics({ clients, intervalMs }: Evidence): Metric[] {
 
 /** Lists a node's metrics. Omits those that no node of its kind has, such as fsync time for nodes without a disk. */
 export function listNodeMetrics({ nodes, intervalMs }: Evidence, node: NodeEvidence): Metric[] {
-  const compare = comparing(nodes, node)
+  const compare = createMetricBuilder(nodes, node)
   return [
     compare('Messages sent', '/s', ({ sent }) => perSecond(sent, intervalMs)),
     compare('Messages handled', '/s', ({ handled }) => perSecond(handled, intervalMs)),
@@ -45,7 +45,7 @@ export function listNetworkMetrics(
   node: NodeEvidence,
   peer: string | null,
 ): Metric[] {
-  const compare = comparing(peer === null ? nodes : [], node)
+  const compare = createMetricBuilder(peer === null ? nodes : [], node)
   const isWanted = (id: string) => peer === null || id === peer
   const outbound = ({ id }: NodeEvidence) => links.filter(({ from, to }) => from === id && isWanted(to))
   const inbound = ({ id }: NodeEvidence) => links.filter(({ from, to }) => to === id && isWanted(from))
@@ -79,7 +79,7 @@ export function listPeers({ nodes, links }: Evidence, { id }: NodeEvidence): str
   return nodes.map((node) => node.id).filter((other) => other !== id && isPeer(other))
 }
 
-function comparing(nodes: readonly NodeEvidence[], node: NodeEvidence) {
+function createMetricBuilder(nodes: readonly NodeEvidence[], node: NodeEvidence) {
   const others = nodes.filter((other) => other !== node && other.process === node.process)
   return (title: string, unit: Metric['unit'], read: (node: NodeEvidence) => Timings): Metric => ({
     title,

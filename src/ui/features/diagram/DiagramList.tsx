@@ -2,9 +2,9 @@
 // Enter moves the playhead there. The list is visible when toggled on or while it has the focus.
 
 import { memo, useState } from 'react'
-import { ask } from '../../actions/why.ts'
-import { count } from '../../base/format.ts'
-import type { Pointed } from '../../figures/diagram/Diagram.tsx'
+import { showCausalChain } from '../../actions/why.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
+import type { HoveredEvent } from '../../figures/diagram/Diagram.tsx'
 import { useFeed } from '../../state/hooks/useFeed.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { EventList } from '../panels/EventList.tsx'
@@ -13,7 +13,7 @@ interface Props {
   /** Number of events that may be shown. */
   readonly rows: number
   readonly isShown: boolean
-  readonly onPoint: (pointed: Pointed | null) => void
+  readonly onPoint: (pointed: HoveredEvent | null) => void
 }
 
 export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }: Props) {
@@ -27,13 +27,13 @@ export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }:
     <div className="diagram-list" data-shown={isShown || undefined}>
       <EventList
         id="diagram-event"
-        label={`${count(rows)} events of the diagram`}
+        label={`${formatGroupedInteger(rows)} events of the diagram`}
         total={rows}
         lineOf={lineAt}
         want={want}
         current={current}
         onGo={(row) => workspace.player.seek({ row })}
-        onWhy={(row) => void ask(workspace, { row }, lineAt(row)?.text ?? null)}
+        onWhy={(row) => void showCausalChain(workspace, { row }, lineAt(row)?.text ?? null)}
         onActive={(row) => {
           setHasFocus(row !== null)
           const shown = row === -1 ? workspace.lab.getState().frame.row : row

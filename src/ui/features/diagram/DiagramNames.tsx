@@ -5,7 +5,7 @@ import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 
 /** Maximum height of a name button, larger on touch screens. Buttons shrink if the lanes are closer together. */
-const MAX_PX = matchMedia('(pointer: coarse)').matches ? 44 : 28
+const MAX_NAME_HEIGHT_PX = matchMedia('(pointer: coarse)').matches ? 44 : 28
 
 export function DiagramNames({ geometry }: { geometry: DiagramGeometry }) {
   const { view } = useWorkspace()
@@ -15,7 +15,7 @@ export function DiagramNames({ geometry }: { geometry: DiagramGeometry }) {
       {geometry.layout.lanes.map(({ id, isClient, y, pitch }) => {
         const isSelected = selection?.kind === 'node' && selection.id === id
         return (
-          <li key={id} style={{ top: y, '--lane-h': `${Math.min(MAX_PX, pitch)}px` } as CSSProperties}>
+          <li key={id} style={{ top: y, '--lane-h': `${Math.min(MAX_NAME_HEIGHT_PX, pitch)}px` } as CSSProperties}>
             <button
               type="button"
               data-client={isClient || undefined}

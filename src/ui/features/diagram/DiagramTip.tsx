@@ -2,8 +2,8 @@
 
 import { type CSSProperties, useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
-import { clock, count } from '../../base/format.ts'
-import type { Pointed } from '../../figures/diagram/Diagram.tsx'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import type { HoveredEvent } from '../../figures/diagram/Diagram.tsx'
 import { pointOf } from '../../figures/diagram/drawOverlay.ts'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import type { Model } from '../../figures/diagram/model.ts'
@@ -15,7 +15,7 @@ const WAIT_MS = 60
 interface Props {
   readonly model: Model
   readonly geometry: DiagramGeometry
-  readonly pointed: Pointed
+  readonly pointed: HoveredEvent
   readonly gutter: number
 }
 
@@ -24,7 +24,7 @@ export function DiagramTip({ model, geometry, pointed, gutter }: Props) {
   const place = pointOf(model, geometry, pointed.row)
   if (line === null) return null
   const x = gutter + Math.max(0, Math.min(geometry.width, place?.x ?? geometry.scale.x(pointed.row)))
-  const crowd = crowdAt(geometry, x - gutter)
+  const crowd = aggregatedCountAt(geometry, x - gutter)
   const y = place?.y ?? geometry.layout.railY
   const style = {
     '--tip-x': `${x}px`,
@@ -41,15 +41,15 @@ export function DiagramTip({ model, geometry, pointed, gutter }: Props) {
       <p>{line.text}</p>
       {line.detail !== null && <p className="data soft">{line.detail}</p>}
       <p className="data quiet">
-        {clock(line.atUs)} · event {count(line.row + 1)}
-        {crowd > 1 && ` · ${count(crowd)} messages here`}
+        {formatSimTime(line.atUs)} · event {formatGroupedInteger(line.row + 1)}
+        {crowd > 1 && ` · ${formatGroupedInteger(crowd)} messages here`}
       </p>
     </div>
   )
 }
 
 /** Returns the number of messages in the pixel column at `x` if messages are aggregated, otherwise 0. */
-function crowdAt({ messages }: DiagramGeometry, x: number): number {
+function aggregatedCountAt({ messages }: DiagramGeometry, x: number): number {
   const { aggregates } = messages
   if (aggregates === null) return 0
   return aggregates.counts[Math.floor((x - aggregates.x) / aggregates.columnPx)] ?? 0

@@ -20,10 +20,10 @@ import type { Mark } from '../../../kit/pictures/picture.ts'
 import { HEARTBEAT, MARKS } from '../../../lab/run/diagram/part.ts'
 import { diagramSaveActions } from '../../actions/diagram.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
-import { count } from '../../base/format.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
 import type { DiagramHandle } from '../../figures/diagram/Diagram.tsx'
 import type { Model } from '../../figures/diagram/model.ts'
-import { converted } from '../../figures/diagram/moves.ts'
+import { convertSpan } from '../../figures/diagram/moves.ts'
 import type { DiagramSettings } from '../../state/view.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 
@@ -51,7 +51,7 @@ export const DiagramTools = memo(function DiagramTools({ model, handle, set }: P
     const geometry = handle.current?.geometry()
     if (geometry === undefined || next === mode) return
     const isAll = workspace.view.get().diagram.span === null
-    set({ mode: next, span: isAll ? null : converted(model, geometry.scale, next) })
+    set({ mode: next, span: isAll ? null : convertSpan(model, geometry.scale, next) })
   }
   const isQuietShown = !hiddenMarks.includes('heartbeat')
   return (
@@ -84,7 +84,7 @@ export const DiagramTools = memo(function DiagramTools({ model, handle, set }: P
         </ToggleButton>
       )}
       <ShownMenu model={model} set={set} />
-      <Reading model={model} />
+      <LoadProgress model={model} />
       <Button className="btn ic" aria-label="Zoom out" onPress={() => handle.current?.zoom(2)}>
         <Minus size={16} aria-hidden />
       </Button>
@@ -110,11 +110,11 @@ export const DiagramTools = memo(function DiagramTools({ model, handle, set }: P
 })
 
 /** Shows the loading progress of a long run, which arrives in parts. */
-function Reading({ model: { columns } }: Pick<Props, 'model'>) {
+function LoadProgress({ model: { columns } }: Pick<Props, 'model'>) {
   if (columns.isWhole || columns.version === 0) return null
   return (
     <span className="quiet">
-      {count(columns.rowCount)} of {count(columns.knownRows)} events read
+      {formatGroupedInteger(columns.rowCount)} of {formatGroupedInteger(columns.knownRows)} events read
     </span>
   )
 }

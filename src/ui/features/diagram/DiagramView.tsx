@@ -3,14 +3,14 @@
 
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
-import { ask } from '../../actions/why.ts'
-import { type Shape, useShape } from '../../base/useShape.ts'
-import { Diagram, type DiagramHandle, type Pointed } from '../../figures/diagram/Diagram.tsx'
+import { showCausalChain } from '../../actions/why.ts'
+import { type PageLayout, usePageLayout } from '../../base/useShape.ts'
+import { Diagram, type DiagramHandle, type HoveredEvent } from '../../figures/diagram/Diagram.tsx'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import { type Model, modelOf } from '../../figures/diagram/model.ts'
-import { useAskedChain } from '../../state/hooks/useChain.ts'
+import { useRequestedChain } from '../../state/hooks/useChain.ts'
 import { useRunColumns } from '../../state/hooks/useRunColumns.ts'
-import { isAsked, usePlaying } from '../../state/player.ts'
+import { isQuestionOpen, usePlaying } from '../../state/player.ts'
 import type { DiagramSettings } from '../../state/view.ts'
 import { useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 import { DiagramList } from './DiagramList.tsx'
@@ -20,19 +20,19 @@ import { DiagramTools } from './DiagramTools.tsx'
 import './diagram.css'
 
 /** Width in pixels reserved left of the axis for lane names. */
-const GUTTER: Readonly<Record<Shape, number>> = { wide: 62, narrow: 62, phone: 44 }
+const GUTTER: Readonly<Record<PageLayout, number>> = { wide: 62, narrow: 62, phone: 44 }
 
 /** Fills its container. */
 export function DiagramView() {
   const workspace = useWorkspace()
   const { lab, player, view } = workspace
-  const isFutureHidden = useLabPart(isAsked)
+  const isFutureHidden = useLabPart(isQuestionOpen)
   const { selection, diagram: settings } = useView()
   const { isPlaying } = usePlaying(player)
-  const asked = useAskedChain()
-  const shape = useShape()
+  const asked = useRequestedChain()
+  const shape = usePageLayout()
   const model = useModel(settings)
-  const [pointed, setPointed] = useState<Pointed | null>(null)
+  const [pointed, setPointed] = useState<HoveredEvent | null>(null)
   const [isFitted, setFitted] = useState(false)
   const page = usePlayheadPage(settings)
   const handle = useRef<DiagramHandle>(null)
@@ -63,7 +63,7 @@ export function DiagramView() {
           pointed={pointed}
           onPoint={setPointed}
           onPick={(target) => player.seek(target)}
-          onAsk={(row) => void ask(workspace, { row }, null)}
+          onAsk={(row) => void showCausalChain(workspace, { row }, null)}
           gutter={GUTTER[shape]}
           handle={handle}
         >

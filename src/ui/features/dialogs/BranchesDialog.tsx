@@ -5,7 +5,7 @@ import type { BranchPicture } from '../../../lab/session/branches.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { MAIN } from '../../actions/branches.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { clock } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 /** `rename` is the id of the branch whose name is being edited when the dialog opens, or null. */
@@ -29,13 +29,13 @@ export function BranchesDialog({ rename }: { rename: string | null }) {
           </li>
         ))}
       </ul>
-      {aside.length > 0 && <Aside aside={aside} />}
+      {aside.length > 0 && <SetAsideBranches aside={aside} />}
     </DialogFrame>
   )
 }
 
 /** Lists the branches that were set aside. Showing one moves it back to the main list. */
-function Aside({ aside }: Pick<LabState, 'aside'>) {
+function SetAsideBranches({ aside }: Pick<LabState, 'aside'>) {
   const { lab, view } = useWorkspace()
   const show = (id: string) => () => {
     view.set({ dialog: null })
@@ -89,7 +89,7 @@ function Row({ branch, onRename }: { branch: BranchPicture; onRename: () => void
         {name}
       </button>
       <span className="quiet branch-about">
-        {parent === undefined ? 'the main line' : `leaves ${parent.name} at ${clock(forkUs)}`}
+        {parent === undefined ? 'the main line' : `leaves ${parent.name} at ${formatSimTime(forkUs)}`}
       </span>
       <span className="branch-tools">
         <Tool

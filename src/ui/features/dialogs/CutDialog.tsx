@@ -6,12 +6,12 @@ import { Checkbox, CheckboxGroup, Label, Radio, RadioGroup } from 'react-aria-co
 import { cutShapes } from '../../actions/cuts.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { inject } from '../../actions/faults.ts'
-import { describeLinks, linksBetween, linksInWords, list } from '../../actions/names.ts'
+import { describeLinks, linksBetween, formatLinks, formatNameList } from '../../actions/names.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-type Way = 'both' | 'out' | 'in'
+type CutDirection = 'both' | 'out' | 'in'
 
-const WAYS: readonly (readonly [Way, string])[] = [
+const CUT_DIRECTIONS: readonly (readonly [CutDirection, string])[] = [
   ['both', 'Both ways'],
   ['out', 'Nothing they send arrives'],
   ['in', 'They receive nothing'],
@@ -21,7 +21,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
   const workspace = useWorkspace()
   const state = useLab()
   const [chosen, setChosen] = useState<readonly string[]>(nodes)
-  const [way, setWay] = useState<Way>('both')
+  const [way, setWay] = useState<CutDirection>('both')
   const links = linksBetween(state.frame, chosen, way)
   const all = state.frame.cluster.nodes.filter(({ id, isOutside }) => !isOutside || nodes.includes(id))
   const isPossible = links.length > 0
@@ -30,9 +30,9 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
     inject(workspace, { kind: 'cut', name, links: cut })
   }
   const name = {
-    both: `${list(chosen)} cut off`,
-    out: `${list(chosen)} not heard`,
-    in: `${list(chosen)} hear nobody`,
+    both: `${formatNameList(chosen)} cut off`,
+    out: `${formatNameList(chosen)} not heard`,
+    in: `${formatNameList(chosen)} hear nobody`,
   }[way]
   return (
     <DialogFrame title="Cut the network" kind="small">
@@ -47,9 +47,9 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
           ))}
         </div>
       </CheckboxGroup>
-      <RadioGroup className="options across" value={way} onChange={(next) => setWay(next as Way)}>
+      <RadioGroup className="options across" value={way} onChange={(next) => setWay(next as CutDirection)}>
         <Label>Which way</Label>
-        {WAYS.map(([id, title]) => (
+        {CUT_DIRECTIONS.map(([id, title]) => (
           <Radio key={id} value={id} className="option">
             {title}
           </Radio>
@@ -72,7 +72,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
             <button type="button" className="btn" onClick={() => put(shape.name, shape.links)}>
               {shape.title}
             </button>
-            <span className="quiet">{linksInWords(shape.links)}</span>
+            <span className="quiet">{formatLinks(shape.links)}</span>
           </li>
         ))}
       </ul>

@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { count } from '../../base/format.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import { parseTarget } from './target.ts'
 
@@ -33,7 +33,7 @@ export function GoDialog() {
         <p className="quiet">
           {typed !== '' && place === null
             ? `“${typed}” is neither a time nor an event: try 1,412 ms, 1.4 s or event 143`
-            : `This run has ${count(run.rows)} events so far`}
+            : `This run has ${formatGroupedInteger(run.rows)} events so far`}
         </p>
         <div className="acts">
           <button type="submit" className="primary" disabled={place === null}>

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { ImpactGroup, ImpactPicture } from '../../../lab/explain/impact/picture.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { clock, count } from '../../base/format.ts'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function ImpactDialog({ fault }: { fault: string }) {
@@ -41,14 +41,14 @@ function Group({ group: { title, lines, rest } }: { group: ImpactGroup }) {
               data-later={line.atUs > atUs || undefined}
               onClick={() => go(line.row)}
             >
-              <time className="data quiet">{clock(line.atUs)}</time>
+              <time className="data quiet">{formatSimTime(line.atUs)}</time>
               <span className="data">{line.text}</span>
               <span className="soft">{line.how}</span>
             </button>
           </li>
         ))}
       </ol>
-      {rest > 0 && <p className="quiet">and {count(rest)} more</p>}
+      {rest > 0 && <p className="quiet">and {formatGroupedInteger(rest)} more</p>}
     </section>
   )
 }

@@ -3,16 +3,16 @@
 import { Switch } from 'react-aria-components'
 import { type Action, GROUPS } from '../../actions/action.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { actionsNow } from '../../actions/registry.ts'
+import { listCurrentActions } from '../../actions/registry.ts'
 import { glossaryLink } from '../../base/glossaryLink.ts'
-import { printed } from '../../base/keys.ts'
+import { formatShortcut } from '../../base/keys.ts'
 import { useOffers, usePrefs, useWorkspace } from '../../state/workspace.ts'
 
 export function KeysSheet() {
   const workspace = useWorkspace()
   const { keysOn } = usePrefs()
   const offers = useOffers()
-  const actions = byKey(actionsNow(workspace, offers))
+  const actions = uniqueByKey(listCurrentActions(workspace, offers))
   return (
     <DialogFrame title="Keys" kind="wide">
       <Switch className="switch" isSelected={keysOn} onChange={(on) => workspace.prefs.set({ keysOn: on })}>
@@ -47,7 +47,7 @@ function KeyGroup({ title, actions }: { title: string; actions: readonly Action[
           <div key={id}>
             <dt>
               {shownKeys(keys).map((key) => (
-                <kbd key={key}>{printed(key)}</kbd>
+                <kbd key={key}>{formatShortcut(key)}</kbd>
               ))}
             </dt>
             <dd>{what}</dd>
@@ -64,7 +64,7 @@ function shownKeys(keys: readonly string[]): readonly string[] {
 }
 
 /** Keeps one action per key. If several actions share a key, the first wins. */
-function byKey(actions: readonly Action[]): readonly Action[] {
+function uniqueByKey(actions: readonly Action[]): readonly Action[] {
   const taken = new Set<string>()
   return actions.filter(({ keys }) => {
     const [first] = keys

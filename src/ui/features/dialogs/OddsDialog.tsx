@@ -2,18 +2,18 @@
 // opened.
 
 import { useEffect, useState } from 'react'
-import { askOdds } from '../../../lab/tools/batch/askOdds.ts'
+import { runFuturesInWorkers } from '../../../lab/tools/batch/askOdds.ts'
 import {
   FUTURES,
   type Future,
   HORIZON_US,
   type OddsPicture,
   oddsOf,
-  otherDice,
+  reseedCommand,
 } from '../../../lab/tools/batch/futures.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { milliseconds } from '../../figures/shared/time.ts'
-import { isCurtained } from '../../state/player.ts'
+import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function OddsDialog() {
@@ -132,7 +132,7 @@ function OpenButton({ number, label }: { number: number; label: string }) {
   const { lab, view } = useWorkspace()
   const open = () => {
     view.set({ dialog: null })
-    void lab.inject(otherDice(number))
+    void lab.inject(reseedCommand(number))
   }
   return (
     <button type="button" className="btn" aria-label={label} onClick={open}>
@@ -141,17 +141,17 @@ function OpenButton({ number, label }: { number: number; label: string }) {
   )
 }
 
-interface Found {
+interface FuturesState {
   readonly futures: readonly Future[]
   readonly isDone: boolean
   /** The error that stopped the simulation of futures, or null. */
   readonly problem: string | null
 }
 
-const NONE: Found = { futures: [], isDone: false, problem: null }
+const NONE: FuturesState = { futures: [], isDone: false, problem: null }
 
 /** Collects futures as they finish. Closing the dialog stops the simulation, and `again` restarts it. */
-function useFutures(): Found & { readonly again: () => void } {
+function useFutures(): FuturesState & { readonly again: () => void } {
   const { lab, startFutures } = useWorkspace()
   const [found, setFound] = useState(NONE)
   const [turn, setTurn] = useState(0)
@@ -163,9 +163,9 @@ function useFutures(): Found & { readonly again: () => void } {
       setFound(({ futures }) => ({ ...NONE, futures: [...futures, ...more], isDone }))
     const fail = (problem: string) => setFound((before) => ({ ...before, problem }))
     setFound(NONE)
-    if (isCurtained(lab.getState())) return fail('Answer the question first: the futures would give it away.')
+    if (isAwaitingCandidateAnswer(lab.getState())) return fail('Answer the question first: the futures would give it away.')
     void lab.moment().then((document) => {
-      if (!isClosed) stop = askOdds(startFutures(), { document, horizonUs: HORIZON_US }, FUTURES, take, fail)
+      if (!isClosed) stop = runFuturesInWorkers(startFutures(), { document, horizonUs: HORIZON_US }, FUTURES, take, fail)
     })
     return () => {
       isClosed = true

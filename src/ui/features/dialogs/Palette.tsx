@@ -6,7 +6,7 @@ import { flushSync } from 'react-dom'
 import type { Action } from '../../actions/action.ts'
 import { compareActions } from '../../actions/compare.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { printed } from '../../base/keys.ts'
+import { formatShortcut } from '../../base/keys.ts'
 import { lazyValue } from '../../base/lazy.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
 import { useOffers, useWorkspace } from '../../state/workspace.ts'
@@ -19,8 +19,8 @@ const useTerms = lazyValue(() => import('./terms.ts'))
  * The number of commands rendered initially, enough to overflow the list. The remaining several hundred are rendered
  * once the user scrolls or navigates, so typing stays fast.
  */
-const AT_ONCE = 20
-const BROWSING = /^(Arrow|Page)(Up|Down)$|^End$/
+const INITIAL_ITEM_COUNT = 20
+const NAVIGATION_KEYS = /^(Arrow|Page)(Up|Down)$|^End$/
 
 export function Palette() {
   const workspace = useWorkspace()
@@ -33,7 +33,7 @@ export function Palette() {
       title="Find a command"
       hint="Find a command, a node, a scenario, a term"
       all={terms?.withTerms(actions) ?? actions}
-      more={(typed) => terms?.lookUps(typed) ?? []}
+      more={(typed) => terms?.glossaryActions(typed) ?? []}
       findLesson={(typed) => terms?.findMainLesson(typed)}
     />
   )
@@ -63,7 +63,7 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   const actions = rankActions([...all, ...(more?.(typed) ?? [])], typed, findLesson?.(typed))
   // List one more item per typed character: the menu focuses its first item only when that item or the item count
   // changes.
-  const listed = isWhole ? actions : actions.slice(0, AT_ONCE + typed.length)
+  const listed = isWhole ? actions : actions.slice(0, INITIAL_ITEM_COUNT + typed.length)
   const type = (text: string) => {
     setTyped(text)
     setWhole(false)
@@ -71,7 +71,7 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   }
   // Render the full list before the menu handles the key, so that navigation wraps at the real end.
   const beforeKey = ({ key }: KeyboardEvent) => {
-    if (BROWSING.test(key) && actions.length > AT_ONCE) flushSync(() => setWhole(true))
+    if (NAVIGATION_KEYS.test(key) && actions.length > INITIAL_ITEM_COUNT) flushSync(() => setWhole(true))
   }
   const onScroll = () => {
     if (list.current?.scrollTop) setWhole(true)
@@ -102,7 +102,7 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
               <MenuItem id={action.id} textValue={action.full} className="menu-item">
                 <span>{action.full}</span>
                 <span className="quiet menu-scope">{action.scope}</span>
-                {action.keys[0] !== undefined && <kbd>{printed(action.keys[0])}</kbd>}
+                {action.keys[0] !== undefined && <kbd>{formatShortcut(action.keys[0])}</kbd>}
               </MenuItem>
             )}
           </Menu>

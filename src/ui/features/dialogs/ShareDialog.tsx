@@ -8,11 +8,11 @@ import { DialogFrame } from '../../actions/Frame.tsx'
 import { openFileAction, openText, saveActions, saveCandidateFile } from '../../actions/files.ts'
 import { LinkField } from '../../actions/LinkField.tsx'
 import { LocalLinkWarning } from '../../actions/LocalLinkWarning.tsx'
-import { frameOf, wholeLink } from '../../actions/links.ts'
-import { clock } from '../../base/format.ts'
+import { embedCodeOf, toAbsoluteLink } from '../../actions/links.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { linkHere } from '../../state/openLink.ts'
-import { isCurtained } from '../../state/player.ts'
+import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
@@ -45,7 +45,7 @@ export function ShareDialog() {
         </button>
       </form>
       <OpenFile />
-      {!isCurtained(state) && <SaveAs />}
+      {!isAwaitingCandidateAnswer(state) && <SaveAs />}
       <p className="quiet">
         Fingerprint <span className="data">{state.frame.fingerprint}</span>
       </p>
@@ -60,11 +60,11 @@ function Links() {
   const [[playhead = '', start = '', theirs = ''], setLinks] = useState<readonly string[]>([])
   useEffect(() => {
     const links = [linkHere(workspace), linkHere(workspace, 'start'), workspace.lab.link({ for: 'audience' })]
-    void Promise.all(links).then((all) => setLinks(all.map(wholeLink)))
+    void Promise.all(links).then((all) => setLinks(all.map(toAbsoluteLink)))
   }, [workspace])
   if (isHanded && isChallenge(state))
     return (
-      <LinkField label="Your design, for the interviewer" link={wholeLink(reviewLink(workspace))} isFirst />
+      <LinkField label="Your design, for the interviewer" link={toAbsoluteLink(reviewLink(workspace))} isFirst />
     )
   if (isHanded)
     return (
@@ -82,7 +82,7 @@ function Links() {
         The link holds the scenario, the seed, the settings, your changes and the current view.
       </p>
       <LinkField
-        label={`At this moment, ${clock(frame.atUs)}${notes}`}
+        label={`At this moment, ${formatSimTime(frame.atUs)}${notes}`}
         link={playhead}
         isFirst={story === null}
       />
@@ -105,7 +105,7 @@ function Links() {
       {playhead.startsWith('http') && (
         <LinkField
           label="In a slide or a page"
-          link={frameOf(story === null ? playhead : theirs)}
+          link={embedCodeOf(story === null ? playhead : theirs)}
           what="code"
         />
       )}

@@ -8,7 +8,7 @@ import { type MarkUntil, readUntil } from '../../../lab/session/until/until.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { MARK_TITLES, runUntil } from '../../actions/until.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
-import { type Typed, UntilField } from './UntilField.tsx'
+import { type FieldConditionInput, UntilField } from './UntilField.tsx'
 
 const FIELD = 'field'
 
@@ -18,7 +18,7 @@ export function UntilDialog() {
   const { sim, compare, frame } = useLab()
   const { selection } = useView()
   const [kind, setKind] = useState<MarkUntil | typeof FIELD>(sim.marks[0] ?? FIELD)
-  const [typed, setTyped] = useState<Typed>(() => ({
+  const [typed, setTyped] = useState<FieldConditionInput>(() => ({
     node: selection?.kind === 'node' ? selection.id : (frame.nodes[0]?.id ?? ''),
     path: 'status',
     sign: '=',

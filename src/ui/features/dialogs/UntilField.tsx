@@ -3,14 +3,14 @@
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { InspectedNode } from '../../../lab/run/frame.ts'
-import { fieldsOf, partAt } from '../../../lab/session/until/field.ts'
+import { fieldsOf, valueAtPath } from '../../../lab/session/until/field.ts'
 import { pathText } from '../../../lab/session/until/path.ts'
 import { readPath, SIGNS, type Sign } from '../../../lab/session/until/until.ts'
 import { fieldValue } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 
 /** A field condition as typed, before parsing. */
-export interface Typed {
+export interface FieldConditionInput {
   readonly node: string
   readonly path: string
   readonly sign: Sign
@@ -25,10 +25,10 @@ const SIGN_TITLES: Readonly<Record<Sign, string>> = {
   changes: 'changes',
 }
 
-export function UntilField({ typed, onType }: { typed: Typed; onType: (typed: Typed) => void }) {
+export function UntilField({ typed, onType }: { typed: FieldConditionInput; onType: (typed: FieldConditionInput) => void }) {
   const { nodes } = useLab().frame
   const node = nodes.find(({ id }) => id === typed.node)
-  const set = (change: Partial<Typed>) => onType({ ...typed, ...change })
+  const set = (change: Partial<FieldConditionInput>) => onType({ ...typed, ...change })
   return (
     <fieldset className="until-field">
       <legend className="vh">Which field, and what it should be</legend>
@@ -87,6 +87,6 @@ export function UntilField({ typed, onType }: { typed: Typed; onType: (typed: Ty
 function nowText(node: InspectedNode, typed: string): string {
   const path = readPath(typed)
   if (path === null) return ''
-  const part = partAt({ status: node.status, disk: node.disk, memory: node.memory }, path)
+  const part = valueAtPath({ status: node.status, disk: node.disk, memory: node.memory }, path)
   return part === undefined ? 'It has no such field now' : `Now: ${fieldValue(typed, part as Json)}`
 }

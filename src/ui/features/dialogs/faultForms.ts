@@ -47,7 +47,7 @@ const share = (start: number): Field => ({
 const us = (n: number | undefined) => Math.round((n ?? 0) * 1000)
 
 /** Describes a set of links for a form title, e.g. "between n1 and n2". */
-export function whereOf(links: 'all' | readonly (readonly [string, string])[]): string {
+export function linkScopeText(links: 'all' | readonly (readonly [string, string])[]): string {
   if (links === 'all') return 'on every link'
   const [first] = links
   if (first === undefined) return 'on no link'
@@ -94,7 +94,7 @@ export function formSpec(form: FaultForm): FormSpec {
 }
 
 function linkForm(form: Exclude<FaultForm, { node: string }>): FormSpec {
-  const where = whereOf(form.links)
+  const where = linkScopeText(form.links)
   const { links } = form
   switch (form.kind) {
     case 'latency':

@@ -6,13 +6,13 @@ import { everyBranchAction } from '../../actions/branches.ts'
 import { compareActions } from '../../actions/compare.ts'
 import { everyNodeAction, inject } from '../../actions/faults.ts'
 import { impactActions } from '../../actions/impact.ts'
-import { seenByAll } from '../../actions/localView.ts'
+import { allLocalViewActions } from '../../actions/localView.ts'
 import { rateActions } from '../../actions/playing.ts'
-import { actionsNow } from '../../actions/registry.ts'
+import { listCurrentActions } from '../../actions/registry.ts'
 import { untilMarkActions } from '../../actions/until.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import type { Offers } from '../../state/offers.ts'
-import { isCurtained } from '../../state/player.ts'
+import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
 /**
@@ -21,13 +21,13 @@ import type { Workspace } from '../../state/workspace.ts'
  */
 export function paletteActions(workspace: Workspace, offers: Offers): readonly Action[] {
   const all = [
-    ...actionsNow(workspace, offers),
+    ...listCurrentActions(workspace, offers),
     ...settingActions(workspace),
     ...everyNodeAction(workspace),
     ...rateActions(workspace),
     ...untilMarkActions(workspace),
     ...impactActions(workspace),
-    ...seenByAll(workspace),
+    ...allLocalViewActions(workspace),
     ...everyBranchAction(workspace),
     ...compareActions(workspace),
     ...scenarioActions(workspace),
@@ -68,7 +68,7 @@ function settingActions(workspace: Workspace): readonly Action[] {
 
 function scenarioActions(workspace: Workspace): readonly Action[] {
   // A lesson's description could give away the answer to the pending question.
-  if (isCurtained(workspace.lab.getState())) return []
+  if (isAwaitingCandidateAnswer(workspace.lab.getState())) return []
   return workspace.catalogue.get().list.flatMap(({ scenarios }) =>
     scenarios.map((card) =>
       action({

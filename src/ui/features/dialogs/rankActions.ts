@@ -13,7 +13,7 @@ function searchedText({ full, group, scope = '', id, also = '' }: Action): strin
 }
 
 /** Normalizes case, accents and apostrophes for matching. */
-function plain(text: string): string {
+function normalizeForSearch(text: string): string {
   return text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
 }
 
@@ -22,15 +22,15 @@ function plain(text: string): string {
  * exact command.
  */
 export function rankActions(all: readonly Action[], typed: string, lesson?: MainLesson): readonly Action[] {
-  const words = plain(typed).trim().split(/\s+/)
+  const words = normalizeForSearch(typed).trim().split(/\s+/)
   const hasWords = (text: string | readonly string[]) => words.every((word) => text.includes(word))
-  const matches = all.filter((action) => hasWords(plain(searchedText(action))))
-  const named = matches.filter(({ full }) => hasWords(plain(full)))
+  const matches = all.filter((action) => hasWords(normalizeForSearch(searchedText(action))))
+  const named = matches.filter(({ full }) => hasWords(normalizeForSearch(full)))
   const main = all.filter(({ id }) => id === lesson?.actionId)
   // "crash" is also a term, but the command must stay ahead of the lesson.
   const ahead =
     lesson === undefined || lesson.isMisspelled
       ? named
-      : named.filter(({ id, full }) => !/^(open|term)\./.test(id) && hasWords(plain(full).split(/[^\w'-]+/)))
+      : named.filter(({ id, full }) => !/^(open|term)\./.test(id) && hasWords(normalizeForSearch(full).split(/[^\w'-]+/)))
   return [...new Set([...ahead, ...main, ...named, ...matches])]
 }

@@ -7,7 +7,7 @@ import { goTo } from '../../state/hooks/useRoute.ts'
 import { isNameOf, lookUp } from '../glossary/lookUp.ts'
 import type { MainLesson } from './rankActions.ts'
 
-const SHOWN_BY: ReadonlyMap<string, string> = new Map(
+const KEYWORDS_BY_ACTION: ReadonlyMap<string, string> = new Map(
   [...new Set(TERMS.flatMap(({ stories }) => stories))].map((story) => [
     `open.${story}`,
     TERMS.filter(({ stories }) => stories.includes(story))
@@ -24,7 +24,7 @@ export function withTerms(actions: readonly Action[]): readonly Action[] {
   return [...actions]
     .sort((a, b) => rank(a) - rank(b))
     .map((each) => {
-      const also = SHOWN_BY.get(each.id)
+      const also = KEYWORDS_BY_ACTION.get(each.id)
       return also === undefined ? each : { ...each, also }
     })
 }
@@ -37,11 +37,11 @@ export function findMainLesson(typed: string): MainLesson | undefined {
 }
 
 /** More glossary entries than this would crowd out the commands. */
-const MAX = 3
+const MAX_GLOSSARY_ACTIONS = 3
 
-export function lookUps(typed: string): readonly Action[] {
+export function glossaryActions(typed: string): readonly Action[] {
   return lookUp(typed)
-    .terms.slice(0, MAX)
+    .terms.slice(0, MAX_GLOSSARY_ACTIONS)
     .map(({ id, title, says }) =>
       action({
         id: `term.${id}`,

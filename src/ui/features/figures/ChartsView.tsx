@@ -3,7 +3,7 @@
 import { useMemo } from 'react'
 import { Charts, type ChartsProps } from '../../figures/charts/Charts.tsx'
 import { useCharts } from '../../state/hooks/useCharts.ts'
-import { isAsked, useMoment } from '../../state/player.ts'
+import { isQuestionOpen, useMoment } from '../../state/player.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function ChartsView(props: Pick<ChartsProps, 'rowMost' | 'maxHeight'>) {
@@ -30,7 +30,7 @@ export function ChartsView(props: Pick<ChartsProps, 'rowMost' | 'maxHeight'>) {
       faultSpans={run.faultSpans}
       atUs={atUs}
       endUs={run.endUs}
-      isFutureHidden={isAsked(state)}
+      isFutureHidden={isQuestionOpen(state)}
       {...props}
       onSeek={(us) => player.seek({ us })}
     />

@@ -1,8 +1,8 @@
 // Shows recent history as lanes: client operations against the true value, roles, locks and clocks.
 
 import { TimePane, type TimePaneProps } from '../../figures/timePane/TimePane.tsx'
-import { useAskedChain } from '../../state/hooks/useChain.ts'
-import { isAsked, useMoment } from '../../state/player.ts'
+import { useRequestedChain } from '../../state/hooks/useChain.ts'
+import { isQuestionOpen, useMoment } from '../../state/player.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 
 /** Returns the visible time window. Once there is enough history, the playhead stays at a fixed position in it. */
@@ -16,7 +16,7 @@ export function TimeView(props: Pick<TimePaneProps, 'isAlone' | 'maxHeight'>) {
   const state = useLab()
   const { frame, run } = state
   const { selection, spanUs } = useView()
-  const asked = useAskedChain()
+  const asked = useRequestedChain()
   const atUs = useMoment(player)
   const { nodes, flights } = frame.cluster
   const { fromUs, untilUs } = windowAt(atUs, spanUs)
@@ -42,7 +42,7 @@ export function TimeView(props: Pick<TimePaneProps, 'isAlone' | 'maxHeight'>) {
       selected={selection?.kind === 'node' ? selection.id : null}
       onSelect={(id) => view.set({ selection: { kind: 'node', id } })}
       onSeek={(us) => player.seek({ us })}
-      isFutureHidden={isAsked(state)}
+      isFutureHidden={isQuestionOpen(state)}
       chain={asked?.lines ?? []}
     />
   )

@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup } from 'react-aria-components'
 import type { RuleSwitch } from '../../../kit/system/sim.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type {
   FailureFound,
   FaultKind,
@@ -162,7 +162,7 @@ function Status({ state }: { readonly state: SearchState }) {
       {failure.explanation !== null && <p className="soft">{failure.explanation}</p>}
       {note !== null && <p className="soft">{note}</p>}
       <p className="quiet">
-        {`Found after ${counted(tried.runs, 'run')}, and shrunk to ${counted(events, 'event')}`}
+        {`Found after ${pluralize(tried.runs, 'run')}, and shrunk to ${pluralize(events, 'event')}`}
         {settings.length === 0 ? '.' : `, with ${settings.map(({ text }) => text).join(', ')}.`}
       </p>
     </>

@@ -2,7 +2,7 @@
 // search.
 
 import { useEffect, useRef, useState } from 'react'
-import { askSearch, askSearchOptions } from '../../../lab/tools/pool/askSearch.ts'
+import { requestSearch, requestSearchOptions } from '../../../lab/tools/pool/askSearch.ts'
 import type {
   SearchOptions,
   SearchProgress,
@@ -63,12 +63,12 @@ export function useSearch(request: SearchRequest): Search {
       onProgress(progress)
     }
     const search = async () => {
-      const offered = await askSearchOptions(runners[0]!, request.subject)
+      const offered = await requestSearchOptions(runners[0]!, request.subject)
       const target = chooseTarget(request, offered)
       setOptions(offered)
       show({
         status: 'done',
-        result: await askSearch(runners, { ...request, target }, { signal, onProgress }),
+        result: await requestSearch(runners, { ...request, target }, { signal, onProgress }),
       })
     }
     const stop = () => {

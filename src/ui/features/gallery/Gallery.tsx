@@ -8,15 +8,15 @@ import { Notice } from '../../actions/Notice.tsx'
 import { glossaryLink } from '../../base/glossaryLink.ts'
 import { useStore } from '../../base/store.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
-import { useShownAt } from '../../state/hooks/useShownAt.ts'
+import { useScrollToHeading } from '../../state/hooks/useShownAt.ts'
 import { progressStore } from '../../state/progress/storage.ts'
 import { Courses } from '../courses/Courses.tsx'
-import { courseNamed } from '../courses/course.ts'
+import { parseCourseId } from '../courses/course.ts'
 import { findStoryToResume } from '../courses/resume.ts'
 import { AppearanceButton } from '../header/AppearanceButton.tsx'
 import { PageBar } from '../header/PageBar.tsx'
-import { YourOwn } from '../shelf/YourOwn.tsx'
-import { answersTo, withoutBoards } from './galleryFilter.ts'
+import { MyRunsSection } from '../shelf/YourOwn.tsx'
+import { searchGallery, withoutSandboxes } from './galleryFilter.ts'
 import { Lessons } from './Lessons.tsx'
 import { SearchResults, summarizeResults } from './SearchResults.tsx'
 import { groupByTopic, type TopicSection } from './topics.ts'
@@ -24,11 +24,11 @@ import './gallery.css'
 
 /** `system`: the section to scroll to, or the course to open; null for the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
-  const catalogue = withoutBoards(useCatalogue())
+  const catalogue = withoutSandboxes(useCatalogue())
   const [query, setQuery] = useState('')
-  const found = query.trim() === '' ? null : answersTo(catalogue, query)
-  const course = courseNamed(system)
-  useShownAt(system === null || course !== null ? null : `group-${system}`, catalogue.length > 0)
+  const found = query.trim() === '' ? null : searchGallery(catalogue, query)
+  const course = parseCourseId(system)
+  useScrollToHeading(system === null || course !== null ? null : `group-${system}`, catalogue.length > 0)
   return (
     <div className="gallery">
       <PageBar>
@@ -89,7 +89,7 @@ function Browse({ catalogue, course }: { catalogue: readonly GallerySection[]; c
         <Topic key={topic.id} {...topic} />
       ))}
       <Courses open={course} titles={titles} />
-      <YourOwn />
+      <MyRunsSection />
     </>
   )
 }

@@ -1,10 +1,10 @@
 // Search results: glossary terms with their lessons, then other lessons that match the query.
 
 import { glossaryLink } from '../../base/glossaryLink.ts'
-import type { Answer, Answers } from './galleryFilter.ts'
+import type { TermMatch, GalleryResults } from './galleryFilter.ts'
 import { Lessons } from './Lessons.tsx'
 
-export function SearchResults({ found: { answers, others, rest } }: { found: Answers }) {
+export function SearchResults({ found: { answers, others, rest } }: { found: GalleryResults }) {
   if (answers.length === 0 && rest.length === 0)
     return <p className="soft none-found">Nothing found. Try “split brain” or “idempotency key”.</p>
   return (
@@ -32,7 +32,7 @@ export function SearchResults({ found: { answers, others, rest } }: { found: Ans
   )
 }
 
-function TermResult({ term, stories, isRelated }: Answer) {
+function TermResult({ term, stories, isRelated }: TermMatch) {
   return (
     <section className="group" aria-labelledby={`term-${term.id}`}>
       <header>
@@ -48,7 +48,7 @@ function TermResult({ term, stories, isRelated }: Answer) {
 }
 
 /** Summarizes the results for screen readers. */
-export function summarizeResults({ answers, rest }: Answers): string {
+export function summarizeResults({ answers, rest }: GalleryResults): string {
   const { size } = new Set([
     ...answers.flatMap(({ stories }) => stories),
     ...rest.flatMap(({ scenarios }) => scenarios),

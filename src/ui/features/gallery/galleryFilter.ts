@@ -7,15 +7,15 @@ import type { GallerySection, ScenarioCard } from '../../../lab/session/state.ts
 import { isNameOf, lookUp } from '../glossary/lookUp.ts'
 import { stem, wordsOf } from '../glossary/tokenize.ts'
 
-export interface Answer {
+export interface TermMatch {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
   /** True if the query matched only a search keyword, and neither the term's names nor its main lesson. */
   readonly isRelated: boolean
 }
 
-export interface Answers {
-  readonly answers: readonly Answer[]
+export interface GalleryResults {
+  readonly answers: readonly TermMatch[]
   /** Further candidate terms, shown without their lessons. */
   readonly others: readonly Term[]
   /** The remaining matching lessons, grouped by system. Systems without matches are omitted. */
@@ -23,14 +23,14 @@ export interface Answers {
 }
 
 /** The maximum number of terms shown with their lessons when the query is not an exact term name. */
-const MAX_UNSURE = 2
+const MAX_INEXACT_TERMS = 2
 
-export function answersTo(catalogue: readonly GallerySection[], sought: string): Answers {
+export function searchGallery(catalogue: readonly GallerySection[], sought: string): GalleryResults {
   const { terms, by } = lookUp(sought)
-  const having = matching(catalogue, sought, by === 'name')
+  const having = findMatchingLessons(catalogue, sought, by === 'name')
   // The query matches lessons as typed, so ignore the fuzzy term matches.
   if (by === 'guess' && having.length > 0) return { answers: [], others: [], rest: having }
-  const told = by === 'name' ? terms : terms.slice(0, MAX_UNSURE)
+  const told = by === 'name' ? terms : terms.slice(0, MAX_INEXACT_TERMS)
   const cards = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map((card) => [card.id, card])))
   const answers = told.map((term) => ({
     term,
@@ -43,7 +43,7 @@ export function answersTo(catalogue: readonly GallerySection[], sought: string):
   return {
     answers,
     others: terms.slice(told.length),
-    rest: only(having, (_, card) => !shown.has(card)),
+    rest: filterCards(having, (_, card) => !shown.has(card)),
   }
 }
 
@@ -51,14 +51,14 @@ export function answersTo(catalogue: readonly GallerySection[], sought: string):
  * Returns the lessons that contain every query word, in any order. Prefixes match unless `isWhole` is set. An empty
  * query matches everything.
  */
-export function matching(
+export function findMatchingLessons(
   catalogue: readonly GallerySection[],
   sought: string,
   isWhole = false,
 ): readonly GallerySection[] {
   const words = wordsOf(sought).map(stem)
   if (words.length === 0) return catalogue
-  return only(catalogue, ({ sim }, card) => {
+  return filterCards(catalogue, ({ sim }, card) => {
     const { id, title, blurb, question, switches = [] } = card
     const own = wordsOf([id, title, blurb, question, ...switches, sim.title].join(' ')).map(stem)
     return words.every((word) => own.some((each) => (isWhole ? each === word : each.startsWith(word))))
@@ -66,14 +66,14 @@ export function matching(
 }
 
 /** Removes sandboxes and blank design canvases. They are not lessons, so they get a link instead of a card. */
-export function withoutBoards(catalogue: readonly GallerySection[]): readonly GallerySection[] {
-  return only(
+export function withoutSandboxes(catalogue: readonly GallerySection[]): readonly GallerySection[] {
+  return filterCards(
     catalogue,
     ({ sim }, { id }) => !isSandboxId(id) && (sim.kit === null || id !== `${sim.id}/own`),
   )
 }
 
-function only(
+function filterCards(
   catalogue: readonly GallerySection[],
   isWanted: (shelf: GallerySection, card: ScenarioCard) => boolean,
 ): readonly GallerySection[] {

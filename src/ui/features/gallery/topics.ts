@@ -28,7 +28,7 @@ export function groupByTopic(catalogue: readonly GallerySection[]): readonly Top
   }))
   const undeclared = catalogue
     .filter(({ sim }) => declared.every(({ id }) => id !== sim.id))
-    .map(({ sim }) => leadWithFirst(sim.id, sim.title, sim.blurb, othersOf(sim.id)))
+    .map(({ sim }) => defaultTopic(sim.id, sim.title, sim.blurb, othersOf(sim.id)))
   const prompts = cards.filter(({ design }) => design !== null)
   return [
     ...declared,
@@ -43,7 +43,7 @@ export function groupByTopic(catalogue: readonly GallerySection[]): readonly Top
   ]
 }
 
-function leadWithFirst(
+function defaultTopic(
   id: string,
   title: string,
   question: string,

@@ -5,7 +5,7 @@ import { GLOSSARY } from '../../../catalog/index.ts'
 import type { Term } from '../../../catalog/term.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
-import { useShownAt } from '../../state/hooks/useShownAt.ts'
+import { useScrollToHeading } from '../../state/hooks/useShownAt.ts'
 import { PageBar } from '../header/PageBar.tsx'
 import { lookUp } from './lookUp.ts'
 import './glossary.css'
@@ -15,13 +15,13 @@ export function Glossary({ named }: { readonly named: string | null }) {
   const catalogue = useCatalogue()
   const [sought, setSought] = useState('')
   const titles = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map(({ id, title }) => [id, title])))
-  const asked = named === null ? null : (lookUp(decoded(named)).terms[0]?.id ?? null)
+  const asked = named === null ? null : (lookUp(safeDecode(named)).terms[0]?.id ?? null)
   const found = sought.trim() === '' ? null : lookUp(sought).terms
   const topics = GLOSSARY.map(({ title, terms }) => ({
     title,
     terms: terms.filter((term) => found?.includes(term) ?? true),
   })).filter(({ terms }) => terms.length > 0)
-  useShownAt(asked === null ? null : `term-${asked}`)
+  useScrollToHeading(asked === null ? null : `term-${asked}`)
   return (
     <div className="glossary">
       <PageBar />
@@ -58,7 +58,7 @@ export function Glossary({ named }: { readonly named: string | null }) {
   )
 }
 
-function decoded(text: string): string {
+function safeDecode(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {
@@ -70,7 +70,7 @@ function decoded(text: string): string {
  * Returns the related names to display. Keywords that are substrings of a longer name exist only for search and are
  * omitted.
  */
-function related({ names, also }: Term): readonly string[] {
+function relatedNames({ names, also }: Term): readonly string[] {
   const all = [...names, ...also]
   return also.filter((name) => !all.some((other) => other !== name && other.includes(name)))
 }
@@ -90,7 +90,7 @@ function Entry({ term, titles, isAsked }: EntryProps) {
         {title}
       </h3>
       <p>{says}</p>
-      <p className="quiet">Related: {related(term).join(', ')}</p>
+      <p className="quiet">Related: {relatedNames(term).join(', ')}</p>
       <details open={isAsked}>
         <summary>{count}</summary>
         <ul>

@@ -6,11 +6,11 @@ import { Dialog, Popover } from 'react-aria-components'
 import type { Term } from '../../../catalog/term.ts'
 import { glossaryLink } from '../../base/glossaryLink.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { marked } from './marks.ts'
+import { markTerms } from './marks.ts'
 import './marked.css'
 
 export function Marked({ text }: { readonly text: string }) {
-  return marked(text).map(({ text: words, term }) =>
+  return markTerms(text).map(({ text: words, term }) =>
     term === null ? <span key={words}>{words}</span> : <Word key={term.id} words={words} term={term} />,
   )
 }

@@ -4,7 +4,7 @@ import { lazyView, useHasIdled } from '../../base/lazy.ts'
 
 const Marked = lazyView(async () => (await import('./Marked.tsx')).Marked, Plain)
 
-export function Told({ text }: { readonly text: string }) {
+export function LessonText({ text }: { readonly text: string }) {
   return useHasIdled() ? <Marked text={text} /> : <Plain text={text} />
 }
 

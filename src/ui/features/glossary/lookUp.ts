@@ -4,7 +4,7 @@ import { TERMS } from '../../../catalog/index.ts'
 import type { Term } from '../../../catalog/term.ts'
 import { stem, wordsOf } from './tokenize.ts'
 
-export interface Found {
+export interface TermLookup {
   /** Best match first. */
   readonly terms: readonly Term[]
   /** How the query matched: an exact name, a prefix, or a fuzzy match. */
@@ -26,18 +26,18 @@ const NAMES: readonly Name[] = TERMS.flatMap((term) =>
 )
 
 /** The minimum query length for prefix matching. Shorter prefixes match too much. */
-const MIN_TYPED = 3
+const MIN_PREFIX_LENGTH = 3
 
-export function lookUp(sought: string): Found {
+export function lookUp(sought: string): TermLookup {
   const words = wordsOf(sought).map(stem)
   const whole = words.join('')
   if (whole === '') return { terms: [], by: 'guess' }
   const named = NAMES.filter((name) => name.whole === whole)
   if (named.length > 0) return { terms: termsOf(named), by: 'name' }
-  const begun = halfTyped(words, whole)
+  const begun = matchPrefixes(words, whole)
   if (begun.length > 0) return { terms: termsOf(begun), by: 'beginning' }
-  const near = misspelt(whole)
-  return { terms: termsOf(near.length > 0 ? near : within(words)), by: 'guess' }
+  const near = matchMisspellings(whole)
+  return { terms: termsOf(near.length > 0 ? near : matchContainedNames(words)), by: 'guess' }
 }
 
 /**
@@ -47,7 +47,7 @@ export function isNameOf({ names }: Term, query: string): boolean {
   const typed = wordsOf(query).map(stem).join('')
   return names
     .map((name) => wordsOf(name).map(stem).join(''))
-    .some((name) => name.includes(typed) || (typed.length >= 5 && lettersApart(typed, name, 2) <= 2))
+    .some((name) => name.includes(typed) || (typed.length >= 5 && boundedEditDistance(typed, name, 2) <= 2))
 }
 
 function termsOf(names: readonly Name[]): readonly Term[] {
@@ -55,15 +55,15 @@ function termsOf(names: readonly Name[]): readonly Term[] {
 }
 
 /** Returns the names in which every query word is a prefix of some word. Names that start with the query come first. */
-function halfTyped(words: readonly string[], whole: string): readonly Name[] {
-  if (whole.length < MIN_TYPED) return []
+function matchPrefixes(words: readonly string[], whole: string): readonly Name[] {
+  if (whole.length < MIN_PREFIX_LENGTH) return []
   const found = NAMES.filter((name) => words.every((word) => name.words.some((own) => own.startsWith(word))))
   const isBegun = (name: Name) => name.whole.startsWith(whole)
   return [...found.filter(isBegun), ...found.filter((name) => !isBegun(name))]
 }
 
 /** Returns the longest names contained in the query, for queries such as "what is a split brain". */
-function within(words: readonly string[]): readonly Name[] {
+function matchContainedNames(words: readonly string[]): readonly Name[] {
   const found = NAMES.filter((name) => name.words.every((own) => words.includes(own)))
   const longest = Math.max(...found.map((name) => name.words.length))
   return found.filter((name) => name.words.length === longest)
@@ -73,10 +73,10 @@ function within(words: readonly string[]): readonly Name[] {
  * Returns the closest names by edit distance. Allows one typo in a short query, two in a long one, and none in an
  * abbreviation.
  */
-function misspelt(whole: string): readonly Name[] {
+function matchMisspellings(whole: string): readonly Name[] {
   const most = whole.length < 5 ? 0 : whole.length < 9 ? 1 : 2
   const near = NAMES.filter((name) => name.whole.length >= 5)
-    .map((name) => ({ name, apart: lettersApart(whole, name.whole, most) }))
+    .map((name) => ({ name, apart: boundedEditDistance(whole, name.whole, most) }))
     .filter(({ apart }) => apart <= most)
   const least = Math.min(...near.map(({ apart }) => apart))
   return near.filter(({ apart }) => apart === least).map(({ name }) => name)
@@ -86,7 +86,7 @@ function misspelt(whole: string): readonly Name[] {
  * Counts the insertions, deletions, substitutions and adjacent transpositions that turn `a` into `b`. The result is
  * capped at `most` + 1.
  */
-export function lettersApart(a: string, b: string, most: number): number {
+export function boundedEditDistance(a: string, b: string, most: number): number {
   if (Math.abs(a.length - b.length) > most) return most + 1
   let before: readonly number[] = []
   let last: readonly number[] = Array.from({ length: b.length + 1 }, (_, j) => j)

@@ -3,10 +3,10 @@
 import { Ellipsis } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import type { Action } from '../../actions/action.ts'
-import { lookActions } from '../../actions/appearance.ts'
+import { appearanceActions } from '../../actions/appearance.ts'
 import { openDialog } from '../../actions/build.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
-import { actionsNow } from '../../actions/registry.ts'
+import { listCurrentActions } from '../../actions/registry.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { InspectSwitch } from './InspectSwitch.tsx'
 import { PageBar } from './PageBar.tsx'
@@ -41,9 +41,9 @@ interface Props {
 export function Header({ section = null, title, progress = null, menu, children }: Props) {
   const workspace = useWorkspace()
   const listMenu = () => {
-    const available = actionsNow(workspace, workspace.offers.get()).filter(({ why }) => why === null)
+    const available = listCurrentActions(workspace, workspace.offers.get()).filter(({ why }) => why === null)
     const common = MENU.flatMap((id) => available.find((each) => each.id === id) ?? [])
-    return [...(menu?.(workspace) ?? []), ...common, ...lookActions(workspace)]
+    return [...(menu?.(workspace) ?? []), ...common, ...appearanceActions(workspace)]
   }
   const heading = (
     <>

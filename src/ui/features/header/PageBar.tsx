@@ -3,7 +3,7 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
 import { stockLink } from '../../../document/links/stockLink.ts'
-import { printed } from '../../base/keys.ts'
+import { formatShortcut } from '../../base/keys.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { Logo } from './Logo.tsx'
@@ -61,7 +61,7 @@ export function PageBar({ section = 'Learn', title: heading, children }: Props) 
             aria-label="Search"
             onClick={() => view.set({ dialog: { kind: 'palette' } })}
           >
-            <Search size={16} aria-hidden /> <span>Search</span> <kbd>{printed('Mod+k')}</kbd>
+            <Search size={16} aria-hidden /> <span>Search</span> <kbd>{formatShortcut('Mod+k')}</kbd>
           </button>
         )}
       </div>

@@ -3,7 +3,7 @@
 import { Pause, Play, RotateCcw, Zap } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { openHome } from '../../state/openLink.ts'
-import { isAsked, usePlaying } from '../../state/player.ts'
+import { isQuestionOpen, usePlaying } from '../../state/player.ts'
 import { isAtOpening } from '../../state/storyEnd.ts'
 import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 
@@ -57,6 +57,6 @@ function useAutoAdvance(workspace: Workspace, isOn: boolean, row: number): void 
 
 /** Advances one step. Skips the lesson's prediction question, because the home page has already asked its own. */
 async function advance({ lab, player }: Workspace): Promise<void> {
-  if (isAsked(lab.getState())) await lab.predict('skip')
+  if (isQuestionOpen(lab.getState())) await lab.predict('skip')
   player.seek({ by: 'beat', step: 1 })
 }

@@ -5,7 +5,7 @@ import { branchActions } from '../../actions/branches.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { BranchTree } from '../../figures/branchTree/BranchTree.tsx'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { BesideButton } from '../panels/ContrastButton.tsx'
+import { SideBySideButton } from '../panels/ContrastButton.tsx'
 
 export function Branches() {
   const workspace = useWorkspace()
@@ -38,7 +38,7 @@ export function Branches() {
         <button type="button" className="btn framed" onClick={open('odds')}>
           Run 200 futures
         </button>
-        <BesideButton />
+        <SideBySideButton />
       </p>
       {branches.length < 2 ? (
         <p className="soft">Each change to a run starts a branch, and the original stays as it was.</p>

@@ -3,7 +3,7 @@
 import { type ComponentType, type ReactNode, useRef } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
-import { useShape } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/useShape.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import type { InspectTab } from '../../state/view.ts'
 import { useLabPart } from '../../state/workspace.ts'
@@ -19,7 +19,7 @@ import { History } from '../panels/History.tsx'
 import { NodePanel } from '../panels/Node.tsx'
 import { OneRequest } from '../panels/OneRequest.tsx'
 import { Outline } from '../panels/Outline.tsx'
-import { Tune } from '../panels/Tune.tsx'
+import { RunSettings } from '../panels/Tune.tsx'
 import { WhyNot } from '../panels/WhyNot.tsx'
 import { Branches } from './Branches.tsx'
 import { Metrics } from './Metrics.tsx'
@@ -47,7 +47,7 @@ function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly 
   const box = useRef<HTMLDivElement>(null)
   const { height } = useBox(box)
   // On a phone, the tab scrolls as a whole.
-  const maxHeight = useShape() === 'phone' ? Number.POSITIVE_INFINITY : height
+  const maxHeight = usePageLayout() === 'phone' ? Number.POSITIVE_INFINITY : height
   return (
     <div ref={box} className="drawer-figure">
       <Figure maxHeight={maxHeight} />
@@ -105,7 +105,7 @@ const PANELS: Readonly<Record<InspectTab, ReactNode>> = {
   rules: (
     <Columns>
       <Faults />
-      <Tune />
+      <RunSettings />
     </Columns>
   ),
   branches: <Branches />,

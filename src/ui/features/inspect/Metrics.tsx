@@ -2,13 +2,13 @@
 
 import { metricText } from '../../../kit/metrics/metric.ts'
 import { useLab } from '../../state/workspace.ts'
-import { byStory } from '../panels/byStory.ts'
+import { sortMetricsByRelevance } from '../panels/byStory.ts'
 
 export function Metrics() {
   const { frame, scenario } = useLab()
   return (
     <dl className="metrics" aria-label="Consequences">
-      {byStory(frame.metrics, scenario).map((metric) => (
+      {sortMetricsByRelevance(frame.metrics, scenario).map((metric) => (
         <div key={metric.title}>
           <dt>{metric.title}</dt>
           <dd className={metric.isBroken ? 'data broken' : 'data'}>{metricText(metric)}</dd>

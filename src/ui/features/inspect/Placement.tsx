@@ -3,17 +3,17 @@
 
 import { type CSSProperties, useMemo, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
-import { type Shape, useShape } from '../../base/useShape.ts'
+import { type PageLayout, usePageLayout } from '../../base/useShape.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { type PlacementProps, Ring } from '../../figures/ring/Ring.tsx'
 import { Ruler } from '../../figures/ring/Ruler.tsx'
-import { isCurtained } from '../../state/player.ts'
+import { isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { BARS, listPlacementViews, PLACEMENT_VIEWS } from '../../state/tabs.ts'
 import type { Measure, PlacementView } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
-import { numbersOf, PlacementNumbers } from '../panels/PlacementNumbers.tsx'
+import { placementFiguresOf, PlacementNumbers } from '../panels/PlacementNumbers.tsx'
 import { PlacementTable } from '../panels/PlacementTable.tsx'
 import { Schemes } from '../panels/Schemes.tsx'
 import './placement.css'
@@ -22,7 +22,7 @@ export function Placement() {
   const state = useLab()
   const stage = useView().placement ?? listPlacementViews(state)[0]!
   const { frame, compare } = state
-  const shape = useShape()
+  const shape = usePageLayout()
   const here = useModel(frame.ring)
   const there = useModel(compare?.frame.ring ?? null)
   if (here === null) return null
@@ -41,10 +41,10 @@ export function Placement() {
       </header>
       <div className="placement-view">
         {hasNumbers && <PlacementNumbers model={here} />}
-        {stage === 'schemes' && isCurtained(state) ? (
+        {stage === 'schemes' && isAwaitingCandidateAnswer(state) ? (
           <p className="soft">Answer the question first: trying the schemes would give it away.</p>
         ) : stage === 'schemes' ? (
-          <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
+          <Schemes ring={here.picture} draw={(ring) => <HypotheticalRing ring={ring} />} />
         ) : isTable ? (
           <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />
         ) : there === null || shape === 'phone' ? (
@@ -79,7 +79,7 @@ function useModel(ring: RingPicture | null): RingModel | null {
 interface FigureProps {
   readonly stage: Exclude<PlacementView, 'table' | 'schemes'>
   readonly model: RingModel
-  readonly shape: Shape
+  readonly shape: PageLayout
   readonly isAlone: boolean
 }
 
@@ -98,7 +98,7 @@ function Figure({ stage, model, shape, isAlone }: FigureProps) {
 }
 
 /** A hypothetical placement, whose nodes have no menu. */
-function Beside({ ring }: { ring: RingPicture }) {
+function HypotheticalRing({ ring }: { ring: RingPicture }) {
   const model = useModel(ring)
   const [node, setNode] = useState<string | null>(null)
   const props = usePlacementProps(model)
@@ -106,7 +106,7 @@ function Beside({ ring }: { ring: RingPicture }) {
 }
 
 function RingWithNumber({ measure, ...props }: PlacementProps & { readonly measure: Measure }) {
-  const [, value] = numbersOf(props.model)[0]!
+  const [, value] = placementFiguresOf(props.model)[0]!
   return (
     <Ring {...props} measure={measure}>
       <p className="ring-middle" aria-hidden="true">
@@ -162,7 +162,7 @@ function BarsSwitch() {
 function usePlacementProps(model: RingModel): PlacementProps {
   const { player, view } = useWorkspace()
   const { selection, key } = useView()
-  const isPhone = useShape() === 'phone'
+  const isPhone = usePageLayout() === 'phone'
   return {
     model,
     selected: selection?.kind === 'node' ? selection.id : null,

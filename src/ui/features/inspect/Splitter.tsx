@@ -9,7 +9,7 @@ const MIN_PX = 120
 /**
  * The maximum height, matching shell.css: a share of the window height, minus room for the header and the transport.
  */
-const MAX = { share: 0.8, lessPx: 200 }
+const MAX_HEIGHT = { share: 0.8, lessPx: 200 }
 const STEP_PX = 24
 
 /** Tracks the element's height. A layout effect would not work, because it runs before the parent's ref is set. */
@@ -29,7 +29,7 @@ export function Splitter({ drawer }: { readonly drawer: RefObject<HTMLElement | 
   const bar = useRef<HTMLDivElement>(null)
   const origin = useRef({ y: 0, height: 0 })
   const height = useHeight(drawer)
-  const maxPx = Math.round(Math.max(height, innerHeight * MAX.share - MAX.lessPx))
+  const maxPx = Math.round(Math.max(height, innerHeight * MAX_HEIGHT.share - MAX_HEIGHT.lessPx))
   const resize = (px: number) => prefs.set({ drawerPx: Math.round(Math.max(MIN_PX, Math.min(maxPx, px))) })
   const onKeyDown = (event: KeyboardEvent) => {
     // Prefer the stored height: the rendered height lags behind during key repeat.

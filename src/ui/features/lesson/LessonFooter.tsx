@@ -11,13 +11,13 @@ import { lazyView } from '../../base/lazy.ts'
 import { useStore } from '../../base/store.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { findCaption, findLessonPosition, hasVariant } from '../../state/lesson.ts'
-import { isAsked } from '../../state/player.ts'
+import { isQuestionOpen } from '../../state/player.ts'
 import { findPredictionResult, type PredictionResult } from '../../state/prediction.ts'
-import { running } from '../../state/setList/position.ts'
+import { setListPosition } from '../../state/setList/position.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
-import { Told } from '../glossary/Told.tsx'
+import { LessonText } from '../glossary/Told.tsx'
 import { PredictionVerdict } from '../panels/Result.tsx'
-import { Offer } from '../practice/Offer.tsx'
+import { PracticeButton } from '../practice/Offer.tsx'
 import { Caption, StepTransport } from '../transport/Transport.tsx'
 import { moveInLesson } from './navigation.ts'
 
@@ -44,12 +44,12 @@ export function LessonFooter({
 }: CaptionProps & { readonly nextRef: Ref<HTMLButtonElement> }) {
   const { phase } = caption
   const workspace = useWorkspace()
-  const { place } = useStore(running)
+  const { place } = useStore(setListPosition)
   const result = useStoryPrediction()
-  const isQuestion = useLabPart(isAsked)
+  const isQuestion = useLabPart(isQuestionOpen)
   const isFirst = useLabPart((state) => phase === 'story' && !findLessonPosition(state, null).hasPreviousStep)
   const isLast = useLabPart((state) => phase === (hasVariant(state) ? 'tradeoff' : 'takeaway'))
-  const ending = useLabPart((state) => findOwnEnding(state))
+  const ending = useLabPart((state) => findCustomStoryEnding(state))
   const isOwnEnd = isLast && ending !== null && place === null
   const hasOptions = useLabPart(({ run }) => Boolean(run.predict?.options.length))
   const isHeld = useLabPart(({ isHanded }) => isHanded) && isQuestion
@@ -70,7 +70,7 @@ export function LessonFooter({
       canGoOn={!isHeld && (!isLast || place?.nextTitle !== null)}
       isNextQuiet={isHeld || (isQuestion && hasOptions)}
       nextRef={nextRef}
-      followUps={isLast && ending === null && <Offer />}
+      followUps={isLast && ending === null && <PracticeButton />}
       nextLabel={
         isOwnEnd ? (
           <span>{ending.label}</span>
@@ -90,7 +90,7 @@ export function LessonFooter({
   )
 }
 
-const OWN_ENDINGS = {
+const CUSTOM_STORY_ENDINGS = {
   author: { label: 'Edit the story', run: startWriting },
   candidate: {
     label: 'Send the answer back',
@@ -102,9 +102,9 @@ const OWN_ENDINGS = {
 /**
  * Returns the final button for a custom or shared story, which has no next lesson. Returns null for a built-in lesson.
  */
-function findOwnEnding({ isHanded, isOwnStory, run }: LabState) {
-  if (isHanded) return run.predict === null ? OWN_ENDINGS.audience : OWN_ENDINGS.candidate
-  return isOwnStory ? OWN_ENDINGS.author : null
+function findCustomStoryEnding({ isHanded, isOwnStory, run }: LabState) {
+  if (isHanded) return run.predict === null ? CUSTOM_STORY_ENDINGS.audience : CUSTOM_STORY_ENDINGS.candidate
+  return isOwnStory ? CUSTOM_STORY_ENDINGS.author : null
 }
 
 /** The variant asks no question, so the story's result is remembered for the trade-off page. */
@@ -139,7 +139,7 @@ function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
     <Caption text={text}>
       {isTakeaway && <b className="strong">{isExperiment ? 'Outcome of your change: ' : 'Takeaway: '}</b>}
       <p role="status">
-        <Told text={isExperiment ? withLabels(text) : text} />
+        <LessonText text={isExperiment ? withLabels(text) : text} />
       </p>{' '}
       {hasCause && !isTakeaway && (
         <button type="button" className="lesson-why" aria-expanded={isWhyOpen} onClick={onWhy}>

@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { builtInStoryId, orderOptions } from '../../state/prediction.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
-import { Told } from '../glossary/Told.tsx'
+import { LessonText } from '../glossary/Told.tsx'
 import { moveInLesson } from './navigation.ts'
 
 export function LessonQuestion() {
@@ -28,7 +28,7 @@ export function LessonQuestion() {
   return (
     <section className="lesson-question" aria-labelledby="ask-title">
       <h2 id="ask-title" ref={heading} tabIndex={-1}>
-        <Told text={run.predict.question} />
+        <LessonText text={run.predict.question} />
       </h2>
       {orderOptions(run.predict.options, builtInStoryId(state)).map(({ index, text }) => (
         <button

@@ -6,7 +6,7 @@ import { findLessonPosition } from '../../state/lesson.ts'
 import { usePlaying } from '../../state/player.ts'
 import { findPredictionResult } from '../../state/prediction.ts'
 import { useLab, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { Played } from '../panels/Played.tsx'
+import { CompletionRecorder } from '../panels/Played.tsx'
 import { PredictionVerdict, ResultMark } from '../panels/Result.tsx'
 import { findWorstHarm } from './harm.ts'
 
@@ -31,7 +31,7 @@ export function LessonResults() {
           <b>{harm}</b>
         </p>
       )}
-      {task === null && !findLessonPosition(state, null).hasNextStep && <Played state={state} />}
+      {task === null && !findLessonPosition(state, null).hasNextStep && <CompletionRecorder state={state} />}
     </div>
   )
 }

@@ -4,7 +4,7 @@ import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
 import type { TradeoffCell, TradeoffPicture } from '../../../lab/explain/tradeoff.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
-import { StageStill } from '../stage/StageView.tsx'
+import { StaticStage } from '../stage/StageView.tsx'
 import './tradeoff.css'
 
 /** `alternative` picks among a sandbox's comparisons. */
@@ -32,7 +32,7 @@ function Table({ sides, rows }: TradeoffPicture) {
       aria-label={`${name}: the system at the decisive moment`}
     >
       <div inert>
-        <StageStill frame={frame} />
+        <StaticStage frame={frame} />
       </div>
     </div>
   ))

@@ -1,7 +1,7 @@
 // The text of the badge below the stage. It must agree with the captions and the picture.
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
-import { counted, grouped } from '../../../kit/system/words.ts'
+import { pluralize, formatThousands } from '../../../kit/system/words.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { listSteps } from '../../state/lesson.ts'
 
@@ -17,7 +17,7 @@ function describeSince(warmUp: RunOutcome | undefined, harm: Harm, now: RunOutco
   if (harm.kind !== 'errors') return harm.text === before.text ? null : harm.text
   const failed = harm.count - before.count
   const requests = now.requests - warmUp.succeeded - warmUp.failed
-  return failed > 0 ? `${grouped(failed)} of ${counted(requests, 'request')} failed` : null
+  return failed > 0 ? `${formatThousands(failed)} of ${pluralize(requests, 'request')} failed` : null
 }
 
 /**

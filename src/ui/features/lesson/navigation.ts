@@ -4,8 +4,8 @@ import { findLessonEffect, type LessonEffect, type LessonMove } from '../../../l
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
 import { queueMove } from '../../state/moveQueue.ts'
-import { isAsked } from '../../state/player.ts'
-import { running, turnTo } from '../../state/setList/position.ts'
+import { isQuestionOpen } from '../../state/player.ts'
+import { setListPosition, goToAdjacentStory } from '../../state/setList/position.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
 const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>> = {
@@ -45,7 +45,7 @@ const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>>
     view.set({ summedUp: frame.fingerprint })
   },
   async openNextLesson({ lab }) {
-    if (running.get().place !== null) return turnTo(1)
+    if (setListPosition.get().place !== null) return goToAdjacentStory(1)
     const { findNextLessonLink } = await import('./NextLesson.tsx')
     return goTo(findNextLessonLink(lab.getState().scenario.id) ?? '#/gallery')
   },
@@ -67,14 +67,14 @@ export function moveInLesson(workspace: Workspace, move: LessonMove): void {
   const { lab, view, player } = workspace
   const run = async () => {
     if (!player.getPlaying().isPlaying) await lab.settled()
-    if (move === 'NEXT' && isAsked(lab.getState())) {
+    if (move === 'NEXT' && isQuestionOpen(lab.getState())) {
       if (lab.getState().isHanded) return view.set({ notice: 'What do you expect? Answer to go on' })
       await lab.predict('skip')
     }
     if (move === 'NEXT') await recordExperiment(workspace)
     const effect = findLessonEffect(findLessonPosition(lab.getState(), view.get().summedUp), move)
     // Back from the first step leads to the previous story of a set list.
-    return effect === null ? turnTo(-1) : EFFECTS[effect](workspace)
+    return effect === null ? goToAdjacentStory(-1) : EFFECTS[effect](workspace)
   }
   queueMove(run)
 }

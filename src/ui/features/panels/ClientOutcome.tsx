@@ -2,7 +2,7 @@
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeHarm, describeRequests, describeService } from '../../../kit/outcome/text.ts'
-import { clock } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 export function ClientOutcome({ outcome }: { outcome: RunOutcome }) {
@@ -21,7 +21,7 @@ export function ClientOutcome({ outcome }: { outcome: RunOutcome }) {
                 onClick={() => player.seek({ row: harm.event - 1 })}
               >
                 <span className="vh">Go to the first occurrence: </span>
-                {clock(harm.atMs * 1000)}
+                {formatSimTime(harm.atMs * 1000)}
               </button>
             </li>
           ))}

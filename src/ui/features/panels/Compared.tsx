@@ -1,13 +1,13 @@
 // Compares two runs: where they diverge, the first differing event in each, and their metrics.
 
 import type { LabState } from '../../../lab/session/state.ts'
-import { count } from '../../base/format.ts'
-import { useShape } from '../../base/useShape.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
+import { usePageLayout } from '../../base/useShape.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 
-export function Compared() {
+export function RunComparison() {
   const { compare } = useLab()
   const name = useLabPart(nameOpenRun)
   if (compare === null) return null
@@ -20,7 +20,7 @@ export function Compared() {
         <FoldButton />
         <StopButton />
       </div>
-      <Parting compare={compare} ownName={name} />
+      <DivergenceSummary compare={compare} ownName={name} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <section className="compared-numbers" tabIndex={0} aria-label="Metrics of both runs">
         <table>
@@ -33,7 +33,7 @@ export function Compared() {
             </tr>
           </thead>
           <tbody>
-            {byDifference(compare.consequences).map(({ title, here, there, difference }) => (
+            {sortDifferingFirst(compare.consequences).map(({ title, here, there, difference }) => (
               <tr key={title}>
                 <th scope="row">{title}</th>
                 <td className="data">{here}</td>
@@ -49,14 +49,14 @@ export function Compared() {
 }
 
 /** Sorts the metrics that differ before those that are equal. */
-function byDifference(all: Consequences): Consequences {
+function sortDifferingFirst(all: Consequences): Consequences {
   const isSame = ({ here, there }: Consequences[number]) => here === there
   return [...all.filter((each) => !isSame(each)), ...all.filter(isSame)]
 }
 
 type Consequences = NonNullable<LabState['compare']>['consequences']
 
-function Parting({
+function DivergenceSummary({
   compare: { parting, name },
   ownName,
 }: {
@@ -70,7 +70,7 @@ function Parting({
       <p>
         The runs diverge at{' '}
         <button type="button" className="btn to-event" onClick={() => player.seek({ row: parting.row })}>
-          {milliseconds(parting.atUs)}, event {count(parting.row + 1)}
+          {milliseconds(parting.atUs)}, event {formatGroupedInteger(parting.row + 1)}
         </button>
         . {parting.because}.
       </p>
@@ -87,7 +87,7 @@ function Parting({
 function FoldButton() {
   const { view } = useWorkspace()
   const { isFolded } = useView()
-  if (useShape() === 'phone') return null
+  if (usePageLayout() === 'phone') return null
   return (
     <button
       type="button"

@@ -1,6 +1,6 @@
 // Buttons that switch to or from the scenario's variant, or show both runs side by side.
 
-import { besideAction, contrastAction } from '../../actions/contrast.ts'
+import { sideBySideAction, contrastAction } from '../../actions/contrast.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function ContrastButton() {
@@ -15,9 +15,9 @@ export function ContrastButton() {
 }
 
 /** Shows the original run and the variant side by side at the same time position. */
-export function BesideButton() {
+export function SideBySideButton() {
   useLab()
-  const action = besideAction(useWorkspace())
+  const action = sideBySideAction(useWorkspace())
   if (action === null) return null
   return (
     <button type="button" className="btn framed" aria-label={action.title} onClick={action.run}>

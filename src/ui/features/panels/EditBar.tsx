@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { Toolbar } from 'react-aria-components'
 import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
 import type { ListedIntervention } from '../../../lab/run/frame.ts'
-import { count } from '../../base/format.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
 import { COARSE_US, FINE_US } from './editKeys.ts'
 
 interface Props {
@@ -27,7 +27,7 @@ export function EditBar({ selected, onEdit }: Props) {
   if (selected.length === 0)
     return <p className="quiet">Select rows to disable, move, copy or delete them. Edits create a branch.</p>
   return (
-    <Toolbar className="edit-bar" aria-label={`Edit ${count(selected.length)} selected`}>
+    <Toolbar className="edit-bar" aria-label={`Edit ${formatGroupedInteger(selected.length)} selected`}>
       <Tool
         label={isAllOff ? 'Enable' : 'Disable'}
         onPress={() => onEdit({ kind: isAllOff ? 'enable' : 'disable', ids })}

@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import type { FeedLine, FieldChange } from '../../../lab/run/frame.ts'
-import { clock, fieldName, fieldValue } from '../../base/format.ts'
+import { formatSimTime, fieldName, fieldValue } from '../../base/format.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -16,7 +16,7 @@ export function EventDetails() {
 }
 
 function Changes({ changes }: { changes: readonly FieldChange[] }) {
-  const groups = alike(changes)
+  const groups = groupIdenticalChanges(changes)
   return (
     <section aria-labelledby="changes-title">
       <h3 id="changes-title">What this event changed</h3>
@@ -39,7 +39,7 @@ function Changes({ changes }: { changes: readonly FieldChange[] }) {
 }
 
 /** Groups sibling fields with the same change into one line, e.g. "n1 sent index n2, n3 4 → 5". */
-function alike(changes: readonly FieldChange[]) {
+function groupIdenticalChanges(changes: readonly FieldChange[]) {
   const groups = new Map<
     string,
     { name: string; readonly path: string } & Pick<FieldChange, 'before' | 'after'>
@@ -148,7 +148,7 @@ function Link({ line, isHere, isTold, isDetailed, onGo }: LinkProps) {
           {line.text}
         </button>
       )}
-      <time className="data">{clock(line.atUs).replace(' ms', '')}</time>
+      <time className="data">{formatSimTime(line.atUs).replace(' ms', '')}</time>
       {isTold && (line.also.length > 0 || (isDetailed && line.rule !== null)) && (
         <p className="soft">
           {line.also.map((sentence) => (

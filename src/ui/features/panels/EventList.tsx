@@ -3,11 +3,11 @@
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
-import { clock } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { lineAfterKey, rowsInView } from './eventRows.ts'
 
 /** Row height in pixels, larger on touch screens. */
-const ROW = matchMedia('(pointer: coarse)').matches ? 44 : 30
+const ROW_HEIGHT_PX = matchMedia('(pointer: coarse)').matches ? 44 : 30
 
 export interface EventListProps {
   /** Rows get the DOM ids `${id}-0`, `${id}-1` and so on. */
@@ -31,7 +31,7 @@ export function EventList(props: EventListProps) {
   const [top, setTop] = useState(0)
   const [height, setHeight] = useState(400)
   const [active, setActive] = useState(-1)
-  const rows = rowsInView(total, ROW, top, height)
+  const rows = rowsInView(total, ROW_HEIGHT_PX, top, height)
   const { from, to } = rows
   const show = (i: number) => {
     const next = rows.scrollTo(i)
@@ -55,7 +55,7 @@ export function EventList(props: EventListProps) {
   }, [current, height])
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = lineAfterKey(event.key, active, total, Math.max(1, Math.floor(height / ROW) - 1))
+    const next = lineAfterKey(event.key, active, total, Math.max(1, Math.floor(height / ROW_HEIGHT_PX) - 1))
     if (next !== null) {
       setActive(next)
       show(next)
@@ -113,7 +113,7 @@ function Row({ i, topPx, isActive, list }: RowProps) {
       data-future={(list.want !== null && i > current) || undefined}
       data-landmark={line?.landmark ?? undefined}
       {...(line !== undefined && line.hue !== null && { 'data-hue': line.hue })}
-      style={{ top: topPx, height: ROW }}
+      style={{ top: topPx, height: ROW_HEIGHT_PX }}
       onClick={() => onGo(i)}
     >
       <span className="feed-mark" aria-hidden />
@@ -130,7 +130,7 @@ function Row({ i, topPx, isActive, list }: RowProps) {
       >
         why
       </span>
-      <time className="data quiet">{line === undefined ? '' : clock(line.atUs).replace(' ms', '')}</time>
+      <time className="data quiet">{line === undefined ? '' : formatSimTime(line.atUs).replace(' ms', '')}</time>
     </div>
   )
 }

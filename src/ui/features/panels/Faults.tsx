@@ -1,7 +1,7 @@
 // Lists the active faults, each with its effect and a heal button, plus a menu for injecting more.
 
 import { ChevronDown, X } from 'lucide-react'
-import { inject, tellActions, worldActions } from '../../actions/faults.ts'
+import { inject, systemActions, worldActions } from '../../actions/faults.ts'
 import { openImpact } from '../../actions/impact.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { useLab, useLabPart, useOffers, useWorkspace } from '../../state/workspace.ts'
@@ -19,7 +19,7 @@ export function Faults() {
           <ActionsButton
             label="Choose a fault"
             className="btn framed"
-            actions={() => [...worldActions(workspace), ...tellActions(workspace, onAnything, null)]}
+            actions={() => [...worldActions(workspace), ...systemActions(workspace, onAnything, null)]}
           >
             Choose a fault <ChevronDown size={14} />
           </ActionsButton>

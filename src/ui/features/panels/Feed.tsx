@@ -2,10 +2,10 @@
 
 import { useEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
-import { ask } from '../../actions/why.ts'
-import { count } from '../../base/format.ts'
+import { showCausalChain } from '../../actions/why.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
 import { useFeed, useFiltered } from '../../state/hooks/useFeed.ts'
-import { isAsked } from '../../state/player.ts'
+import { isQuestionOpen } from '../../state/player.ts'
 import { useLab, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { EventList } from './EventList.tsx'
 
@@ -45,7 +45,7 @@ function List({ filter }: { filter: string }) {
   const { frame, run } = state
   const { lineAt, want } = useFeed()
   // While a prediction is pending, hide the events after the playhead.
-  const rows = isAsked(state) ? frame.row + 1 : run.rows
+  const rows = isQuestionOpen(state) ? frame.row + 1 : run.rows
   const found = useFiltered(filter, rows)
   const total = found === null ? rows : found.length
   if (total === 0)
@@ -59,15 +59,15 @@ function List({ filter }: { filter: string }) {
     <>
       <EventList
         id="feed"
-        label={`${count(total)} events`}
+        label={`${formatGroupedInteger(total)} events`}
         total={total}
         lineOf={lineOf}
         want={found === null ? want : null}
         current={found === null ? frame.row : found.findIndex((line) => line.row === frame.row)}
         onGo={(i) => player.seek({ row: lineOf(i)?.row ?? i })}
-        onWhy={(i) => void ask(workspace, { row: lineOf(i)?.row ?? i }, lineOf(i)?.text ?? null)}
+        onWhy={(i) => void showCausalChain(workspace, { row: lineOf(i)?.row ?? i }, lineOf(i)?.text ?? null)}
       />
-      {found !== null && <p className="quiet">{count(total)} found</p>}
+      {found !== null && <p className="quiet">{formatGroupedInteger(total)} found</p>}
     </>
   )
 }

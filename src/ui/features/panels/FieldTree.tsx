@@ -1,18 +1,18 @@
 // Renders node state as a tree of fields. Short values are inline and long ones are collapsible.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import { counted } from '../../../kit/system/words.ts'
-import type { Asked } from '../../../lab/explain/why/why.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import type { WhyQuery } from '../../../lab/explain/why/why.ts'
 import { runUntil } from '../../actions/until.ts'
-import { ask } from '../../actions/why.ts'
-import { fieldName, fieldValue, value } from '../../base/format.ts'
+import { showCausalChain } from '../../actions/why.ts'
+import { fieldName, fieldValue, formatJsonValue } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 /** The location of a field: a node id and a path into its state. */
-export type FieldPlace = Extract<Asked, { readonly node: string }>
+export type FieldLocation = Extract<WhyQuery, { readonly node: string }>
 
-export function FieldTree({ fields, place }: { fields: Json; place: FieldPlace }) {
-  if (fields === null || typeof fields !== 'object') return <p className="data">{value(fields)}</p>
+export function FieldTree({ fields, place }: { fields: Json; place: FieldLocation }) {
+  if (fields === null || typeof fields !== 'object') return <p className="data">{formatJsonValue(fields)}</p>
   const entries = Object.entries(fields) as [string, Json][]
   if (entries.length === 0) return <p className="quiet">Empty.</p>
   return (
@@ -23,7 +23,7 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldPlace }
           name={Array.isArray(fields) ? `#${Number(key) + 1}` : fieldName(key)}
           path={key}
           json={json}
-          place={{ ...place, path: [...place.path, Array.isArray(fields) ? placeInList(fields, key) : key] }}
+          place={{ ...place, path: [...place.path, Array.isArray(fields) ? realListIndex(fields, key) : key] }}
         />
       ))}
     </ul>
@@ -31,7 +31,7 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldPlace }
 }
 
 /** Maps a displayed index to the real one. A long list shows only its tail, after a "… N before" placeholder. */
-function placeInList(items: readonly Json[], key: string): number {
+function realListIndex(items: readonly Json[], key: string): number {
   const hidden = /^… (\d+) before$/.exec(String(items[0]))?.[1]
   return Number(key) + (hidden === undefined ? 0 : Number(hidden) - 1)
 }
@@ -40,7 +40,7 @@ interface FieldProps {
   readonly name: string
   readonly path: string
   readonly json: Json
-  readonly place: FieldPlace
+  readonly place: FieldLocation
 }
 
 function Field({ name, path, json, place }: FieldProps) {
@@ -49,17 +49,17 @@ function Field({ name, path, json, place }: FieldProps) {
     return (
       <li>
         <span className="soft">{name}</span> <span className="data">{fieldValue(path, json)}</span>
-        <AskField title={`${name}: ${fieldValue(path, json)}`} place={place} />
+        <FieldActions title={`${name}: ${fieldValue(path, json)}`} place={place} />
       </li>
     )
-  const size = Array.isArray(json) ? counted(json.length, 'item') : counted(Object.keys(json).length, 'field')
+  const size = Array.isArray(json) ? pluralize(json.length, 'item') : pluralize(Object.keys(json).length, 'field')
   return (
     <li>
       <details>
         <summary>
           <span className="soft">{name}</span> <span className="quiet">{size}</span>
         </summary>
-        <AskField title={`${name}: ${size}`} place={place} />
+        <FieldActions title={`${name}: ${size}`} place={place} />
         <FieldTree fields={json} place={place} />
       </details>
     </li>
@@ -67,7 +67,7 @@ function Field({ name, path, json, place }: FieldProps) {
 }
 
 /** Two buttons for a field: "why" finds the event that last set it, and "until" runs until it changes. */
-export function AskField({ title, place }: { title: string; place: FieldPlace }) {
+export function FieldActions({ title, place }: { title: string; place: FieldLocation }) {
   const workspace = useWorkspace()
   const full = `${place.node} ${title}`
   const change = { kind: 'field', ...place, sign: 'changes', value: null } as const
@@ -77,7 +77,7 @@ export function AskField({ title, place }: { title: string; place: FieldPlace })
         type="button"
         className="plain quiet why-field"
         aria-label={`Why ${full}?`}
-        onClick={() => ask(workspace, place, full)}
+        onClick={() => showCausalChain(workspace, place, full)}
       >
         why
       </button>

@@ -1,7 +1,7 @@
 // Which guarantees hold at the playhead, which are broken, and what clients have experienced.
 
-import type { PromisePicture } from '../../../kit/pictures/picture.ts'
-import { clock } from '../../base/format.ts'
+import type { GuaranteePicture } from '../../../kit/pictures/picture.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import { ClientOutcome } from './ClientOutcome.tsx'
 
@@ -11,12 +11,12 @@ export function Guarantees() {
   return (
     <>
       <ClientOutcome outcome={clients.outcome} />
-      <Promises promises={promises} isHarmed={clients.outcome.harms.length > 0} />
+      <GuaranteeList promises={promises} isHarmed={clients.outcome.harms.length > 0} />
     </>
   )
 }
 
-function summary(promises: readonly PromisePicture[], isHarmed: boolean): string {
+function summary(promises: readonly GuaranteePicture[], isHarmed: boolean): string {
   const broken = promises.filter((promise) => promise.broken !== null).length
   if (broken > 0) return `${broken} broken`
   if (isHarmed) return 'do not cover this'
@@ -24,10 +24,10 @@ function summary(promises: readonly PromisePicture[], isHarmed: boolean): string
   return made < promises.length ? `${made} hold, ${promises.length - made} not offered` : `all ${made} hold`
 }
 
-function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[]; isHarmed: boolean }) {
+function GuaranteeList({ promises, isHarmed }: { promises: readonly GuaranteePicture[]; isHarmed: boolean }) {
   const { player } = useWorkspace()
   const isWhole = promises.every(({ broken }) => broken === null)
-  const gaps = notMade(promises)
+  const gaps = groupUnofferedByReason(promises)
   const sorted = promises
     .filter(({ broken, notMade }) => broken !== null || notMade === null)
     .sort((a, b) => Number(b.broken !== null) - Number(a.broken !== null))
@@ -50,7 +50,7 @@ function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[];
               </span>
               <button type="button" className="plain data" onClick={() => player.seek({ row: broken.row })}>
                 <span className="vh">Go to the violation: </span>
-                {clock(broken.atUs)}
+                {formatSimTime(broken.atUs)}
               </button>
             </li>
           ),
@@ -68,7 +68,7 @@ function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[];
 }
 
 /** Groups the guarantees that the current settings do not offer by reason. */
-function notMade(promises: readonly PromisePicture[]) {
+function groupUnofferedByReason(promises: readonly GuaranteePicture[]) {
   const groups = new Map<string, string[]>()
   for (const { notMade: why, title, broken } of promises)
     if (why !== null && broken === null) groups.set(why, [...(groups.get(why) ?? []), title])

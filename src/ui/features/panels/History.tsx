@@ -7,7 +7,7 @@ import { Series } from '../../figures/series/Series.tsx'
 import { useJudgement } from '../../state/hooks/useJudgement.ts'
 import { useLab } from '../../state/workspace.ts'
 import './history.css'
-import { count } from '../../base/format.ts'
+import { formatGroupedInteger } from '../../base/format.ts'
 import { Ledger } from './Ledger.tsx'
 import { Verdicts } from './Verdicts.tsx'
 
@@ -40,7 +40,7 @@ function Charts({ ledger }: Pick<Judgement, 'ledger'>) {
         {latency.length === 0 ? (
           <p className="quiet">No responses yet.</p>
         ) : (
-          <Series {...axis} points={latency} label={`Latency of ${count(latency.length)} operations`} />
+          <Series {...axis} points={latency} label={`Latency of ${formatGroupedInteger(latency.length)} operations`} />
         )}
       </section>
       {staleness.length > 0 && (
@@ -49,7 +49,7 @@ function Charts({ ledger }: Pick<Judgement, 'ledger'>) {
           <Series
             {...axis}
             points={staleness}
-            label={`Staleness of ${count(staleness.length)} stale reads`}
+            label={`Staleness of ${formatGroupedInteger(staleness.length)} stale reads`}
           />
         </section>
       )}

@@ -5,7 +5,7 @@ import { type KeyboardEvent, useState } from 'react'
 import { Button, Checkbox, GridList, GridListItem, type Key } from 'react-aria-components'
 import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
 import type { ListedIntervention } from '../../../lab/run/frame.ts'
-import { clock, count } from '../../base/format.ts'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
 import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { EditBar } from './EditBar.tsx'
 import { editForKey } from './editKeys.ts'
@@ -52,7 +52,7 @@ export function Interventions() {
           </GridList>
           {run.interventions.length > list.length && (
             <p className="quiet">
-              and {count(run.interventions.length - list.length)} later ones, which are not listed
+              and {formatGroupedInteger(run.interventions.length - list.length)} later ones, which are not listed
             </p>
           )}
         </div>
@@ -68,7 +68,7 @@ function Line({ each }: { each: ListedIntervention }) {
   return (
     <GridListItem
       id={id}
-      textValue={[title, clock(atUs), states].filter(Boolean).join(', ')}
+      textValue={[title, formatSimTime(atUs), states].filter(Boolean).join(', ')}
       className="intervention"
       data-off={isDisabled || undefined}
     >
@@ -79,10 +79,10 @@ function Line({ each }: { each: ListedIntervention }) {
       {states !== '' && <span className="quiet">{states}</span>}
       <Button
         className="btn data"
-        aria-label={`Go to ${clock(atUs)}: ${title}`}
+        aria-label={`Go to ${formatSimTime(atUs)}: ${title}`}
         onPress={() => player.seek({ us: atUs })}
       >
-        {clock(atUs)}
+        {formatSimTime(atUs)}
       </Button>
     </GridListItem>
   )

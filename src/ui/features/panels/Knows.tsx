@@ -1,11 +1,11 @@
 // Shows what one node knows: its own state, and the last message from each other node with its age.
 
-import type { Acquaintance } from '../../../lab/explain/localView/picture.ts'
-import { clock } from '../../base/format.ts'
+import type { PeerSummary } from '../../../lab/explain/localView/picture.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import './knows.css'
 
-export function Knows() {
+export function NodeKnowledge() {
   const { seen, frame } = useLab()
   const { lab } = useWorkspace()
   if (seen === null) return null
@@ -20,7 +20,7 @@ export function Knows() {
             <dd>{seen.caption} (this node)</dd>
           </div>
           {seen.others.map((other) => (
-            <Other key={other.node} other={other} atUs={frame.atUs} />
+            <PeerRow key={other.node} other={other} atUs={frame.atUs} />
           ))}
         </dl>
       </section>
@@ -35,7 +35,7 @@ export function Knows() {
   )
 }
 
-function Other({ other: { node, caption, line, agoUs }, atUs }: { other: Acquaintance; atUs: number }) {
+function PeerRow({ other: { node, caption, line, agoUs }, atUs }: { other: PeerSummary; atUs: number }) {
   const { player } = useWorkspace()
   if (line === null || agoUs === null)
     return (
@@ -50,7 +50,7 @@ function Other({ other: { node, caption, line, agoUs }, atUs }: { other: Acquain
       <dd>
         {caption}
         <button type="button" className="plain quiet" onClick={() => player.seek({ us: atUs - agoUs })}>
-          heard {clock(agoUs)} ago: <span className="data">{line}</span>
+          heard {formatSimTime(agoUs)} ago: <span className="data">{line}</span>
         </button>
       </dd>
     </div>

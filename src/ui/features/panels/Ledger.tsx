@@ -2,22 +2,22 @@
 
 import { useState } from 'react'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
-import { clock, count } from '../../base/format.ts'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 /** The number of rows shown initially, and added by each "more" click. */
-const PORTION = 60
+const PAGE_SIZE = 60
 
 export function Ledger({ ledger }: { readonly ledger: readonly LedgerLine[] }) {
   const [onlyWrong, setOnlyWrong] = useState(false)
-  const [shown, setShown] = useState(PORTION)
+  const [shown, setShown] = useState(PAGE_SIZE)
   const wrong = ledger.filter(({ broken }) => broken !== null)
   const all = [...(onlyWrong ? wrong : ledger)].reverse()
   return (
     <section aria-labelledby="ledger-title">
       <h3 id="ledger-title">
         {onlyWrong ? 'Incorrect results' : 'Operations, latest first'}{' '}
-        <span className="quiet">{count(all.length)}</span>
+        <span className="quiet">{formatGroupedInteger(all.length)}</span>
       </h3>
       {wrong.length > 0 && (
         <button
@@ -26,7 +26,7 @@ export function Ledger({ ledger }: { readonly ledger: readonly LedgerLine[] }) {
           aria-pressed={onlyWrong}
           onClick={() => setOnlyWrong(!onlyWrong)}
         >
-          {onlyWrong ? 'Show all' : `Show ${count(wrong.length)} incorrect`}
+          {onlyWrong ? 'Show all' : `Show ${formatGroupedInteger(wrong.length)} incorrect`}
         </button>
       )}
       <table className="ledger">
@@ -47,8 +47,8 @@ export function Ledger({ ledger }: { readonly ledger: readonly LedgerLine[] }) {
         </tbody>
       </table>
       {all.length > shown && (
-        <button type="button" className="btn" onClick={() => setShown(shown + PORTION)}>
-          {count(Math.min(PORTION, all.length - shown))} more
+        <button type="button" className="btn" onClick={() => setShown(shown + PAGE_SIZE)}>
+          {formatGroupedInteger(Math.min(PAGE_SIZE, all.length - shown))} more
         </button>
       )}
     </section>
@@ -65,10 +65,10 @@ function Line({ line }: { readonly line: LedgerLine }) {
           <button
             type="button"
             className="plain data"
-            aria-label={`Go to ${client} sending ${label} at ${clock(invokedUs)}`}
+            aria-label={`Go to ${client} sending ${label} at ${formatSimTime(invokedUs)}`}
             onClick={() => player.seek({ row: invokedRow })}
           >
-            {clock(invokedUs)}
+            {formatSimTime(invokedUs)}
           </button>
         </td>
         <td className="data">
@@ -81,20 +81,20 @@ function Line({ line }: { readonly line: LedgerLine }) {
             <button
               type="button"
               className="plain data"
-              aria-label={`Go to ${client} receiving ${answer} at ${clock(completedUs ?? 0)}`}
+              aria-label={`Go to ${client} receiving ${answer} at ${formatSimTime(completedUs ?? 0)}`}
               onClick={() => player.seek({ row: completedRow })}
             >
               {answer}
             </button>
           )}
         </td>
-        <td className="data end">{completedUs === null ? '' : clock(completedUs - invokedUs)}</td>
+        <td className="data end">{completedUs === null ? '' : formatSimTime(completedUs - invokedUs)}</td>
       </tr>
       {broken !== null && (
         <tr className="truth-line">
           <td />
           <td colSpan={3} className="broken">
-            {wrongSentence(broken)}
+            {incorrectResultText(broken)}
           </td>
         </tr>
       )}
@@ -106,11 +106,11 @@ function Line({ line }: { readonly line: LedgerLine }) {
  * Describes an incorrect result, e.g. "stale: the correct value was 7, 2 versions newer, for 140 ms, against read your
  * writes".
  */
-function wrongSentence(broken: NonNullable<LedgerLine['broken']>): string {
+function incorrectResultText(broken: NonNullable<LedgerLine['broken']>): string {
   const { word, truth, versions, behindUs, against } = broken
   const behind = [
-    versions === undefined ? null : `${count(versions)} ${versions === 1 ? 'version' : 'versions'} newer`,
-    behindUs === undefined ? null : `for ${clock(behindUs)}`,
+    versions === undefined ? null : `${formatGroupedInteger(versions)} ${versions === 1 ? 'version' : 'versions'} newer`,
+    behindUs === undefined ? null : `for ${formatSimTime(behindUs)}`,
     against === undefined ? null : `against ${against}`,
   ].filter((part) => part !== null)
   return `${word}: the correct value was ${truth}${behind.length === 0 ? '' : `, ${behind.join(', ')}`}`

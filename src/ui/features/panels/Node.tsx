@@ -3,13 +3,13 @@
 
 import { Eye } from 'lucide-react'
 import type { InspectedNode } from '../../../lab/run/frame.ts'
-import { seeAction } from '../../actions/localView.ts'
-import { clock } from '../../base/format.ts'
-import { printed } from '../../base/keys.ts'
+import { seeAsNodeAction } from '../../actions/localView.ts'
+import { formatSimTime } from '../../base/format.ts'
+import { formatShortcut } from '../../base/keys.ts'
 import { RoleChart } from '../../figures/roleChart/RoleChart.tsx'
 import { useMoment } from '../../state/player.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
-import { AskField, FieldTree } from './FieldTree.tsx'
+import { FieldActions, FieldTree } from './FieldTree.tsx'
 
 export function NodePanel() {
   const { frame } = useLab()
@@ -33,7 +33,7 @@ export function NodePanel() {
         ))}
         {node && <SeeAsButton node={node.id} />}
       </fieldset>
-      {node && <Inside node={node} />}
+      {node && <NodeInternals node={node} />}
       {frame.charts.map((chart) => (
         <section key={chart.title} aria-label={chart.title}>
           <h3>{chart.title}</h3>
@@ -48,13 +48,13 @@ function SeeAsButton({ node }: { node: string }) {
   const workspace = useWorkspace()
   if (useLabPart(({ seen }) => seen !== null)) return null
   return (
-    <button type="button" className="btn see-as" onClick={seeAction(workspace, node).run}>
-      <Eye size={15} aria-hidden /> See as {node} <kbd>{printed('Shift+v')}</kbd>
+    <button type="button" className="btn see-as" onClick={seeAsNodeAction(workspace, node).run}>
+      <Eye size={15} aria-hidden /> See as {node} <kbd>{formatShortcut('Shift+v')}</kbd>
     </button>
   )
 }
 
-function Inside({ node }: { node: InspectedNode }) {
+function NodeInternals({ node }: { node: InspectedNode }) {
   const unsynced = node.unsyncedWrites
   return (
     <section className="node-inside" aria-labelledby="node-title">
@@ -98,9 +98,9 @@ function Timers({ node, timers }: { node: string; timers: InspectedNode['timers'
         <li key={name}>
           <span className="soft">{name}</span>{' '}
           <span className="data">
-            in {clock(Math.max(0, dueUs - nowUs))}, at {clock(dueUs)}
+            in {formatSimTime(Math.max(0, dueUs - nowUs))}, at {formatSimTime(dueUs)}
           </span>
-          <AskField title={`timer ${name}: at ${clock(dueUs)}`} place={{ node, path: ['timers', name] }} />
+          <FieldActions title={`timer ${name}: at ${formatSimTime(dueUs)}`} place={{ node, path: ['timers', name] }} />
         </li>
       ))}
     </ul>

@@ -2,12 +2,12 @@
 
 import { useState } from 'react'
 import { ToggleButton, ToggleButtonGroup } from 'react-aria-components'
-import type { TimeShare, WhichRequest } from '../../../kit/pictures/requestPicture.ts'
-import { clock, count } from '../../base/format.ts'
+import type { TimeShare, RequestSelector } from '../../../kit/pictures/requestPicture.ts'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
 import { Request } from '../../figures/request/Request.tsx'
 import { useRequest } from '../../state/hooks/useRequest.ts'
 
-type Kind = Exclude<WhichRequest, number>
+type Kind = Exclude<RequestSelector, number>
 
 const KINDS: readonly (readonly [Kind, string, none: string])[] = [
   ['typical', 'Typical', 'No request completed or timed out in the last second.'],
@@ -34,11 +34,11 @@ export function OneRequest() {
         <div className="request-head">
           <h3 id="request-title">
             One request{request !== null && ', '}
-            {request !== null && <span className="data">{count(request.number)}</span>}
+            {request !== null && <span className="data">{formatGroupedInteger(request.number)}</span>}
           </h3>
           {request !== null && (
             <span className="quiet">
-              started at <span className="data">{clock(request.wantedUs)}</span>
+              started at <span className="data">{formatSimTime(request.wantedUs)}</span>
             </span>
           )}
           <ToggleButtonGroup

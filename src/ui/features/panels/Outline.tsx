@@ -6,20 +6,20 @@ import { Button, Collection, Tree, TreeItem, TreeItemContent } from 'react-aria-
 import { agreementText, byDisagreement } from '../../../kit/pictures/agreement.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../../kit/pictures/tablePicture.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { LabState } from '../../../lab/session/state.ts'
-import { clock } from '../../base/format.ts'
-import { thingKey } from '../../base/selectable.ts'
-import { keyWord } from '../../figures/logTable/logTable.ts'
-import { partWords } from '../../figures/stage/ariaLabels.ts'
+import { formatSimTime } from '../../base/format.ts'
+import { stageItemKey } from '../../base/selectable.ts'
+import { legendText } from '../../figures/logTable/logTable.ts'
+import { partAriaLabel } from '../../figures/stage/ariaLabels.ts'
 import type { Selection } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 
-interface Branch {
+interface OutlineItem {
   readonly id: string
   readonly text: string
   readonly target: Selection | null
-  readonly children: readonly Branch[]
+  readonly children: readonly OutlineItem[]
 }
 
 export function Outline() {
@@ -27,7 +27,7 @@ export function Outline() {
   const state = useLab()
   const { selection } = useView()
   const branches = outline(state)
-  const targets = new Map(flat(branches).map((branch) => [branch.id, branch.target]))
+  const targets = new Map(flattenItems(branches).map((branch) => [branch.id, branch.target]))
   return (
     <section aria-labelledby="outline-title">
       <h3 id="outline-title">Cluster outline</h3>
@@ -38,7 +38,7 @@ export function Outline() {
         defaultExpandedKeys={['nodes', 'keys', 'flights']}
         selectionMode="single"
         selectionBehavior="replace"
-        selectedKeys={selection === null ? [] : [thingKey(selection)]}
+        selectedKeys={selection === null ? [] : [stageItemKey(selection)]}
         onSelectionChange={(keys) => {
           const [key] = keys === 'all' ? [] : [...keys]
           const target = targets.get(String(key)) ?? null
@@ -51,12 +51,12 @@ export function Outline() {
   )
 }
 
-function partBranches({ id, parts = [] }: NodePicture): Branch[] {
-  const texts = parts.map(partWords).filter((text) => text !== '')
+function partItems({ id, parts = [] }: NodePicture): OutlineItem[] {
+  const texts = parts.map(partAriaLabel).filter((text) => text !== '')
   return texts.map((text, i) => ({ id: `part ${id} ${i}`, text, target: null, children: [] }))
 }
 
-function render(branch: Branch) {
+function render(branch: OutlineItem) {
   return (
     <TreeItem key={branch.id} id={branch.id} textValue={branch.text} className="outline-item">
       <TreeItemContent>
@@ -95,24 +95,24 @@ function Actions({ target, of }: { target: Selection; of: string }) {
   )
 }
 
-function flat(branches: readonly Branch[]): readonly Branch[] {
-  return branches.flatMap((branch) => [branch, ...flat(branch.children)])
+function flattenItems(branches: readonly OutlineItem[]): readonly OutlineItem[] {
+  return branches.flatMap((branch) => [branch, ...flattenItems(branch.children)])
 }
 
-function outline({ frame }: LabState): readonly Branch[] {
+function outline({ frame }: LabState): readonly OutlineItem[] {
   const { nodes, links, flights, walls } = frame.cluster
-  const leaf = (id: string, text: string): Branch => ({ id, text, target: null, children: [] })
+  const leaf = (id: string, text: string): OutlineItem => ({ id, text, target: null, children: [] })
   return [
     {
-      ...leaf('nodes', counted(nodes.length, 'node')),
+      ...leaf('nodes', pluralize(nodes.length, 'node')),
       children: nodes.map((node) => {
         const target: Selection = { kind: 'node', id: node.id }
         const status = node.status === 'up' || node.caption.includes(node.status) ? '' : `, ${node.status}`
         return {
-          id: thingKey(target),
+          id: stageItemKey(target),
           text: `${node.id}: ${[...new Set([node.caption, node.detail])].filter(Boolean).join(', ')}${status}`,
           target,
-          children: [...partBranches(node), ...details(frame, node.id)],
+          children: [...partItems(node), ...details(frame, node.id)],
         }
       }),
     },
@@ -120,28 +120,28 @@ function outline({ frame }: LabState): readonly Branch[] {
       ? []
       : [
           {
-            ...leaf('keys', counted(frame.keys.length, 'key')),
+            ...leaf('keys', pluralize(frame.keys.length, 'key')),
             children: byDisagreement(frame.keys).map((key) => leaf(`key ${key.key}`, agreementText(key))),
           },
         ]),
     {
       ...leaf(
         'flights',
-        flights.length === 0 ? 'No messages in flight' : `${counted(flights.length, 'message')} in flight`,
+        flights.length === 0 ? 'No messages in flight' : `${pluralize(flights.length, 'message')} in flight`,
       ),
       children: flights.map((flight) => {
         const target: Selection = { kind: 'message', id: flight.id }
-        const fate = flight.lost?.reason ?? (flight.isHeld ? 'held' : `arrives at ${clock(flight.arrivesUs)}`)
-        return { id: thingKey(target), text: `${flight.line}, ${fate}`, target, children: [] }
+        const fate = flight.lost?.reason ?? (flight.isHeld ? 'held' : `arrives at ${formatSimTime(flight.arrivesUs)}`)
+        return { id: stageItemKey(target), text: `${flight.line}, ${fate}`, target, children: [] }
       }),
     },
     {
-      ...leaf('links', counted(links.length, 'link')),
+      ...leaf('links', pluralize(links.length, 'link')),
       children: links.map(({ a, b, cut, disturbed }) => {
         const target: Selection = { kind: 'link', a, b }
         const state = { none: 'open', both: 'cut', forth: `cut ${a} → ${b}`, back: `cut ${b} → ${a}` }[cut]
         return {
-          id: thingKey(target),
+          id: stageItemKey(target),
           text: `${a}–${b}: ${[state, disturbed].filter(Boolean).join(', ')}`,
           target,
           children: [],
@@ -158,17 +158,17 @@ function outline({ frame }: LabState): readonly Branch[] {
 }
 
 /** Formats a log entry's attributes, e.g. " (term 3, committed, applied, not on disk)". */
-function inBrackets(cell: CellPicture, table: TablePicture): string {
+function entryAttributesText(cell: CellPicture, table: TablePicture): string {
   const parts = [
     ...(cell.tag === '' ? [] : [`${table.key?.tag ?? 'term'} ${cell.tag}`]),
-    keyWord(table, cell.state),
-    ...(cell.isApplied ? [keyWord(table, 'applied')] : []),
+    legendText(table, cell.state),
+    ...(cell.isApplied ? [legendText(table, 'applied')] : []),
     ...(cell.isOnDisk ? [] : ['not on disk']),
   ]
   return ` (${parts.join(', ')})`
 }
 
-function details(frame: LabState['frame'], id: string): readonly Branch[] {
+function details(frame: LabState['frame'], id: string): readonly OutlineItem[] {
   const picture = frame.cluster.nodes.find((node) => node.id === id)
   const row = frame.table?.rows.find((each) => each.node === id)
   const timers = frame.nodes.find((node) => node.id === id)?.timers ?? []
@@ -176,14 +176,14 @@ function details(frame: LabState['frame'], id: string): readonly Branch[] {
   const entries = (row?.cells ?? []).flatMap((cell, i) =>
     cell === null || table === null
       ? []
-      : [`${table.firstIndex + i}: ${cell.text}${inBrackets(cell, table)}`],
+      : [`${table.firstIndex + i}: ${cell.text}${entryAttributesText(cell, table)}`],
   )
   const lines = [
     row?.snapshot === undefined ? null : `snapshot to ${row.snapshot.lastIndex}`,
     picture !== undefined && picture.badges.length > 0 ? picture.badges.join(', ') : null,
     row === undefined ? null : `log: ${entries.length === 0 ? 'empty' : entries.join('; ')}`,
     row === undefined ? null : `${table?.endTitle}: ${row.end}`,
-    ...timers.map((timer) => `timer ${timer.name} at ${clock(timer.dueUs)}`),
+    ...timers.map((timer) => `timer ${timer.name} at ${formatSimTime(timer.dueUs)}`),
   ]
   return lines
     .filter((text) => text !== null)

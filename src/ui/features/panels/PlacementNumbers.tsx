@@ -1,10 +1,10 @@
 // Key figures for the latest placement change: the share of keys moved, against the minimum needed.
 
 import { maxOverMean, type RingModel } from '../../figures/ring/model.ts'
-import { counted, partText, percent, times } from '../../figures/ring/numbers.ts'
+import { groupedNumberText, bytesProgressText, percent, loadRatioText } from '../../figures/ring/numbers.ts'
 
 export function PlacementNumbers({ model }: { readonly model: RingModel }) {
-  const rows = numbersOf(model)
+  const rows = placementFiguresOf(model)
   return (
     <dl className="placement-numbers">
       {rows.map(([title, value]) => (
@@ -18,21 +18,21 @@ export function PlacementNumbers({ model }: { readonly model: RingModel }) {
 }
 
 /** Returns [title, value] pairs, with the headline figure first. */
-export function numbersOf({ picture, totals }: RingModel): readonly (readonly [string, string])[] {
+export function placementFiguresOf({ picture, totals }: RingModel): readonly (readonly [string, string])[] {
   const { moved, ideal, change, nodes } = picture
   if (moved === null || ideal === null || change === null) {
     const members = nodes.filter(({ isMember }) => isMember).length
     const fullest = maxOverMean(picture, 'keys')
     return [
-      [`keys on ${members} nodes`, counted(totals.keys)],
-      ['max load / fair share', fullest === null ? 'none' : times(fullest)],
+      [`keys on ${members} nodes`, groupedNumberText(totals.keys)],
+      ['max load / fair share', fullest === null ? 'none' : loadRatioText(fullest)],
     ]
   }
   const { bytes } = totals
   return [
     [`of keys change owner when ${change}`, percent(moved)],
     ['minimum to rebalance', percent(ideal)],
-    ['new owners', `${counted(totals.moved)} of ${counted(totals.keys)}`],
-    ...(bytes === null ? [] : [['bytes moved', partText(bytes.made, bytes.all)] as const]),
+    ['new owners', `${groupedNumberText(totals.moved)} of ${groupedNumberText(totals.keys)}`],
+    ...(bytes === null ? [] : [['bytes moved', bytesProgressText(bytes.made, bytes.all)] as const]),
   ]
 }

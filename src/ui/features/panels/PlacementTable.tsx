@@ -2,10 +2,10 @@
 
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
-import { counted, percent, signed, times } from '../../figures/ring/numbers.ts'
+import { groupedNumberText, percent, signedNumberText, loadRatioText } from '../../figures/ring/numbers.ts'
 import { placeText } from '../../figures/ring/things.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
-import { numbersOf } from './PlacementNumbers.tsx'
+import { placementFiguresOf } from './PlacementNumbers.tsx'
 
 interface Props {
   readonly here: RingModel
@@ -17,12 +17,12 @@ export function PlacementTable({ here, there, names }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keys
     <section className="placement-tables" aria-label="Placement metrics" tabIndex={0}>
-      {there === null ? <Numbers model={here} /> : <Beside here={here} there={there} names={names} />}
+      {there === null ? <Numbers model={here} /> : <ComparedSummary here={here} there={there} names={names} />}
       <Nodes here={here} there={there} names={names} />
       <Moves model={here} title={there === null ? 'Old and new owners' : `Old and new owners, ${names[0]}`} />
       {there !== null && <Moves model={there} title={`Old and new owners, ${names[1]}`} />}
-      <SchemesHere model={here} />
-      <Behind model={here} />
+      <SchemeComparison model={here} />
+      <StaleRoutingTables model={here} />
       <Keys here={here} there={there} names={names} />
     </section>
   )
@@ -77,15 +77,15 @@ function Row({
 function summaryOf(model: RingModel): ReadonlyMap<string, string> {
   const { picture, totals } = model
   const { scheme, change, moved, ideal, isMoving } = picture
-  const fullest = (ratio: number | null) => (ratio === null ? 'none' : times(ratio))
+  const fullest = (ratio: number | null) => (ratio === null ? 'none' : loadRatioText(ratio))
   return new Map([
     ['sharding scheme', scheme],
     ['latest change', change ?? 'none'],
-    ['keys reassigned', `${counted(totals.moved)} of ${counted(totals.keys)}`],
+    ['keys reassigned', `${groupedNumberText(totals.moved)} of ${groupedNumberText(totals.keys)}`],
     ['share of keys reassigned', moved === null ? 'none' : percent(moved)],
     ['minimum to rebalance', ideal === null ? 'none' : percent(ideal)],
-    ['replicas created for it', `${counted(totals.made)} of ${counted(totals.copies)}`],
-    ['bytes moved', numbersOf(model).find(([title]) => title === 'bytes moved')?.[1] ?? 'none'],
+    ['replicas created for it', `${groupedNumberText(totals.made)} of ${groupedNumberText(totals.copies)}`],
+    ['bytes moved', placementFiguresOf(model).find(([title]) => title === 'bytes moved')?.[1] ?? 'none'],
     ['keys still moving', isMoving ? 'yes' : 'no'],
     ['max keys / fair share', fullest(maxOverMean(picture, 'keys'))],
     ['max recent requests / fair share', fullest(maxOverMean(picture, 'load'))],
@@ -104,7 +104,7 @@ function Numbers({ model }: { model: RingModel }) {
   )
 }
 
-function Beside({ here, there, names }: Props & { readonly there: RingModel }) {
+function ComparedSummary({ here, there, names }: Props & { readonly there: RingModel }) {
   const [mine, theirs] = [summaryOf(here), summaryOf(there)]
   return (
     <Table caption="The latest change in both runs">
@@ -113,18 +113,18 @@ function Beside({ here, there, names }: Props & { readonly there: RingModel }) {
         {[...mine].map(([title, value]) => (
           <Row key={title} name={title} cells={[value, theirs.get(title) ?? '']} />
         ))}
-        <Row name="keys whose owner differs" cells={[elsewhereText(here, there), '']} />
+        <Row name="keys whose owner differs" cells={[differingOwnersText(here, there), '']} />
       </tbody>
     </Table>
   )
 }
 
 /** Counts the keys present in both runs whose primary owner differs, as "N of M". */
-function elsewhereText(here: RingModel, there: RingModel): string {
+function differingOwnersText(here: RingModel, there: RingModel): string {
   const theirs = new Map(there.picture.keys.map((key) => [key.key, ownerIn(there, key.owners[0])]))
   const both = here.picture.keys.filter(({ key }) => theirs.has(key))
   const differ = both.filter(({ key, owners }) => theirs.get(key) !== ownerIn(here, owners[0]))
-  return `${counted(differ.length)} of ${counted(both.length)}`
+  return `${groupedNumberText(differ.length)} of ${groupedNumberText(both.length)}`
 }
 
 function ownerIn({ picture }: RingModel, node: number | undefined): string {
@@ -161,14 +161,14 @@ function Nodes({ here, there, names }: Props) {
             name={<NodeButton id={node.id} />}
             isSelected={selection?.kind === 'node' && selection.id === node.id}
             cells={[
-              counted(node.keys),
+              groupedNumberText(node.keys),
               ...(there === null ? [] : [String(theirs.get(node.id)?.keys ?? '')]),
-              node.keysBefore === null ? '' : counted(node.keysBefore),
-              node.keysBefore === null ? '' : signed(node.keys - node.keysBefore),
-              fair[i]! > 0 ? times(node.keys / fair[i]!) : '',
-              ...(shares === null ? [] : [percent(shares[i]!), counted(tokens![i]!)]),
-              counted(node.held),
-              counted(node.load),
+              node.keysBefore === null ? '' : groupedNumberText(node.keysBefore),
+              node.keysBefore === null ? '' : signedNumberText(node.keys - node.keysBefore),
+              fair[i]! > 0 ? loadRatioText(node.keys / fair[i]!) : '',
+              ...(shares === null ? [] : [percent(shares[i]!), groupedNumberText(tokens![i]!)]),
+              groupedNumberText(node.held),
+              groupedNumberText(node.load),
               String(node.weight),
               stateText(node),
             ]}
@@ -211,7 +211,7 @@ function Moves({ model: { picture, totals }, title }: { model: RingModel; title:
           <Row
             key={`${from}-${to}`}
             name={name(from)}
-            cells={[name(to), counted(keys), percent(keys / totals.moved)]}
+            cells={[name(to), groupedNumberText(keys), percent(keys / totals.moved)]}
           />
         ))}
       </tbody>
@@ -220,7 +220,7 @@ function Moves({ model: { picture, totals }, title }: { model: RingModel; title:
 }
 
 /** Shows how each scheme would place this run's keys and handle its latest change. */
-function SchemesHere({ model: { picture } }: { model: RingModel }) {
+function SchemeComparison({ model: { picture } }: { model: RingModel }) {
   return (
     <Table caption="All schemes, with the same keys and change">
       <Head columns={['scheme', 'keys moved', 'max / fair share', 'spread']} />
@@ -230,7 +230,7 @@ function SchemesHere({ model: { picture } }: { model: RingModel }) {
             key={id}
             name={isChosen ? `${title} (here)` : title}
             isSelected={isChosen}
-            cells={[moved === null ? 'no change' : percent(moved), times(most), percent(sdOverMean)]}
+            cells={[moved === null ? 'no change' : percent(moved), loadRatioText(most), percent(sdOverMean)]}
           />
         ))}
       </tbody>
@@ -238,7 +238,7 @@ function SchemesHere({ model: { picture } }: { model: RingModel }) {
   )
 }
 
-function Behind({ model: { picture } }: { model: RingModel }) {
+function StaleRoutingTables({ model: { picture } }: { model: RingModel }) {
   if (picture.behind.length === 0) return null
   return (
     <Table caption="Stale routing tables">
@@ -248,7 +248,7 @@ function Behind({ model: { picture } }: { model: RingModel }) {
           <Row
             key={who}
             name={who}
-            cells={[says, counted(owners.filter((node, i) => node !== picture.keys[i]!.owners[0]).length)]}
+            cells={[says, groupedNumberText(owners.filter((node, i) => node !== picture.keys[i]!.owners[0]).length)]}
           />
         ))}
       </tbody>

@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { PlacingPicture } from '../../../kit/pictures/placement.ts'
-import { counted, percent, times } from '../../figures/ring/numbers.ts'
+import { groupedNumberText, percent, loadRatioText } from '../../figures/ring/numbers.ts'
 import { type PlacingChoice, type Placings, usePlacings } from '../../state/hooks/usePlacings.ts'
 
 interface Props {
@@ -45,7 +45,7 @@ function stateText(
   choice: PlacingChoice,
 ) {
   if (isImpossible) return 'The latest change did not add or remove a node. Choose another change.'
-  const many = `${counted(choice.keys ?? keys.length)} keys`
+  const many = `${groupedNumberText(choice.keys ?? keys.length)} keys`
   if (!isDone) return `Placing ${many}: ${found.size} of ${schemes.length} schemes`
   return `${many} placed twice by each of ${schemes.length} schemes, in ${((tookMs ?? 0) / 1000).toFixed(1)} s`
 }
@@ -127,7 +127,7 @@ function Amount({ label, here, amounts, value, onSet }: AmountProps) {
         <option value="">{here}</option>
         {amounts.map((amount) => (
           <option key={amount} value={amount}>
-            {counted(amount)}
+            {groupedNumberText(amount)}
           </option>
         ))}
       </select>
@@ -199,10 +199,10 @@ function cellsOf(placing: PlacingPicture | undefined): readonly string[] {
   if (placing === undefined) return ['…', '', '', '', '']
   const { ring, keys, needless, maxOverMeanBefore, maxOverMean, sdOverMean, heir } = placing
   return [
-    counted(Math.round((ring.moved ?? 0) * keys)),
+    groupedNumberText(Math.round((ring.moved ?? 0) * keys)),
     percent(ring.moved ?? 0),
     percent(needless),
-    `${times(maxOverMeanBefore)} → ${times(maxOverMean)}`,
+    `${loadRatioText(maxOverMeanBefore)} → ${loadRatioText(maxOverMean)}`,
     percent(sdOverMean),
     ...(heir === null ? [] : [percent(heir)]),
   ]

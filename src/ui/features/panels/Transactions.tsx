@@ -21,7 +21,7 @@ export function Transactions({ picture }: { readonly picture: TransactionsPictur
           ))}
         </div>
       )}
-      {ledger !== null && <Books ledger={ledger} />}
+      {ledger !== null && <LedgerTable ledger={ledger} />}
       <WaitGraph waits={waits} />
     </section>
   )
@@ -42,7 +42,7 @@ function Saga({ saga: { of, hue, says, steps } }: { readonly saga: StepsPicture 
   )
 }
 
-const SAID: Readonly<Record<StepPicture['state'], string>> = {
+const STEP_STATE_LABELS: Readonly<Record<StepPicture['state'], string>> = {
   ahead: 'not started',
   running: 'running',
   done: 'done',
@@ -57,7 +57,7 @@ function Step({ step: { title, node, state, undo, isPivot } }: { readonly step: 
       <div className="step">
         <b>{title}</b>
         <span className="quiet">{node}</span>
-        <span className="step-state">{SAID[state]}</span>
+        <span className="step-state">{STEP_STATE_LABELS[state]}</span>
       </div>
       {undo !== null && (
         <div className="undo">
@@ -70,7 +70,7 @@ function Step({ step: { title, node, state, undo, isPivot } }: { readonly step: 
   )
 }
 
-function Books({ ledger: { columns, rows, halves, total } }: { readonly ledger: LedgerPicture }) {
+function LedgerTable({ ledger: { columns, rows, halves, total } }: { readonly ledger: LedgerPicture }) {
   return (
     <table className="books">
       <caption>Data visible to readers now</caption>

@@ -13,20 +13,20 @@ import { RuleControl, SettingControl } from '../settings/Controls.tsx'
 import { CompareButton } from './CompareButton.tsx'
 import { ContrastButton } from './ContrastButton.tsx'
 
-export function Tune() {
+export function RunSettings() {
   return (
     <>
-      <Contrast />
+      <VariantSection />
       <Rules />
       <Settings />
       <Seed />
-      <Sheet />
+      <ModelDescription />
     </>
   )
 }
 
 /** The section for switching to the scenario's variant. */
-function Contrast() {
+function VariantSection() {
   const { scenario, isContrast, task } = useLab()
   // The variant would give away the solution to a practice task.
   if (scenario.contrast === null || task !== null) return null
@@ -134,7 +134,7 @@ function Seed() {
 }
 
 /** Lists what the model simulates, simplifies and omits. */
-function Sheet() {
+function ModelDescription() {
   const { sim, frame } = useLab()
   const parts = [
     ['Simulated', sim.sheet.simulated],

@@ -1,9 +1,9 @@
 // Consistency verdicts on the client history, one per line. A violated one expands to show its evidence as a diagram
 // and as text.
 
-import type { SaidOf, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
+import type { OperationRemark, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
-import { clock, count } from '../../base/format.ts'
+import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
 import { Evidence } from '../../figures/evidence/Evidence.tsx'
 import { VerdictMark } from '../../figures/glyphs/Verdict.tsx'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
@@ -34,7 +34,7 @@ export function Verdicts({ verdicts, ledger }: VerdictsProps) {
                 <span className="quiet">{each.plain}</span>
               </summary>
               <p>{each.say}.</p>
-              {each.evidence.length > 0 && <Shown verdict={each} ledger={ledger} />}
+              {each.evidence.length > 0 && <VerdictEvidence verdict={each} ledger={ledger} />}
             </details>
           </li>
         ))}
@@ -43,7 +43,7 @@ export function Verdicts({ verdicts, ledger }: VerdictsProps) {
   )
 }
 
-function Shown({ verdict, ledger }: { verdict: VerdictPicture; ledger: readonly LedgerLine[] }) {
+function VerdictEvidence({ verdict, ledger }: { verdict: VerdictPicture; ledger: readonly LedgerLine[] }) {
   const { run } = useLab()
   const { evidence, longest } = verdict
   const stuck = longest?.stuck.map(({ id }) => id) ?? []
@@ -69,7 +69,7 @@ function Shown({ verdict, ledger }: { verdict: VerdictPicture; ledger: readonly 
       {longest !== null && (
         <>
           <Operations
-            title={`The longest valid order (length ${count(longest.length)}) ends with`}
+            title={`The longest valid order (length ${formatGroupedInteger(longest.length)}) ends with`}
             said={last}
             ledger={ledger}
             start={firstPlace}
@@ -83,7 +83,7 @@ function Shown({ verdict, ledger }: { verdict: VerdictPicture; ledger: readonly 
 
 interface OperationsProps {
   readonly title: string
-  readonly said: readonly SaidOf[]
+  readonly said: readonly OperationRemark[]
   readonly ledger: readonly LedgerLine[]
   /** If set, the operations are shown as an ordered list starting at this number. */
   readonly start?: number
@@ -97,7 +97,7 @@ function Operations({ title, said, ledger, start, isMisfit = false }: Operations
     return (
       line && (
         <li key={id}>
-          <ToOperation line={line} /> {say !== '' && <span className="soft">{say}</span>}
+          <OperationLink line={line} /> {say !== '' && <span className="soft">{say}</span>}
         </li>
       )
     )
@@ -117,7 +117,7 @@ function Operations({ title, said, ledger, start, isMisfit = false }: Operations
 }
 
 /** A button that seeks to the operation's completion, or to its invocation if it never completed. */
-function ToOperation({ line }: { line: LedgerLine }) {
+function OperationLink({ line }: { line: LedgerLine }) {
   const { player } = useWorkspace()
   const { client, label, answer, completedUs, completedRow, invokedRow, invokedUs } = line
   return (
@@ -125,7 +125,7 @@ function ToOperation({ line }: { line: LedgerLine }) {
       <span className="data">
         {client} {label}: {answer}
       </span>{' '}
-      <span className="quiet">{clock(completedUs ?? invokedUs)}</span>
+      <span className="quiet">{formatSimTime(completedUs ?? invokedUs)}</span>
     </button>
   )
 }

@@ -16,7 +16,7 @@ export function WhyNot() {
       <h3 id="why-not-title">Why not?</h3>
       <ul className="why-not">
         {questions.map((question) => (
-          <Asked key={question.id} question={question} />
+          <WhyNotItem key={question.id} question={question} />
         ))}
       </ul>
     </section>
@@ -27,7 +27,7 @@ function bringIntoView(answer: HTMLElement): void {
   answer.scrollIntoView({ block: 'nearest' })
 }
 
-function Asked({ question: { ask, answer } }: { question: WhyNotQuestion }) {
+function WhyNotItem({ question: { ask, answer } }: { question: WhyNotQuestion }) {
   const withLabels = useNodeLabels()
   return (
     <li>

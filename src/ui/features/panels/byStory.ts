@@ -4,7 +4,7 @@ import type { Metric } from '../../../kit/metrics/metric.ts'
 import type { ScenarioCard } from '../../../lab/session/state.ts'
 
 /** Sorts metrics by the number of word stems their title shares with the lesson's title, description and question. */
-export function byStory(
+export function sortMetricsByRelevance(
   metrics: readonly Metric[],
   { title, blurb, question }: Pick<ScenarioCard, 'title' | 'blurb' | 'question'>,
 ): readonly Metric[] {
@@ -13,12 +13,12 @@ export function byStory(
   return [...metrics].sort((a, b) => weight(b) - weight(a))
 }
 
-const SHORTEST_WORD = 4
+const MIN_WORD_LENGTH = 4
 const ENDING = /(?:ings?|ed|es|e|s)$/
 
 function stemsOf(text: string): readonly string[] {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? []
   return [
-    ...new Set(words.filter(({ length }) => length >= SHORTEST_WORD).map((word) => word.replace(ENDING, ''))),
+    ...new Set(words.filter(({ length }) => length >= MIN_WORD_LENGTH).map((word) => word.replace(ENDING, ''))),
   ]
 }

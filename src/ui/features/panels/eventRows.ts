@@ -2,7 +2,7 @@
 // its scroll position.
 
 /** An element height that all browsers support. */
-const HIGHEST_PX = 12_000_000
+const MAX_HEIGHT_PX = 12_000_000
 /** Extra rows rendered above and below the viewport. */
 const OVERSCAN = 8
 
@@ -19,7 +19,7 @@ export interface RowsInView {
 
 export function rowsInView(total: number, rowPx: number, scrollTop: number, boxPx: number): RowsInView {
   const wholePx = total * rowPx
-  const heightPx = Math.min(wholePx, HIGHEST_PX)
+  const heightPx = Math.min(wholePx, MAX_HEIGHT_PX)
   const pace = heightPx < wholePx ? (wholePx - boxPx) / (heightPx - boxPx) : 1
   const offset = scrollTop * pace
   return {

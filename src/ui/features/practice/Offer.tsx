@@ -3,7 +3,7 @@
 import { useWorkspace } from '../../state/workspace.ts'
 import { usePractice } from './usePractice.ts'
 
-export function Offer() {
+export function PracticeButton() {
   const { lab, player } = useWorkspace()
   const first = usePractice()?.tasks[0]
   if (first === undefined) return null

@@ -2,17 +2,17 @@
 
 import { useRef, useState } from 'react'
 import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
-import { clock } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
-import { type Met, type Progress, progressAt } from './progress.ts'
+import { type MetCondition, type Progress, progressAt } from './progress.ts'
 import { TaskControls } from './TaskControls.tsx'
 import { usePractice } from './usePractice.ts'
 import './practice.css'
 
 type Current = NonNullable<PracticePicture['current']>
 
-export function Practising() {
+export function PracticePanel() {
   const picture = usePractice()
   const { task } = useLab()
   const current = picture?.current ?? null
@@ -44,7 +44,7 @@ function Task({ current, next }: { current: Current; next: string | null }) {
         {!isMet && <p className="practice-state">{excess ?? progress.missing}</p>}
         {!isMet && excess === null && progress.ahead === null && !current.isUntouched && <Unsolved />}
       </div>
-      {isMet ? <AfterIt next={next} /> : <Meanwhile current={current} next={next} progress={progress} />}
+      {isMet ? <SolvedActions next={next} /> : <UnsolvedActions current={current} next={next} progress={progress} />}
     </section>
   )
 }
@@ -56,25 +56,25 @@ function Unsolved() {
   if (last === undefined) return null
   return (
     <p className="practice-state">
-      <b className="broken">Not solved.</b> The last action was “{last.title}” at {clock(last.atUs)}. Try it
+      <b className="broken">Not solved.</b> The last action was “{last.title}” at {formatSimTime(last.atUs)}. Try it
       earlier or later, or try something else.
     </p>
   )
 }
 
-function Done({ met: { row, atUs, says } }: { met: Met }) {
+function Done({ met: { row, atUs, says } }: { met: MetCondition }) {
   const { player } = useWorkspace()
   return (
     <p className="practice-done">
       <button type="button" className="btn to-event" onClick={() => player.seek({ row })}>
-        {clock(atUs)}
+        {formatSimTime(atUs)}
       </button>{' '}
       {says}
     </p>
   )
 }
 
-interface Open {
+interface UnsolvedActionsProps {
   readonly current: Current
   readonly next: string | null
   readonly progress: Progress
@@ -84,7 +84,7 @@ interface Open {
  * The hints and buttons of an unsolved task. "See what happens" is not highlighted until the user has acted, so
  * attention stays on the stage.
  */
-function Meanwhile({ current: { id, hints, isUntouched }, next, progress }: Open) {
+function UnsolvedActions({ current: { id, hints, isUntouched }, next, progress }: UnsolvedActionsProps) {
   const { lab, player } = useWorkspace()
   const [shown, setShown] = useState(0)
   const { ahead } = progress
@@ -131,7 +131,7 @@ function Meanwhile({ current: { id, hints, isUntouched }, next, progress }: Open
   )
 }
 
-function AfterIt({ next }: { next: string | null }) {
+function SolvedActions({ next }: { next: string | null }) {
   const { lab } = useWorkspace()
   if (next === null)
     return (

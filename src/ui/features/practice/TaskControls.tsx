@@ -4,7 +4,7 @@ import { ChevronDown } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
 import type { TaskControlsPicture } from '../../../lab/session/practice/picture.ts'
 import type { Action } from '../../actions/action.ts'
-import { tellActions, worldActions } from '../../actions/faults.ts'
+import { systemActions, worldActions } from '../../actions/faults.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { healActions } from '../../actions/registry.ts'
 import { usePlaying } from '../../state/player.ts'
@@ -63,7 +63,7 @@ function Options() {
     let isStale = false
     const load = async ({ id }: { id: string }) => {
       const items = (await workspace.lab.menu(id)).filter(({ command }) => command.kind === 'plan')
-      return { id, actions: tellActions(workspace, items, id) }
+      return { id, actions: systemActions(workspace, items, id) }
     }
     void Promise.all(nodes.map(load)).then((all) => {
       if (!isStale) setMenus(all.filter(({ actions }) => actions.length > 0))
@@ -94,7 +94,7 @@ function Targets({ hasFaults }: { readonly hasFaults: boolean }) {
   }
   const actions = () => [
     ...(hasFaults ? worldActions(workspace) : []),
-    ...tellActions(workspace, onAnything, null),
+    ...systemActions(workspace, onAnything, null),
     ...healActions(workspace),
   ]
   return (

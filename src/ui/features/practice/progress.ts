@@ -3,10 +3,10 @@
 
 import type { PartPicture } from '../../../lab/session/practice/picture.ts'
 
-export type Met = NonNullable<PartPicture['met']>
+export type MetCondition = NonNullable<PartPicture['met']>
 
 export interface Progress {
-  readonly done: readonly Met[]
+  readonly done: readonly MetCondition[]
   /** The first unmet condition, or null if all are met. */
   readonly missing: string | null
   /** The seek target: the next row that meets a condition, or else the end of the run. Null if already at the end. */

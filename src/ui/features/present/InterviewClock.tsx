@@ -1,8 +1,8 @@
 // The interview timer: elapsed time and the current interview phase.
 
 import { useEffect, useReducer } from 'react'
-import { speaking, type Talk } from '../../state/presentation/talk.ts'
-import { elapsedText, LENGTHS, PHASES, phaseOf, type Timer, toggled } from '../../state/presentation/timer.ts'
+import { presentationStore, type Talk } from '../../state/presentation/talk.ts'
+import { elapsedText, LENGTHS, PHASES, phaseOf, type Timer, toggleTimer } from '../../state/presentation/timer.ts'
 
 export function InterviewClock({ talk }: { talk: Talk }) {
   const [, tick] = useReducer((ticks: number) => ticks + 1, 0)
@@ -11,7 +11,7 @@ export function InterviewClock({ talk }: { talk: Talk }) {
     return () => clearInterval(every)
   }, [])
   const { timer } = talk
-  const set = (change: Partial<Timer>) => speaking.set({ talk: { ...talk, timer: { ...timer, ...change } } })
+  const set = (change: Partial<Timer>) => presentationStore.set({ talk: { ...talk, timer: { ...timer, ...change } } })
   const isPaused = timer.sinceMs === null
   const phase = phaseOf(timer, Date.now())
   return (
@@ -52,7 +52,7 @@ export function InterviewClock({ talk }: { talk: Talk }) {
             </button>
           ))}
         </span>
-        <button type="button" className="btn" onClick={() => set(toggled(timer, Date.now()))}>
+        <button type="button" className="btn" onClick={() => set(toggleTimer(timer, Date.now()))}>
           {isPaused ? 'Start the clock' : 'Stop the clock'}
         </button>
         <button

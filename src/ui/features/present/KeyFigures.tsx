@@ -1,7 +1,7 @@
 // The strip below the audience's stage: the worst harm so far, a few key metrics, and the time.
 
 import { type Metric, metricText, P99_TITLE } from '../../../kit/metrics/metric.ts'
-import { clock } from '../../base/format.ts'
+import { formatSimTime } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 import { findWorstHarm } from '../lesson/harm.ts'
 import { ResultMark } from '../panels/Result.tsx'
@@ -33,7 +33,7 @@ export function KeyFigures() {
         </p>
       ))}
       <p>
-        time <b className="data">{clock(state.frame.atUs)}</b>
+        time <b className="data">{formatSimTime(state.frame.atUs)}</b>
       </p>
     </section>
   )

@@ -13,7 +13,7 @@ export function PastChart() {
     run,
   } = useLab()
   const picture = useCharts()
-  const here = useMemo(() => picture && until(picture.here, atUs), [picture, atUs])
+  const here = useMemo(() => picture && truncateCharts(picture.here, atUs), [picture, atUs])
   if (picture === null || here === null) return null
   return (
     <div className="audience-chart" inert>
@@ -35,7 +35,7 @@ export function PastChart() {
   )
 }
 
-function until({ everyUs, charts }: TimeCharts, atUs: number): TimeCharts {
+function truncateCharts({ everyUs, charts }: TimeCharts, atUs: number): TimeCharts {
   const points = Math.floor(atUs / everyUs)
   const past = charts.map((chart) => ({
     ...chart,

@@ -3,9 +3,9 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Script } from '../../../lab/session/story/script.ts'
 import { useStore } from '../../base/store.ts'
-import { isAsked } from '../../state/player.ts'
-import { running } from '../../state/setList/position.ts'
-import { isSummedUp } from '../../state/storyEnd.ts'
+import { isQuestionOpen } from '../../state/player.ts'
+import { setListPosition } from '../../state/setList/position.ts'
+import { isTakeawayShown } from '../../state/storyEnd.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 import type { Move } from './messages.ts'
 import { Options } from './Options.tsx'
@@ -15,9 +15,9 @@ export function Prompter({ onMove }: { onMove: (move: Move) => void }) {
   const { frame, run, beat, prediction } = state
   const script = useScript()
   const { steps, question, notes } = script
-  const isEnd = isSummedUp(state, useView())
-  const nextTitle = useStore(running).place?.nextTitle ?? null
-  const isAsking = !isEnd && (isAsked(state) || frame.row === question?.row)
+  const isEnd = isTakeawayShown(state, useView())
+  const nextTitle = useStore(setListPosition).place?.nextTitle ?? null
+  const isAsking = !isEnd && (isQuestionOpen(state) || frame.row === question?.row)
   const afterEnd = nextTitle === null ? 'Nothing: this is the end.' : `The story “${nextTitle}”`
   const pane = useRef<HTMLElement>(null)
   // Deliberate extra dependency: scroll back to the top on each step.

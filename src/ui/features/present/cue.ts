@@ -3,8 +3,8 @@
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { Theme } from '../../state/prefs.ts'
-import { placeText, running } from '../../state/setList/position.ts'
-import { isSummedUp } from '../../state/storyEnd.ts'
+import { placeText, setListPosition } from '../../state/setList/position.ts'
+import { isTakeawayShown } from '../../state/storyEnd.ts'
 import type { View } from '../../state/view.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
@@ -27,9 +27,9 @@ export function cueOf({ lab, view, prefs, player }: Workspace, link: string): Cu
   const state = lab.getState()
   const { frame, prediction, run, seen } = state
   const { isInspecting, inspectTab, placement, key, bars, selection } = view.get()
-  const { place } = running.get()
+  const { place } = setListPosition.get()
   const us = Math.floor(player.nowUs())
-  const isEnd = isAnswered(state) && isSummedUp(state, view.get())
+  const isEnd = isAnswered(state) && isTakeawayShown(state, view.get())
   return {
     link,
     moment: us > frame.rowAtUs ? { us } : { row: frame.row },

@@ -6,7 +6,7 @@ import { createStore, type Store } from '../../base/store.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import type { Cue } from './cue.ts'
 
-interface Shown {
+interface FollowerState {
   readonly cue: Cue | null
   /** A frozen state that is displayed while another run loads, so that the new run's first frame does not flash. */
   readonly still: LabState | null
@@ -15,12 +15,12 @@ interface Shown {
 export interface Follower {
   /** The workspace to render. */
   readonly workspace: Workspace
-  readonly shown: Store<Shown>
+  readonly shown: Store<FollowerState>
   readonly follow: (cue: Cue) => Promise<void>
 }
 
 export function createFollower(workspace: Workspace): Follower {
-  const shown = createStore<Shown>({ cue: null, still: null })
+  const shown = createStore<FollowerState>({ cue: null, still: null })
   let latest: Cue | null = null
   let isBusy = false
   async function follow(cue: Cue): Promise<void> {
@@ -35,10 +35,10 @@ export function createFollower(workspace: Workspace): Follower {
       isBusy = false
     }
   }
-  return { workspace: withStill(workspace, shown), shown, follow }
+  return { workspace: withFrozenState(workspace, shown), shown, follow }
 }
 
-async function show(workspace: Workspace, shown: Store<Shown>, cue: Cue): Promise<void> {
+async function show(workspace: Workspace, shown: Store<FollowerState>, cue: Cue): Promise<void> {
   const { lab, view, prefs } = workspace
   const before = shown.get().cue
   const isAnew = before === null || before.link !== cue.link || (before.isRevealed && !cue.isRevealed)
@@ -48,7 +48,7 @@ async function show(workspace: Workspace, shown: Store<Shown>, cue: Cue): Promis
   }
   if (cue.isRevealed && !lab.getState().prediction?.skipped) await lab.predict('skip')
   if (cue.seenBy !== (lab.getState().seen?.node ?? null)) await lab.seeAs(cue.seenBy)
-  if (!isAnew && isNextStep(lab.getState(), cue) && !document.hidden) await travel(workspace)
+  if (!isAnew && isNextStep(lab.getState(), cue) && !document.hidden) await playToNextStep(workspace)
   await lab.seek(cue.moment)
   view.set(cue.view)
   prefs.set({ theme: cue.theme })
@@ -61,7 +61,7 @@ function isNextStep({ run, frame }: LabState, { moment }: Cue): boolean {
 }
 
 /** Plays to the next step and resolves when playback stops. A newer cue interrupts it. */
-function travel({ player }: Workspace): Promise<void> {
+function playToNextStep({ player }: Workspace): Promise<void> {
   player.seek({ by: 'beat', step: 1 })
   return new Promise((arrived) => {
     const look = () => {
@@ -74,9 +74,9 @@ function travel({ player }: Workspace): Promise<void> {
   })
 }
 
-function withStill(workspace: Workspace, shown: Store<Shown>): Workspace {
+function withFrozenState(workspace: Workspace, shown: Store<FollowerState>): Workspace {
   const { lab, player } = workspace
-  const andShown = (subscribe: Store<Shown>['subscribe']) => (listener: () => void) => {
+  const andShown = (subscribe: Store<FollowerState>['subscribe']) => (listener: () => void) => {
     const stops = [subscribe(listener), shown.subscribe(listener)]
     return () => {
       for (const stop of stops) stop()

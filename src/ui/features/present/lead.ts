@@ -1,8 +1,8 @@
 // The speaker side of a presentation: sends a cue on every change, and executes moves requested by the audience window.
 
 import { opened } from '../../state/openLink.ts'
-import { speaking } from '../../state/presentation/talk.ts'
-import { running } from '../../state/setList/position.ts'
+import { presentationStore } from '../../state/presentation/talk.ts'
+import { setListPosition } from '../../state/setList/position.ts'
 import { contentOf } from '../../state/shelf/content.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import { cueOf } from './cue.ts'
@@ -10,20 +10,20 @@ import { HELLO_MS, listen, post } from './messages.ts'
 import { move } from './moves.ts'
 
 /** Starts sending cues and listening for moves. Returns a function that stops both. */
-export function lead(workspace: Workspace, talk: string): () => void {
+export function startSendingCues(workspace: Workspace, talk: string): () => void {
   const { player, view } = workspace
   const send = cueSender(workspace, talk)
   const watch = setInterval(
-    () => speaking.get().audience?.closed && speaking.set({ audience: null }),
+    () => presentationStore.get().audience?.closed && presentationStore.set({ audience: null }),
     HELLO_MS,
   )
   const stops = [
     () => clearInterval(watch),
     player.onMoment(send),
     view.subscribe(send),
-    running.subscribe(send),
+    setListPosition.subscribe(send),
     listen(talk, (message, audience) => {
-      speaking.set({ audience, isBlocked: false })
+      presentationStore.set({ audience, isBlocked: false })
       if (message.kind === 'hello') send()
       else if (message.kind !== 'cue') move(workspace, message)
     }),
@@ -39,7 +39,7 @@ function cueSender(workspace: Workspace, talk: string): () => void {
   let run = { content: '', link: '' }
   return function send() {
     // Send nothing while a story is loading: a link may open at the end of its story before it is rewound.
-    if (running.get().isTurning || opened.get().state === null || lab.getState().isHanded) return
+    if (setListPosition.get().isTurning || opened.get().state === null || lab.getState().isHanded) return
     const content = contentOf(lab.getState())
     if (content !== run.content) {
       const mine = { content, link: '' }
@@ -49,6 +49,6 @@ function cueSender(workspace: Workspace, talk: string): () => void {
         send()
       })
     }
-    if (run.link !== '') post(speaking.get().audience, talk, { kind: 'cue', cue: cueOf(workspace, run.link) })
+    if (run.link !== '') post(presentationStore.get().audience, talk, { kind: 'cue', cue: cueOf(workspace, run.link) })
   }
 }

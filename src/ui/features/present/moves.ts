@@ -2,9 +2,9 @@
 // speaker's window jumps to each step, because browsers do not animate a covered window.
 
 import { NEXT } from '../../../lab/run/words/next.ts'
-import { isAsked } from '../../state/player.ts'
-import { running, turnTo } from '../../state/setList/position.ts'
-import { isOver, isSummedUp } from '../../state/storyEnd.ts'
+import { isQuestionOpen } from '../../state/player.ts'
+import { setListPosition, goToAdjacentStory } from '../../state/setList/position.ts'
+import { isOver, isTakeawayShown } from '../../state/storyEnd.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import type { Move } from './messages.ts'
 
@@ -23,9 +23,9 @@ export function move(workspace: Workspace, wanted: Move): Promise<unknown> {
 }
 
 async function next({ lab, view }: Workspace): Promise<unknown> {
-  if (isAsked(lab.getState())) await lab.predict('skip')
+  if (isQuestionOpen(lab.getState())) await lab.predict('skip')
   const state = lab.getState()
-  if (isSummedUp(state, view.get())) return turnTo(1)
+  if (isTakeawayShown(state, view.get())) return goToAdjacentStory(1)
   if (isOver(state)) return view.set({ summedUp: state.frame.fingerprint })
   const does = state.press?.does ?? 'next'
   return does === 'next' ? lab.seek({ by: 'beat', step: 1 }, true) : lab.inject(does)
@@ -34,19 +34,19 @@ async function next({ lab, view }: Workspace): Promise<unknown> {
 async function back({ lab, view }: Workspace): Promise<unknown> {
   const state = lab.getState()
   const { run, frame } = state
-  if (isSummedUp(state, view.get())) return view.set({ summedUp: null })
+  if (isTakeawayShown(state, view.get())) return view.set({ summedUp: null })
   const earlier = [...run.stops, ...(run.predict === null ? [] : [run.predict])]
     .map(({ row }) => row)
     .filter((row) => row < frame.row)
   if (earlier.length > 0) return lab.seek({ row: Math.max(...earlier) })
   const opening = await lab.seek({ to: 'opening' })
-  return opening.frame.row < frame.row ? null : turnTo(-1)
+  return opening.frame.row < frame.row ? null : goToAdjacentStory(-1)
 }
 
 /** Returns the label of the Next button, or null at the end of the presentation. */
 export function nextLabel({ lab, view }: Workspace): string | null {
   const state = lab.getState()
-  if (isSummedUp(state, view.get())) return running.get().place?.nextTitle == null ? null : 'Next story'
-  if (isAsked(state) || state.frame.row === state.run.predict?.row) return 'Reveal'
+  if (isTakeawayShown(state, view.get())) return setListPosition.get().place?.nextTitle == null ? null : 'Next story'
+  if (isQuestionOpen(state) || state.frame.row === state.run.predict?.row) return 'Reveal'
   return isOver(state) ? 'Finish' : (state.press?.label ?? NEXT)
 }

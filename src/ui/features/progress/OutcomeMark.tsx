@@ -8,7 +8,7 @@ const SHAPES: Readonly<Record<Outcome, string>> = {
   played: 'M6 5.9V6.1',
 }
 
-export const OUTCOME_SAYS: Readonly<Record<Outcome, string>> = {
+export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
   right: 'predicted right',
   wrong: 'predicted wrong',
   played: 'played',
@@ -21,7 +21,7 @@ export function OutcomeMark({ outcome, isSaid = false }: { outcome: Outcome; isS
       <svg className="outcome" data-outcome={outcome} viewBox="0 0 12 12" aria-hidden>
         <path d={SHAPES[outcome]} />
       </svg>
-      {!isSaid && <span className="vh">{OUTCOME_SAYS[outcome]}: </span>}
+      {!isSaid && <span className="vh">{OUTCOME_LABELS[outcome]}: </span>}
     </>
   )
 }

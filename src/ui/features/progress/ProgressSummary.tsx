@@ -7,7 +7,7 @@ import { useStore } from '../../base/store.ts'
 import { countOf, type Outcome, serialize } from '../../state/progress/progress.ts'
 import { erase, importProgress, progressStore, undoErase } from '../../state/progress/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { OUTCOME_SAYS, OutcomeMark } from './OutcomeMark.tsx'
+import { OUTCOME_LABELS, OutcomeMark } from './OutcomeMark.tsx'
 import './progress.css'
 
 /** The maximum size of a progress file. Progress for all lessons takes about 1% of this. */
@@ -37,7 +37,7 @@ export function ProgressSummary() {
             Save progress
           </button>
         )}
-        <ReadButton say={setTrouble} />
+        <LoadProgressButton say={setTrouble} />
         {isAny && (
           <button type="button" className="btn" onClick={erase}>
             Erase
@@ -64,7 +64,7 @@ function Counts({ outcomes }: { outcomes: readonly Outcome[] }) {
         .filter(({ n }) => n > 0)
         .map(({ outcome, n }) => (
           <li key={outcome} className="soft">
-            <OutcomeMark outcome={outcome} isSaid /> {n} {OUTCOME_SAYS[outcome]}
+            <OutcomeMark outcome={outcome} isSaid /> {n} {OUTCOME_LABELS[outcome]}
           </li>
         ))}
     </ul>
@@ -72,7 +72,7 @@ function Counts({ outcomes }: { outcomes: readonly Outcome[] }) {
 }
 
 /** `say` is called with an error message, or with an empty string if the file loaded. */
-function ReadButton({ say }: { say: (trouble: string) => void }) {
+function LoadProgressButton({ say }: { say: (trouble: string) => void }) {
   const input = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -86,7 +86,7 @@ function ReadButton({ say }: { say: (trouble: string) => void }) {
         aria-label="Saved progress"
         hidden
         onChange={({ target }) => {
-          void troubleWith(target.files?.[0]).then(say)
+          void importProgressFile(target.files?.[0]).then(say)
           // Reset the input so that the same file can be chosen again.
           target.value = ''
         }}
@@ -96,7 +96,7 @@ function ReadButton({ say }: { say: (trouble: string) => void }) {
 }
 
 /** Imports a progress file. Returns an error message, or an empty string on success. */
-async function troubleWith(file: File | undefined): Promise<string> {
+async function importProgressFile(file: File | undefined): Promise<string> {
   if (file === undefined) return ''
   const bytes = file.size > MAX_BYTES ? new ArrayBuffer(0) : await file.arrayBuffer()
   return importProgress(fileText(new Uint8Array(bytes)).text) ? '' : `${file.name} is not saved progress.`

@@ -4,7 +4,7 @@
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { LabState } from '../../../lab/session/state.ts'
-import { count, formatDuration } from '../../base/format.ts'
+import { formatGroupedInteger, formatDuration } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
 
@@ -66,7 +66,7 @@ function readFigure(outcome: RunOutcome, id: string): number | null {
 function formatFigure(id: string, value: number | null): string {
   if (value === null) return '–'
   if (id === AVAILABILITY.id) return `${Math.floor(value * 1000) / 10}%`
-  return id.endsWith('Ms') ? formatDuration(value * 1000) : count(value)
+  return id.endsWith('Ms') ? formatDuration(value * 1000) : formatGroupedInteger(value)
 }
 
 /**

@@ -2,14 +2,14 @@
 
 import { startOver } from '../../actions/playing.ts'
 import { startSandbox } from '../../state/sandbox.ts'
-import { keepRun } from '../../state/shelf/autosave.ts'
+import { saveRunToShelf } from '../../state/shelf/autosave.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 export function RunLimit() {
   const workspace = useWorkspace()
   const limit = useLabPart(({ run, frame }) => (frame.atUs >= run.endUs ? run.limit : null))
   const restart = async () => {
-    await keepRun(workspace)
+    await saveRunToShelf(workspace)
     startOver(workspace)
     if (workspace.lab.getState().line?.isOwn)
       await workspace.lab.settled().then(() => startSandbox(workspace))

@@ -7,8 +7,8 @@ import type { Tool, Tools } from '../../../lab/session/sandbox/tools.ts'
 import { ActionMenu } from '../../actions/ActionMenu.tsx'
 import { action } from '../../actions/action.ts'
 import { inject } from '../../actions/faults.ts'
-import { list } from '../../actions/names.ts'
-import { thingKey } from '../../base/selectable.ts'
+import { formatNameList } from '../../actions/names.ts'
+import { stageItemKey } from '../../base/selectable.ts'
 import { useDrag } from '../../base/useDrag.ts'
 import { type Box, boxAt, type Point, pathOf } from '../../figures/shared/geometry.ts'
 import { findSide, type StrokeNode } from '../../figures/stage/stroke.ts'
@@ -85,7 +85,7 @@ export function Scene({ toolbox: { actor, menu, openMenu } }: { readonly toolbox
 function measureNodes(box: HTMLElement, { cluster }: Frame): DrawnNode[] {
   const origin = box.getBoundingClientRect()
   return cluster.nodes.flatMap(({ id, glyph }) => {
-    const element = findElement(box, thingKey({ kind: 'node', id }))
+    const element = findElement(box, stageItemKey({ kind: 'node', id }))
     const rect = (element?.querySelector('.hit') ?? element)?.getBoundingClientRect()
     if (rect === undefined) return []
     const at = { x: rect.x + rect.width / 2 - origin.x, y: rect.y + rect.height / 2 - origin.y }
@@ -150,7 +150,7 @@ interface HintProps {
 }
 
 function Hint({ actor, tool, side, isDrawing }: HintProps) {
-  const names = useNodeLabels()(list(side))
+  const names = useNodeLabels()(formatNameList(side))
   const hints = useLabPart(({ frame }) => chooseHints(frame))
   return (
     <div className="sandbox-hint" aria-live="polite">
@@ -170,7 +170,7 @@ function Hint({ actor, tool, side, isDrawing }: HintProps) {
 function TargetMenu({ menu, box }: { readonly menu: OpenMenu; readonly box: RefObject<HTMLElement | null> }) {
   const { view } = useWorkspace()
   const [anchor] = useState(() => ({
-    current: findElement(box.current, thingKey(menu.target)) ?? box.current,
+    current: findElement(box.current, stageItemKey(menu.target)) ?? box.current,
   }))
   const actions = menu.choices.map((choice) =>
     action({ id: choice.title, title: choice.title, group: 'Break', run: () => menu.choose(choice) }),

@@ -16,7 +16,7 @@ import { iconOf } from '../../base/actionIcons.ts'
 import { formatDuration, formatSeconds } from '../../base/format.ts'
 import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { useSeen } from '../../state/hooks/useSeen.ts'
+import { useFurthestSeenUs } from '../../state/hooks/useSeen.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
@@ -49,7 +49,7 @@ interface Props {
 
 /** Lines stay listed after a rewind, so that the user can go forward to them again. */
 export function WhatHappened(props: Props) {
-  const seenUs = useSeen()
+  const seenUs = useFurthestSeenUs()
   const lines = listLines(props.account)
   const seenRow = lines.findLast(({ atUs }) => atUs <= seenUs)?.row ?? -1
   const reachedRow = useLabPart(({ frame }) => lines.findLast(({ row }) => row <= frame.row)?.row ?? -1)

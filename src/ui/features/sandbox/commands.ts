@@ -5,7 +5,7 @@ import type { Command } from '../../../kit/engineTypes.ts'
 import type { Frame, MenuItem, RunInfo } from '../../../lab/run/frame.ts'
 import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
-import { type LinkThing, listLinks, type Thing } from '../../base/selectable.ts'
+import { type StageLink, listLinks, type StageItem } from '../../base/selectable.ts'
 
 /** A menu entry. The Crash and Slow tools run the entry whose `tool` names them. */
 export interface Choice {
@@ -48,7 +48,7 @@ export function partitionOf(frame: Frame, side: readonly string[]): Command | nu
 }
 
 /** `items` is the lab's menu for a node. */
-export function listChoices(scene: Scene, target: Thing, items: readonly MenuItem[]): readonly Choice[] {
+export function listChoices(scene: Scene, target: StageItem, items: readonly MenuItem[]): readonly Choice[] {
   if (target.kind === 'link') return linkChoices(scene, target)
   if (target.kind === 'message') return messageChoices(scene, target.id)
   const own = items
@@ -75,11 +75,11 @@ function clientFaults(scene: Scene, node: string): Choice[] {
   const { database } = scene.frame
   if (nodeOf(scene.frame, node)?.status === 'crashed')
     return [choice('Restart', { kind: 'restart', node }, 'crash')]
-  if (database === undefined) return isolation(scene, node)
+  if (database === undefined) return isolationChoices(scene, node)
   const slow = linkChoices(scene, { kind: 'link', a: node, b: database.node }).filter(
     ({ tool }) => tool === 'slow',
   )
-  return [choice('Crash', { kind: 'crash', node }, 'crash'), ...isolation(scene, node), ...slow]
+  return [choice('Crash', { kind: 'crash', node }, 'crash'), ...isolationChoices(scene, node), ...slow]
 }
 
 function serverFaults(scene: Scene, node: string, items: readonly MenuItem[]): Choice[] {
@@ -100,7 +100,7 @@ function serverFaults(scene: Scene, node: string, items: readonly MenuItem[]): C
     status === 'paused'
       ? choice('Resume', { kind: 'resume', node })
       : choice('Pause', { kind: 'pause', node }),
-    ...isolation(scene, node),
+    ...isolationChoices(scene, node),
     heal('Restore its speed', findFaults(scene, isSlowing), 'slow') ?? choice('Slow down', slow, 'slow'),
     ...oneWayCuts(scene, node),
     choice('Crash and wipe its disk', { kind: 'crash', node, loseDisk: true }),
@@ -131,7 +131,7 @@ function oneWayCuts({ frame }: Scene, node: string): Choice[] {
   })
 }
 
-function isolation({ frame }: Scene, node: string): Choice[] {
+function isolationChoices({ frame }: Scene, node: string): Choice[] {
   const walls = frame.cluster.walls.filter(
     ({ sides, isOneWay }) => !isOneWay && sides.some((side) => side.join() === node),
   )
@@ -143,7 +143,7 @@ function isolation({ frame }: Scene, node: string): Choice[] {
   return healing ? [healing] : cut ? [choice('Cut off', cut)] : []
 }
 
-function linkChoices(scene: Scene, target: LinkThing): Choice[] {
+function linkChoices(scene: Scene, target: StageLink): Choice[] {
   const { a, b } = target
   const { both: links, forth, back } = listLinks(target)
   const affects = (kind: Command['kind']) => (command: Command) =>

@@ -7,12 +7,12 @@ import { createTools, type Tool, type Tools } from '../../../lab/session/sandbox
 import { nodeOf } from '../../actions/names.ts'
 import { changeRun, holdPlayback } from '../../actions/playback.ts'
 import { nameWithRegion } from '../../actions/regions.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { type Choice, findMessage, listChoices, partitionOf } from './commands.ts'
 
 export interface OpenMenu {
-  readonly target: Thing
+  readonly target: StageItem
   readonly title: string
   readonly choices: readonly Choice[]
   readonly choose: (choice: Choice) => void
@@ -22,7 +22,7 @@ export interface OpenMenu {
 export interface Toolbox {
   readonly actor: Tools
   readonly menu: OpenMenu | null
-  openMenu(target: Thing): void
+  openMenu(target: StageItem): void
 }
 
 export function useToolbox({ latencyUs }: SandboxPicture): Toolbox {
@@ -31,7 +31,7 @@ export function useToolbox({ latencyUs }: SandboxPicture): Toolbox {
   const latency = useRef(latencyUs)
   latency.current = latencyUs
   const tools = useMemo(() => {
-    const openMenu = (target: Thing) => void showMenu(workspace, target, latency.current, setMenu)
+    const openMenu = (target: StageItem) => void showMenu(workspace, target, latency.current, setMenu)
     const actor = createTools({
       apply: (tool, target) =>
         tool === 'select' || tool === 'partition'
@@ -52,7 +52,7 @@ export function useToolState(actor: Tools): ReturnType<Tools['getSnapshot']> {
 /** Reads the state before querying the lab, because pausing can move the playhead past a message's arrival. */
 async function fetchChoices(
   { lab }: Workspace,
-  target: Thing,
+  target: StageItem,
   latencyUs: number,
 ): Promise<readonly Choice[]> {
   const { frame, run } = lab.getState()
@@ -67,7 +67,7 @@ function perform({ lab }: Workspace, { title, does }: Choice): Promise<unknown> 
 
 async function showMenu(
   workspace: Workspace,
-  target: Thing,
+  target: StageItem,
   latencyUs: number,
   setMenu: (menu: OpenMenu | null) => void,
 ): Promise<void> {
@@ -89,7 +89,7 @@ async function showMenu(
   setMenu({ target, title, choices, close, choose })
 }
 
-function describe(frame: Frame, target: Thing): string {
+function describe(frame: Frame, target: StageItem): string {
   if (target.kind === 'link') return `Link ${target.a}–${target.b}`
   if (target.kind === 'node') {
     const { label = target.id, role } = nodeOf(frame, target.id) ?? {}
@@ -103,7 +103,7 @@ function describe(frame: Frame, target: Thing): string {
 async function applyTool(
   workspace: Workspace,
   tool: Tool,
-  target: Thing,
+  target: StageItem,
   latencyUs: number,
 ): Promise<unknown> {
   if (tool.startsWith('request:')) return sendRequest(workspace, tool.slice('request:'.length), target)
@@ -112,7 +112,7 @@ async function applyTool(
   return workspace.view.set({ notice: 'That tool needs a running server, a link or a message' })
 }
 
-export async function sendRequest({ lab, view }: Workspace, action: string, target: Thing): Promise<unknown> {
+export async function sendRequest({ lab, view }: Workspace, action: string, target: StageItem): Promise<unknown> {
   const items = target.kind === 'node' ? await lab.menu(target.id) : []
   const item = items.find(({ id }) => id === action)
   if (item !== undefined) return lab.inject(item.command)

@@ -9,19 +9,19 @@ import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
 import { goTo, routeOf } from '../../state/hooks/useRoute.ts'
 import { beginTalk } from '../../state/presentation/talk.ts'
 import { MAX_STORIES, type SetList, writeSetList } from '../../state/setList/setList.ts'
-import { type Draft, listOf, moved, nameOf, newId } from '../../state/shelf/shelf.ts'
-import { change, shelved } from '../../state/shelf/storage.ts'
+import { type Draft, listOf, withItemMoved, nameOf, newId } from '../../state/shelf/shelf.ts'
+import { updateShelf, shelfStore } from '../../state/shelf/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { SetListLinks } from './SetListLinks.tsx'
-import { keepList } from './shelving.ts'
+import { saveSetList } from './shelving.ts'
 import './setList.css'
 
 function edit(how: (draft: Draft) => Partial<Draft>): void {
-  change((shelf) => ({ ...shelf, draft: { ...shelf.draft, ...how(shelf.draft) } }))
+  updateShelf((shelf) => ({ ...shelf, draft: { ...shelf.draft, ...how(shelf.draft) } }))
 }
 
 export function SetListEditor() {
-  const { shelf } = useStore(shelved)
+  const { shelf } = useStore(shelfStore)
   const { title, picks } = shelf.draft
   const list = listOf(shelf)
   const heading = useRef<HTMLHeadingElement>(null)
@@ -62,13 +62,13 @@ export function SetListEditor() {
       ) : (
         <p className="quiet">A set list holds at most {MAX_STORIES} stories.</p>
       )}
-      {picks.length > 0 && <Uses list={list} />}
+      {picks.length > 0 && <SetListActions list={list} />}
     </section>
   )
 }
 
 function Row({ title, at, count, remove }: { title: string; at: number; count: number; remove: () => void }) {
-  const move = (step: 1 | -1) => () => edit(({ picks }) => ({ picks: moved(picks, at, at + step) }))
+  const move = (step: 1 | -1) => () => edit(({ picks }) => ({ picks: withItemMoved(picks, at, at + step) }))
   return (
     <li>
       <span className="data quiet" aria-hidden>
@@ -102,7 +102,7 @@ function Row({ title, at, count, remove }: { title: string; at: number; count: n
 
 function Add() {
   const sections = useCatalogue()
-  const runs = useStore(shelved).shelf.entries.filter(({ link }) => routeOf(link).page === 'lab')
+  const runs = useStore(shelfStore).shelf.entries.filter(({ link }) => routeOf(link).page === 'lab')
   const groups = [
     {
       label: 'My runs',
@@ -148,7 +148,7 @@ function Add() {
   )
 }
 
-function Uses({ list }: { list: SetList }) {
+function SetListActions({ list }: { list: SetList }) {
   const { view } = useWorkspace()
   const [shared, setShared] = useState<SetList | null>(null)
   const play = async () => goTo(await writeSetList(list))
@@ -156,7 +156,7 @@ function Uses({ list }: { list: SetList }) {
     beginTalk()
     void play()
   }
-  const shelve = async () => view.set({ notice: await keepList(list) })
+  const shelve = async () => view.set({ notice: await saveSetList(list) })
   return (
     <p className="acts">
       <button type="button" className="primary" onClick={play}>

@@ -4,12 +4,12 @@
 import { useEffect, useState } from 'react'
 import { LinkField } from '../../actions/LinkField.tsx'
 import { LocalLinkWarning } from '../../actions/LocalLinkWarning.tsx'
-import { wholeLink } from '../../actions/links.ts'
+import { toAbsoluteLink } from '../../actions/links.ts'
 import { forAudience, type SetList, writeSetList } from '../../state/setList/setList.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 export function SetListLinks({ list, isHanded = false }: { list: SetList; isHanded?: boolean }) {
-  const link = wholeLink(useSetLink(list))
+  const link = toAbsoluteLink(useSetLink(list))
   return (
     <>
       <LocalLinkWarning advice="The recipient can paste the link into Share in their own copy of Netsplit." />
@@ -31,7 +31,7 @@ function AudienceLink({ list }: { list: SetList }) {
     void forAudience(lab, list).then(setMade).finally(end)
     return end
   }, [startSpare, list])
-  const link = wholeLink(useSetLink(made?.ok ? made.value : null))
+  const link = toAbsoluteLink(useSetLink(made?.ok ? made.value : null))
   if (made?.ok === false) return <p role="alert">{made.error}</p>
   return <LinkField label="For a candidate: no notes, questions open" link={link} isFirst />
 }

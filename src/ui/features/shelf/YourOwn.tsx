@@ -8,12 +8,12 @@ import { download, openFileAction } from '../../actions/files.ts'
 import { useStore } from '../../base/store.ts'
 import { useCatalogue } from '../../state/hooks/useCatalogue.ts'
 import { type Entry, nameOf, withEntry, withoutEntry, writeShelf } from '../../state/shelf/shelf.ts'
-import { change, shelved } from '../../state/shelf/storage.ts'
+import { updateShelf, shelfStore } from '../../state/shelf/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { SetListEditor } from '../setList/SetListEditor.tsx'
 import './shelf.css'
 
-export function YourOwn() {
+export function MyRunsSection() {
   const list = useCatalogue()
   const buildable = list.filter(({ sim, scenarios }) =>
     scenarios.some(({ id }) => id === `${sim.id}/sandbox`),
@@ -46,22 +46,22 @@ export function YourOwn() {
 }
 
 /** The number of saved runs listed before "Show all". More would make the page too long. */
-const SHOWN = 5
+const MAX_COLLAPSED_ENTRIES = 5
 
 function ShelfList() {
   const workspace = useWorkspace()
-  const { shelf, problem } = useStore(shelved)
+  const { shelf, problem } = useStore(shelfStore)
   const { entries } = shelf
   const [removed, setRemoved] = useState<readonly Entry[]>([])
   const [isAll, setAll] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
   const last = removed.find(({ id }) => entries.every((entry) => entry.id !== id))
   const remove = (entry: Entry) => {
-    change((now) => withoutEntry(now, entry.id))
+    updateShelf((now) => withoutEntry(now, entry.id))
     setRemoved([entry, ...removed])
   }
   const putBack = (entry: Entry) => {
-    change((now) => withEntry(now, entry))
+    updateShelf((now) => withEntry(now, entry))
     setRemoved(removed.filter((other) => other !== entry))
     heading.current?.focus()
   }
@@ -75,13 +75,13 @@ function ShelfList() {
         {problem ?? 'The clusters and stories you make are kept in this browser.'}
       </p>
       <ul className="shelf-rows">
-        {(isAll ? entries : entries.slice(0, SHOWN)).map((entry) => (
+        {(isAll ? entries : entries.slice(0, MAX_COLLAPSED_ENTRIES)).map((entry) => (
           <Row key={entry.id} entry={entry} remove={() => remove(entry)} />
         ))}
       </ul>
       {last !== undefined && <Removed key={last.id} name={nameOf(last)} undo={() => putBack(last)} />}
       <p className="acts">
-        {entries.length > SHOWN && (
+        {entries.length > MAX_COLLAPSED_ENTRIES && (
           <button type="button" className="btn" onClick={() => setAll(!isAll)}>
             {isAll ? 'Show fewer' : `Show all ${entries.length}`}
           </button>
@@ -117,7 +117,7 @@ function Row({ entry, remove }: { entry: Entry; remove: () => void }) {
   const pencil = useRef<HTMLButtonElement>(null)
   const name = nameOf(entry)
   const rename = (typed: string) => {
-    if (typed !== name) change((shelf) => withEntry(shelf, { ...entry, name: typed.trim() }))
+    if (typed !== name) updateShelf((shelf) => withEntry(shelf, { ...entry, name: typed.trim() }))
     setRenaming(false)
   }
   const when = new Date(entry.keptMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })

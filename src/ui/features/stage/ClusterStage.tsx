@@ -1,7 +1,7 @@
 // Connects the card stage to the playhead.
 
 import { useMemo } from 'react'
-import { folded } from '../../figures/stage/folded.ts'
+import { overlayClusters } from '../../figures/stage/folded.ts'
 import { Stage } from '../../figures/stage/Stage.tsx'
 import { useMoment, usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
@@ -24,7 +24,7 @@ function LiveCluster({ frame, handlers, selected }: FigureProps) {
   const isOverlaid = useIsOverlaid()
   const other = useLabPart(({ compare }) => (isOverlaid ? compare : null))
   const cluster = useMemo(
-    () => (other === null ? frame.cluster : folded(frame.cluster, other.frame.cluster, other.name)),
+    () => (other === null ? frame.cluster : overlayClusters(frame.cluster, other.frame.cluster, other.name)),
     [frame.cluster, other],
   )
   return (

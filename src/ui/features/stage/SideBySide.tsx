@@ -2,14 +2,14 @@
 
 import type { ReactNode } from 'react'
 import type { FeedLine, Frame } from '../../../lab/run/frame.ts'
-import { useShape } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/useShape.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
 
 /** Whether compared runs are overlaid in one picture. Always true on a phone, which has no room for two. */
 export function useIsOverlaid(): boolean {
-  const isPhone = useShape() === 'phone'
+  const isPhone = usePageLayout() === 'phone'
   return useViewPart((view) => view.isFolded) || isPhone
 }
 

@@ -6,7 +6,7 @@ import type { LabState } from '../../../lab/session/state.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { formatDuration } from '../../base/format.ts'
 import { lazyView } from '../../base/lazy.ts'
-import { useShape } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/useShape.ts'
 import { FlowLegend } from '../../figures/flow/FlowLegend.tsx'
 import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
 import { Legend } from '../../figures/stage/Legend.tsx'
@@ -56,7 +56,7 @@ export const StageView = memo(function StageView({ handlers, ref, tool, children
   )
 })
 
-export function StageStill({ frame }: { readonly frame: Frame }) {
+export function StaticStage({ frame }: { readonly frame: Frame }) {
   return <Figure frame={frame} handlers={null} selected={null} />
 }
 
@@ -72,7 +72,7 @@ function Figure(props: FigureProps) {
 
 function useSelectingHandlers(): StageHandlers {
   const { view } = useWorkspace()
-  const isPhone = useShape() === 'phone'
+  const isPhone = usePageLayout() === 'phone'
   return useMemo(
     () => ({
       onSelect: (selection) => view.set({ selection }),

@@ -1,7 +1,7 @@
 // The props shared by all stage figures.
 
 import type { Frame } from '../../../lab/run/frame.ts'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import type { StageProps } from '../../figures/stage/Stage.tsx'
 
 export type StageHandlers = Pick<StageProps, 'onSelect' | 'onMenu' | 'onHeal'>
@@ -10,5 +10,5 @@ export interface FigureProps {
   readonly frame: Frame
   /** Null for a static figure, which is not interactive and does not follow the playhead. */
   readonly handlers: StageHandlers | null
-  readonly selected: Thing | null
+  readonly selected: StageItem | null
 }

@@ -3,10 +3,10 @@
 import { type CSSProperties, memo, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
 import { iconOf } from '../../base/actionIcons.ts'
-import { clock, formatSeconds } from '../../base/format.ts'
+import { formatSimTime, formatSeconds } from '../../base/format.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import { useSlider } from '../../figures/shared/useSlider.ts'
-import { useSeen } from '../../state/hooks/useSeen.ts'
+import { useFurthestSeenUs } from '../../state/hooks/useSeen.ts'
 import { useMoment } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -29,11 +29,11 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
   const atUs = useMoment(player)
-  const seenUs = Math.max(useSeen(), atUs)
+  const seenUs = Math.max(useFurthestSeenUs(), atUs)
   // A story is short and finite, so it fills the whole axis and uses a more precise clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
   const isLocalView = useLabPart(({ seen }) => seen !== null)
-  const format = storyUs === null ? formatSeconds : clock
+  const format = storyUs === null ? formatSeconds : formatSimTime
   const endUs = storyUs ?? (Math.floor(seenUs / AXIS_STEP_US + 0.1) + 1) * AXIS_STEP_US
   const slider = useSlider(box, {
     atUs,

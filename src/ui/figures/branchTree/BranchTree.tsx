@@ -53,7 +53,7 @@ export function BranchTree({ branches, endUs, onShow }: BranchTreeProps) {
                 height={pitch}
                 role="option"
                 aria-selected={row.isCurrent}
-                aria-label={wordsFor(branches, row)}
+                aria-label={branchAriaLabel(branches, row)}
                 tabIndex={at === Math.max(0, current) ? 0 : -1}
                 className="branch-hit"
                 onClick={() => onShow(row.id)}
@@ -92,7 +92,7 @@ function Line({ row: { x, endX, y, fromY, shownX, label, name, isCurrent } }: { 
   )
 }
 
-function wordsFor(branches: readonly BranchPicture[], { id, name }: TreeRow): string {
+function branchAriaLabel(branches: readonly BranchPicture[], { id, name }: TreeRow): string {
   const branch = branches.find((one) => one.id === id)
   const parent = branches.find((one) => one.id === branch?.parent)
   return branch === undefined || parent === undefined

@@ -34,10 +34,10 @@ export interface TreeGeometry {
 }
 
 /** The minimum row height in pixels, which is also the click target. */
-const PITCH = 24
+const MIN_ROW_PX = 24
 /** A hit target larger than this indicates a touch screen or a projector. */
-const COARSE = 40
-const SHORTEST = 16
+const COARSE_HIT_PX = 40
+const MIN_LINE_PX = 16
 
 export function treeGeometry(
   branches: readonly BranchPicture[],
@@ -46,15 +46,15 @@ export function treeGeometry(
   sizes: Pick<FigureSizes, 'small' | 'hit'>,
 ): TreeGeometry {
   const scale = scaleLinear([0, Math.max(1, endUs)], [0, Math.max(1, width)]).clamp(true)
-  const pitch = sizes.hit > COARSE ? sizes.hit : Math.max(PITCH, sizes.small + 10)
-  const ordered = inRows(branches)
+  const pitch = sizes.hit > COARSE_HIT_PX ? sizes.hit : Math.max(MIN_ROW_PX, sizes.small + 10)
+  const ordered = orderDepthFirst(branches)
   const yOf = new Map(ordered.map(({ id }, row) => [id, (row + 0.5) * pitch]))
-  const shown = shownUntil(branches)
+  const shown = currentPathOf(branches)
   const rows = ordered.map((branch): TreeRow => {
     const { id, name, parent, isCurrent } = branch
     const x = scale(branch.forkUs)
     const forks = branches.filter((one) => one.parent === id).map(({ forkUs }) => forkUs)
-    const endX = Math.max(x + SHORTEST, scale(Math.max(branch.seenUs, ...forks)))
+    const endX = Math.max(x + MIN_LINE_PX, scale(Math.max(branch.seenUs, ...forks)))
     const until = shown.get(id)
     return {
       id,
@@ -72,18 +72,18 @@ export function treeGeometry(
 }
 
 /** Orders branches depth-first with the latest fork first, so that no lines cross. */
-function inRows(branches: readonly BranchPicture[], parent: string | null = null): BranchPicture[] {
+function orderDepthFirst(branches: readonly BranchPicture[], parent: string | null = null): BranchPicture[] {
   return branches
     .filter((branch) => branch.parent === parent)
     .sort((a, b) => b.forkUs - a.forkUs)
-    .flatMap((branch) => [branch, ...inRows(branches, branch.id)])
+    .flatMap((branch) => [branch, ...orderDepthFirst(branches, branch.id)])
 }
 
 /**
  * Maps each ancestor of the current branch to the time at which the current run forks off it. The current branch maps
  * to null.
  */
-function shownUntil(branches: readonly BranchPicture[]): Map<string, number | null> {
+function currentPathOf(branches: readonly BranchPicture[]): Map<string, number | null> {
   const shown = new Map<string, number | null>()
   let untilUs: number | null = null
   let at = branches.find(({ isCurrent }) => isCurrent)
@@ -100,7 +100,7 @@ function shownUntil(branches: readonly BranchPicture[]): Map<string, number | nu
 function labelAt(x: number, endX: number, w: number, width: number): TreeRow['label'] {
   if (endX + 8 + w <= width) return { x: endX + 8, isBefore: false, boxX: endX + 5, w: w + 6 }
   if (x >= w + 12) return { x: x - 8, isBefore: true, boxX: x - w - 11, w: w + 6 }
-  return { x: x + SHORTEST, isBefore: false, boxX: x + SHORTEST - 4, w: w + 8 }
+  return { x: x + MIN_LINE_PX, isBefore: false, boxX: x + MIN_LINE_PX - 4, w: w + 8 }
 }
 
 /** Returns the row that a navigation key moves to, or null for other keys. */

@@ -11,20 +11,20 @@ import { useSizes } from '../shared/sizes.ts'
 import { milliseconds } from '../shared/time.ts'
 import { useBox } from '../shared/useBox.ts'
 import { useSlider } from '../shared/useSlider.ts'
-import type { AboveView } from './annotations.ts'
-import { saysAll, saysNow } from './ariaLabels.ts'
+import type { AnnotationsView } from './annotations.ts'
+import { describeChartLines, currentValuesText } from './ariaLabels.ts'
 import {
-  BESIDE,
-  type ChartsGround,
+  VALUE_GAP_PX,
+  type ChartsLayout,
   type ChartsInput,
   type ChartsMoment,
-  chartsGround,
+  layOutCharts,
   chartsMoment,
   GUTTER,
 } from './charts.ts'
 import type { ChartRow } from './rows.ts'
 import type { ValueView } from './values.ts'
-import { momentIn } from './window.ts'
+import { playheadLabel } from './window.ts'
 import './charts.css'
 
 export interface ChartsProps extends ChartsInput {
@@ -41,7 +41,7 @@ export interface ChartsProps extends ChartsInput {
 }
 
 /** Below this width in pixels, there is no room for titles beside the charts. */
-const MIN_WIDE = 560
+const MIN_SIDE_TITLES_WIDTH = 560
 /** The minimum row height, in ems. */
 const MIN_ROW_EMS = 1.25
 
@@ -51,12 +51,12 @@ export function Charts(props: ChartsProps) {
   const { width } = useBox(box)
   const sizes = useSizes()
   const { isBar = false, rowMost = Number.POSITIVE_INFINITY, maxHeight = Number.POSITIVE_INFINITY } = props
-  const titles = isBar ? 'none' : width < MIN_WIDE ? 'above' : 'beside'
+  const titles = isBar ? 'none' : width < MIN_SIDE_TITLES_WIDTH ? 'above' : 'beside'
   const left = titles === 'beside' ? GUTTER : 0
   const ground = useMemo(() => {
     const charts = isBar ? here.charts.slice(0, 1) : here.charts
     const input = { here: { ...here, charts }, there, lastsUs }
-    const layOut = (rowH: number) => chartsGround(input, Math.max(1, width - left), titles, sizes, rowH)
+    const layOut = (rowH: number) => layOutCharts(input, Math.max(1, width - left), titles, sizes, rowH)
     const rowH = Math.min(sizes.row, rowMost)
     const full = layOut(rowH)
     if (full.height <= maxHeight) return full
@@ -85,7 +85,7 @@ export function Charts(props: ChartsProps) {
         aria-valuemin={0}
         aria-valuemax={Math.round(endUs / 1000)}
         aria-valuenow={Math.round(atUs / 1000)}
-        aria-valuetext={[milliseconds(atUs), saysNow(here, atUs)].filter(Boolean).join(', ')}
+        aria-valuetext={[milliseconds(atUs), currentValuesText(here, atUs)].filter(Boolean).join(', ')}
         style={{ height: ground.height }}
         {...slider}
       >
@@ -112,7 +112,7 @@ export function Charts(props: ChartsProps) {
                     <Axis width={ground.width} y={ground.axisY} ticks={moment.ticks} />
                     <Needle
                       geometry={{ width: ground.width, needleX: moment.needleX, axisY: ground.axisY }}
-                      words={momentIn(moment.window, atUs) ?? milliseconds(atUs)}
+                      words={playheadLabel(moment.window, atUs) ?? milliseconds(atUs)}
                       sizes={sizes}
                     />
                   </>
@@ -124,7 +124,7 @@ export function Charts(props: ChartsProps) {
       </div>
       {!isBar && (
         <ul className="vh" aria-label="What the charts show">
-          {saysAll(here, atUs).map((says) => (
+          {describeChartLines(here, atUs).map((says) => (
             <li key={says}>{says}</li>
           ))}
         </ul>
@@ -137,7 +137,7 @@ export function Charts(props: ChartsProps) {
 function Thumb({ ground: { rows, axisY, width }, moment }: Pick<DrawingProps, 'ground' | 'moment'>) {
   const { needleX: x, values } = moment
   const y = rows[0]?.baseY ?? axisY / 2
-  const from = Math.min(width, x + BESIDE * 2 + Math.max(0, ...values.map(({ w }) => w)))
+  const from = Math.min(width, x + VALUE_GAP_PX * 2 + Math.max(0, ...values.map(({ w }) => w)))
   return (
     <>
       <path d={`M${px(from)} ${px(y)}H${px(width)}`} className="unrun" />
@@ -148,7 +148,7 @@ function Thumb({ ground: { rows, axisY, width }, moment }: Pick<DrawingProps, 'g
 }
 
 interface DrawingProps {
-  readonly ground: ChartsGround
+  readonly ground: ChartsLayout
   readonly moment: ChartsMoment
   readonly isFutureHidden: boolean
 }
@@ -185,16 +185,16 @@ function Drawing({ ground, moment, isFutureHidden }: DrawingProps) {
           <Lines rows={rows} />
         </g>
       </svg>
-      <Above view={above} needleX={needleX} width={width} isFutureHidden={isFutureHidden} />
+      <ChartAnnotations view={above} needleX={needleX} width={width} isFutureHidden={isFutureHidden} />
       {values.map((value) => (
-        <Value key={value.key} view={value} x={needleX + BESIDE} />
+        <Value key={value.key} view={value} x={needleX + VALUE_GAP_PX} />
       ))}
     </>
   )
 }
 
 /** Returns the path of a vertical guide, with gaps so that it does not cross titles between the charts. */
-function guidePath(x: number, { rows, axisY, headH }: ChartsGround): string {
+function guidePath(x: number, { rows, axisY, headH }: ChartsLayout): string {
   if (headH === 0) return `M${px(x)} 12V${px(axisY)}`
   return rows.map(({ top, bottom }) => `M${px(x)} ${px(top)}V${px(bottom)}`).join('')
 }
@@ -225,14 +225,14 @@ function Value({ view: { value, says, style, y }, x }: { readonly view: ValueVie
   )
 }
 
-interface AboveProps {
-  readonly view: AboveView
+interface ChartAnnotationsProps {
+  readonly view: AnnotationsView
   readonly needleX: number
   readonly width: number
   readonly isFutureHidden: boolean
 }
 
-function Above({ view: { faults, labels, grace, brokenX }, needleX, width, isFutureHidden }: AboveProps) {
+function ChartAnnotations({ view: { faults, labels, grace, brokenX }, needleX, width, isFutureHidden }: ChartAnnotationsProps) {
   const hatch = useHatch()
   return (
     <>
@@ -265,13 +265,13 @@ function Above({ view: { faults, labels, grace, brokenX }, needleX, width, isFut
       {brokenX !== null && (
         <>
           <path d={alarm(6)} transform={`translate(${px(brokenX)} 7)`} className="alarm" />
-          <text x={px(needleX + BESIDE)} y={11} className="broken">
+          <text x={px(needleX + VALUE_GAP_PX)} y={11} className="broken">
             {width - needleX > 180 ? 'not recovered: violation' : 'still down'}
           </text>
         </>
       )}
       {isFutureHidden && brokenX === null && (
-        <text x={px(needleX + BESIDE)} y={11} className="quiet">
+        <text x={px(needleX + VALUE_GAP_PX)} y={11} className="quiet">
           hidden until you answer
         </text>
       )}

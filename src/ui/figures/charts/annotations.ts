@@ -6,7 +6,7 @@ import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { seconds } from './window.ts'
 
-export interface AboveInput {
+export interface AnnotationsInput {
   readonly faultSpans: RunInfo['faultSpans']
   /** The time allowed for recovery after the last heal, or null if there is no deadline. */
   readonly withinUs: number | null
@@ -15,7 +15,7 @@ export interface AboveInput {
   readonly atUs: number
 }
 
-export interface AboveView {
+export interface AnnotationsView {
   readonly faults: readonly {
     readonly key: string
     readonly x: number
@@ -39,13 +39,13 @@ export interface AboveView {
 const HEIGHT = 9
 
 /** `leftX` is the leftmost x that a label may use. */
-export function placeAbove(
-  input: AboveInput,
+export function placeAnnotations(
+  input: AnnotationsInput,
   x: ScaleLinear<number, number>,
   width: number,
   leftX: number,
   sizes: FigureSizes,
-): AboveView {
+): AnnotationsView {
   const { atUs, brokenUs } = input
   const left = (us: number) => Math.max(0, x(us))
   const end = left(atUs)
@@ -94,7 +94,7 @@ function labelsOf(
   leftX: number,
   end: number,
   { small }: FigureSizes,
-): AboveView['labels'] {
+): AnnotationsView['labels'] {
   const taken = faults.map((fault) => ({ from: fault.x, to: fault.x + fault.w }))
   return faults.flatMap((fault) => {
     const needs = textWidth(fault.title, small) + 8
@@ -113,11 +113,11 @@ function labelsOf(
  * Returns the grace period that starts at the last heal, or null if there is no deadline or a fault is still active.
  */
 function graceOf(
-  { withinUs, brokenUs, atUs }: AboveInput,
+  { withinUs, brokenUs, atUs }: AnnotationsInput,
   spans: RunInfo['faultSpans'],
   left: (us: number) => number,
   { small }: FigureSizes,
-): AboveView['grace'] {
+): AnnotationsView['grace'] {
   const healedUs = Math.max(...spans.map(({ untilUs }) => untilUs ?? Number.POSITIVE_INFINITY))
   if (withinUs === null || spans.length === 0 || healedUs >= atUs) return null
   const untilUs = brokenUs !== null && brokenUs > healedUs ? brokenUs : healedUs + withinUs

@@ -5,7 +5,7 @@ import { milliseconds } from '../shared/time.ts'
 import { valueAt, valueText } from './values.ts'
 
 /** Lists the first chart's current values, e.g. "0/s goodput, 260/s errors". */
-export function saysNow({ charts, everyUs }: TimeCharts, atUs: number): string {
+export function currentValuesText({ charts, everyUs }: TimeCharts, atUs: number): string {
   const lines = charts[0]?.lines ?? []
   return lines
     .flatMap((line) => {
@@ -16,11 +16,11 @@ export function saysNow({ charts, everyUs }: TimeCharts, atUs: number): string {
 }
 
 /** Returns one sentence per chart line, covering the data up to `atUs`. */
-export function saysAll({ charts, everyUs }: TimeCharts, atUs: number): readonly string[] {
-  return charts.flatMap((chart) => chart.lines.map((line) => lineSays(chart, line, everyUs, atUs)))
+export function describeChartLines({ charts, everyUs }: TimeCharts, atUs: number): readonly string[] {
+  return charts.flatMap((chart) => chart.lines.map((line) => describeChartLine(chart, line, everyUs, atUs)))
 }
 
-function lineSays({ title, unit }: TimeChart, line: TimeLine, everyUs: number, atUs: number): string {
+function describeChartLine({ title, unit }: TimeChart, line: TimeLine, everyUs: number, atUs: number): string {
   const known = line.values.slice(0, Math.max(0, Math.floor(atUs / everyUs)))
   const name = line.title === title ? title : `${title}, ${line.title}`
   const now = valueAt(line, everyUs, atUs)

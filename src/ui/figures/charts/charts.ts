@@ -5,12 +5,12 @@ import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import type { Tick } from '../shared/time.ts'
-import { type AboveInput, type AboveView, placeAbove } from './annotations.ts'
+import { type AnnotationsInput, type AnnotationsView, placeAnnotations } from './annotations.ts'
 import { type ChartRow, chartRows } from './rows.ts'
 import { type ValueView, valuesOf } from './values.ts'
 import { type TimeWindow, ticksIn, windowOf } from './window.ts'
 
-export interface ChartsInput extends AboveInput {
+export interface ChartsInput extends AnnotationsInput {
   readonly here: TimeCharts
   /** The compared run, or null. */
   readonly there: { readonly charts: TimeCharts; readonly name: string } | null
@@ -26,7 +26,7 @@ export interface TitleView {
 }
 
 /** The part of the layout that does not depend on the playhead. */
-export interface ChartsGround {
+export interface ChartsLayout {
   readonly width: number
   /** The width reserved for titles left of the charts. */
   readonly gutter: number
@@ -42,30 +42,30 @@ export interface ChartsGround {
 export interface ChartsMoment {
   readonly window: TimeWindow
   readonly needleX: number
-  readonly above: AboveView
+  readonly above: AnnotationsView
   readonly values: readonly ValueView[]
   readonly ticks: readonly (Tick & { readonly x: number; readonly labelDx: number })[]
 }
 
 /** The gap in pixels between the needle and the value labels to its right. */
-export const BESIDE = 12
+export const VALUE_GAP_PX = 12
 export const GUTTER = 88
-const ABOVE_H = 18
+const ANNOTATIONS_HEIGHT = 18
 
 /** The position of chart titles. With 'none', the chart is drawn as a scrub bar. */
 export type Titles = 'beside' | 'above' | 'none'
 
 /** The row height in scrub bar mode, as a fraction of the normal height. Three value labels must still fit. */
-const AS_BAR = 0.62
+const BAR_HEIGHT_RATIO = 0.62
 const MIN_BAR = 1.25
 
-export function chartsGround(
+export function layOutCharts(
   { here, there, lastsUs }: Pick<ChartsInput, 'here' | 'there' | 'lastsUs'>,
   width: number,
   titles: Titles,
   sizes: FigureSizes,
   rowH: number,
-): ChartsGround {
+): ChartsLayout {
   const { fromUs, toUs } = windowOf(lastsUs, 0)
   const pxPerUs = width / (toUs - fromUs)
   const isBar = titles === 'none'
@@ -74,12 +74,12 @@ export function chartsGround(
     here,
     there: there?.charts ?? null,
     pxPerUs,
-    top: ABOVE_H,
+    top: ANNOTATIONS_HEIGHT,
     headH,
     small: sizes.small,
-    rowH: isBar ? Math.max(rowH * AS_BAR, sizes.small * MIN_BAR) : rowH,
+    rowH: isBar ? Math.max(rowH * BAR_HEIGHT_RATIO, sizes.small * MIN_BAR) : rowH,
   })
-  const axisY = (rows.at(-1)?.bottom ?? ABOVE_H) + 3
+  const axisY = (rows.at(-1)?.bottom ?? ANNOTATIONS_HEIGHT) + 3
   return {
     width,
     gutter: titles === 'beside' ? GUTTER : 0,
@@ -124,17 +124,17 @@ function titlesAbove({ chart, top, bottom }: ChartRow, { small }: FigureSizes): 
   return [head, { key: `${id} down`, text: down.title, y: bottom - small * 0.5, isStrong: true }]
 }
 
-export function chartsMoment(input: ChartsInput, ground: ChartsGround, sizes: FigureSizes): ChartsMoment {
+export function chartsMoment(input: ChartsInput, ground: ChartsLayout, sizes: FigureSizes): ChartsMoment {
   const { here, there, lastsUs, atUs } = input
   const { width, gutter, rows } = ground
   const window = windowOf(lastsUs, atUs)
   const x = scaleLinear([window.fromUs, window.toUs], [0, width])
   const needleX = x(atUs)
-  const room = width - needleX - BESIDE
+  const room = width - needleX - VALUE_GAP_PX
   return {
     window,
     needleX,
-    above: placeAbove(input, x, width, -gutter, sizes),
+    above: placeAnnotations(input, x, width, -gutter, sizes),
     values: rows.flatMap((row) => valuesOf(row, here.everyUs, there, atUs, room, sizes)),
     ticks: ticksIn(window, width / (sizes.small * 7)).map((tick) => {
       const at = x(tick.us)

@@ -51,7 +51,7 @@ export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: Row
     const from = y + headH
     y = from + height + rowH * GAP
     const baseY = from + (isTwoWays ? height / 2 : height)
-    const most = Math.max(chart.goal?.value ?? 0, mostOf(chart), other === null ? 0 : mostOf(other))
+    const most = Math.max(chart.goal?.value ?? 0, maxValueOf(chart), other === null ? 0 : maxValueOf(other))
     const pxPerUnit = most === 0 ? 0 : (baseY - from - MARGIN) / most
     const draw = (line: TimeLine, everyUs: number) =>
       linePath(line.values, everyUs * pxPerUs, baseY, line.style === 'down' ? -pxPerUnit : pxPerUnit)
@@ -80,7 +80,7 @@ export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: Row
   })
 }
 
-function mostOf({ lines }: TimeChart): number {
+function maxValueOf({ lines }: TimeChart): number {
   return lines.reduce((most, { values }) => values.reduce<number>((m, v) => Math.max(m, v ?? 0), most), 0)
 }
 

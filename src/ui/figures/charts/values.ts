@@ -34,7 +34,7 @@ export function valueAt({ values }: TimeLine, everyUs: number, us: number): numb
   return values[Math.floor(us / everyUs) - 1] ?? null
 }
 
-interface Other {
+interface ComparedCharts {
   readonly charts: TimeCharts
   readonly name: string
 }
@@ -43,7 +43,7 @@ interface Other {
 export function valuesOf(
   row: ChartRow,
   everyUs: number,
-  other: Other | null,
+  other: ComparedCharts | null,
   atUs: number,
   room: number,
   sizes: FigureSizes,

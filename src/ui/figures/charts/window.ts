@@ -30,7 +30,7 @@ export function seconds(us: number): string {
 }
 
 /** Formats a time for a long window, e.g. "64.0 s". Returns null for a short window, which uses milliseconds. */
-export function momentIn({ fromUs, toUs }: TimeWindow, us: number): string | null {
+export function playheadLabel({ fromUs, toUs }: TimeWindow, us: number): string | null {
   return toUs - fromUs < LONG_US ? null : `${(us / 1_000_000).toFixed(1)} s`
 }
 

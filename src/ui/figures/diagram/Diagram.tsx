@@ -15,25 +15,25 @@ import {
   useMemo,
   useRef,
 } from 'react'
-import { useLook } from '../shared/canvasTheme.ts'
+import { useCanvasTheme } from '../shared/canvasTheme.ts'
 import type { Point } from '../shared/geometry.ts'
 import { useBox } from '../shared/useBox.ts'
 import { useCanvas } from '../shared/useCanvas.ts'
 import { causesOf, coneOf, effectsOf } from './cone.ts'
 import { draw } from './draw.ts'
-import { drawOverlay, type Lit, type Playhead } from './drawOverlay.ts'
+import { drawOverlay, type EventHighlight, type Playhead } from './drawOverlay.ts'
 import { faultRowsOf } from './faultViews.ts'
 import { type DiagramGeometry, diagramGeometry } from './geometry.ts'
 import { type Hit, hitAt } from './hit.ts'
 import { layoutOf } from './layout.ts'
 import type { Model } from './model.ts'
-import { centred, held, lengthOf, panned, zoomed } from './moves.ts'
+import { alignSpan, clampSpan, lengthOf, panSpan, zoomSpan } from './moves.ts'
 import { type Mode, type Span, wholeSpan } from './scale.ts'
 import { useViewport, type Viewport } from './useViewport.ts'
 import { useZoom } from './useZoom.ts'
 
 /** The hovered event. `message` is the message id, or -1 if the event is not a message. */
-export interface Pointed {
+export interface HoveredEvent {
   readonly row: number
   readonly message: number
 }
@@ -53,8 +53,8 @@ export interface DiagramProps {
   /** The rows of the displayed causal chain. */
   readonly chain: readonly number[]
   readonly selected: string | null
-  readonly pointed: Pointed | null
-  readonly onPoint: (pointed: Pointed | null) => void
+  readonly pointed: HoveredEvent | null
+  readonly onPoint: (pointed: HoveredEvent | null) => void
   /** Called with the clicked event, or with the clicked time if no event is there. */
   readonly onPick: (target: { readonly row: number } | { readonly us: number }) => void
   readonly onAsk: (row: number) => void
@@ -81,7 +81,7 @@ const KEY_ZOOM = 0.7
 const FOLLOW_AT = 0.85
 const MAX_CAUSES = 400
 /** The number of subsequent events searched for an event's effects. */
-const FARTHEST_EFFECT = 20_000
+const MAX_EFFECT_DISTANCE = 20_000
 
 export function Diagram(props: DiagramProps) {
   const { model, mode, gutter, pointed, span } = props
@@ -89,10 +89,10 @@ export function Diagram(props: DiagramProps) {
   const base = useRef<HTMLCanvasElement>(null)
   const over = useRef<HTMLCanvasElement>(null)
   const { width, height } = useBox(box)
-  const look = useLook()
+  const look = useCanvasTheme()
   const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
-  const lit = useMemo(() => (pointed === null ? null : litFor(model, pointed)), [model, pointed])
+  const lit = useMemo(() => (pointed === null ? null : highlightOf(model, pointed)), [model, pointed])
   // With more lanes than fit, the drawer scrolls.
   const minHeight = useMemo(
     () =>
@@ -140,7 +140,7 @@ export function Diagram(props: DiagramProps) {
     height,
     ground: null,
     draw: (pen) => {
-      const overlay = { ...props, playhead: within(model, props.playhead()), lit }
+      const overlay = { ...props, playhead: clampPlayhead(model, props.playhead()), lit }
       pen.translate(gutter, 0)
       drawOverlay(pen, model, measure(), look, overlay)
     },
@@ -153,10 +153,10 @@ export function Diagram(props: DiagramProps) {
   // Deliberate extra dependencies: redraw when any of them changes.
   useLayoutEffect(askBase, [askBase, measure, look, props.selected])
   useLayoutEffect(askOver, [askOver, measure, look, lit, props.chain, props.isFutureHidden])
-  useFollowing(latest, viewport, geometry, askOver)
+  useFollowPlayhead(latest, viewport, geometry, askOver)
 
-  const zoom = (factor: number) => viewport.move(zoomed(viewport.span(), factor, 0.5, viewport.whole(), mode))
-  const pan = (share: number) => viewport.move(panned(viewport.span(), share, viewport.whole()))
+  const zoom = (factor: number) => viewport.move(zoomSpan(viewport.span(), factor, 0.5, viewport.whole(), mode))
+  const pan = (share: number) => viewport.move(panSpan(viewport.span(), share, viewport.whole()))
   const fit = () => viewport.move(null)
   useImperativeHandle(props.handle, () => ({ zoom, fit, geometry: measure }))
   useZoom(over, viewport, mode, gutter, plotWidth)
@@ -244,13 +244,13 @@ function keysOf(
     '=': closer,
     '-': wider,
     '0': fit,
-    Home: () => move(held({ from: all.from, to: all.from + length }, all)),
-    End: () => move(held({ from: all.to - length, to: all.to }, all)),
+    Home: () => move(clampSpan({ from: all.from, to: all.from + length }, all)),
+    End: () => move(clampSpan({ from: all.to - length, to: all.to }, all)),
   }
 }
 
 /** Keeps the playhead in view: scrolls along during playback, and recenters after a seek outside the viewport. */
-function useFollowing(latest: Latest, viewport: Viewport, drawn: Drawn, askOver: () => void): void {
+function useFollowPlayhead(latest: Latest, viewport: Viewport, drawn: Drawn, askOver: () => void): void {
   const { onMoment } = latest.current
   const seen = useRef(latest.current.playhead())
   useEffect(
@@ -263,29 +263,29 @@ function useFollowing(latest: Latest, viewport: Viewport, drawn: Drawn, askOver:
         askOver()
         if (drawn.current === null) return
         const { scale, width } = drawn.current
-        const at = within(model, seen.current)
+        const at = clampPlayhead(model, seen.current)
         const x = scale.xAt(at.row, at.atUs)
         const place = scale.span.from + x * scale.perPx
         const isOutside = x < 0 || x > width
         if (isPlaying && x > width * FOLLOW_AT && x < width * 1.5 && scale.span.to < viewport.whole().to)
-          viewport.move(centred(viewport.span(), place, FOLLOW_AT, viewport.whole()))
-        else if (isOutside) viewport.move(centred(viewport.span(), place, 0.5, viewport.whole()))
+          viewport.move(alignSpan(viewport.span(), place, FOLLOW_AT, viewport.whole()))
+        else if (isOutside) viewport.move(alignSpan(viewport.span(), place, 0.5, viewport.whole()))
       }),
     [onMoment, askOver, drawn, latest, viewport],
   )
 }
 
 /** Clamps the playhead to the loaded rows, because the UI can be an event ahead of its columns. */
-function within({ columns }: Model, { row, atUs }: Playhead): Playhead {
+function clampPlayhead({ columns }: Model, { row, atUs }: Playhead): Playhead {
   return { row: Math.min(row, columns.rowCount - 1), atUs }
 }
 
-function litFor({ columns }: Model, { row, message }: Pointed): Lit | null {
+function highlightOf({ columns }: Model, { row, message }: HoveredEvent): EventHighlight | null {
   if (row >= columns.rowCount) return null
   return {
     cone: coneOf(columns, row),
     causes: causesOf(columns, row, MAX_CAUSES),
-    effects: effectsOf(columns, row, FARTHEST_EFFECT),
+    effects: effectsOf(columns, row, MAX_EFFECT_DISTANCE),
     message,
   }
 }

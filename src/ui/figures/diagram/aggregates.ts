@@ -5,16 +5,16 @@
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
-import { LOST, LOST_WAY, LOUD, type Pair, PER_PAIR, QUIET, WHOLE_WAY } from './tallies.ts'
+import { LOST, LOST_DISTANCE_OFFSET, ORDINARY_OFFSET, type Pair, PER_PAIR, HEARTBEAT_OFFSET, FULL_DISTANCE } from './tallies.ts'
 
 const HUES = 5
 /** The weight of a heartbeat relative to other messages. */
-const QUIET_SHARE = 0.35
+const HEARTBEAT_WEIGHT = 0.35
 /** Lost-message crosses within one grid cell of this many pixels are merged. */
-const CROSS_APART = 6
+const CROSS_CELL_PX = 6
 
 /** Vertical strokes between adjacent lanes. `strength` is messages per pixel, for each column and lane gap (space). */
-export interface Ink {
+export interface DensityStrokes {
   readonly columnPx: number
   /** Left edge of the first column. */
   readonly x: number
@@ -38,7 +38,7 @@ export interface Ribbon {
 }
 
 export interface Aggregates {
-  readonly ink: Ink | null
+  readonly ink: DensityStrokes | null
   readonly ribbons: readonly Ribbon[]
   readonly crosses: readonly { readonly x: number; readonly y: number }[]
   /** The range [from, to) of the model's message list that is aggregated here instead of drawn individually. */
@@ -165,7 +165,7 @@ class Counter {
     const { tally } = this
     let total = 0
     for (let hue = 0; hue < HUES; hue++) {
-      const weight = tally[at + LOUD + hue]! + tally[at + QUIET + hue]! * QUIET_SHARE
+      const weight = tally[at + ORDINARY_OFFSET + hue]! + tally[at + HEARTBEAT_OFFSET + hue]! * HEARTBEAT_WEIGHT
       if (weight === 0) continue
       total += weight
       if (this.slantPx === 0) this.addInk(column, pair, hue, weight)
@@ -173,7 +173,7 @@ class Counter {
     if (total === 0) return
     if (this.slantPx > 0) this.addRibbon(column, pair, at, total)
     if (tally[at + LOST]! > 0)
-      this.losses[column]!.push({ pair, share: tally[at + LOST_WAY]! / WHOLE_WAY / tally[at + LOST]! })
+      this.losses[column]!.push({ pair, share: tally[at + LOST_DISTANCE_OFFSET]! / FULL_DISTANCE / tally[at + LOST]! })
   }
 
   private addInk(column: number, { from, to }: Pair, hue: number, weight: number): void {
@@ -186,7 +186,7 @@ class Counter {
     const { x, columnPx } = this.columns
     const { yOf } = this.layout
     let hue = 0
-    const weightOf = (h: number) => this.tally[at + LOUD + h]! + this.tally[at + QUIET + h]! * QUIET_SHARE
+    const weightOf = (h: number) => this.tally[at + ORDINARY_OFFSET + h]! + this.tally[at + HEARTBEAT_OFFSET + h]! * HEARTBEAT_WEIGHT
     for (let h = 1; h < HUES; h++) if (weightOf(h) > weightOf(hue)) hue = h
     this.ribbons.push({
       x: x + column * columnPx,
@@ -206,14 +206,14 @@ class Counter {
       x: x + (column + 0.5) * columnPx + this.slantPx * share,
       y: yOf[from]! + (yOf[to]! - yOf[from]!) * share,
     }
-    const cell = Math.floor(at.x / CROSS_APART) * 4096 + Math.floor(at.y / CROSS_APART)
+    const cell = Math.floor(at.x / CROSS_CELL_PX) * 4096 + Math.floor(at.y / CROSS_CELL_PX)
     if (this.crossed.has(cell)) return
     this.crossed.add(cell)
     this.crosses.push(at)
   }
 
   /** Returns the strokes, each in the dominant hue of its messages. */
-  inked(): Ink {
+  inked(): DensityStrokes {
     const { columnPx, x, places } = this.columns
     const [columns, spaces] = [places.length - 1, this.spaces]
     const strength = new Float32Array(columns * spaces)

@@ -1,7 +1,7 @@
 // Draws logical clock values on the diagram's lanes when there is room for them.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
-import { ground, type Look, type Pen, write } from '../shared/pen.ts'
+import { drawTextBackground, type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { type ClockView, placeClocks } from '../timePane/clocks.ts'
@@ -28,11 +28,11 @@ export function clocksOf(
   return placeClocks(clocks.slice(from, to), { right: scale.width, middleY, locate }, sizes)
 }
 
-export function drawClocks(pen: Pen, look: Look, views: readonly ClockView[]): void {
+export function drawClocks(pen: Pen, look: CanvasTheme, views: readonly ClockView[]): void {
   for (const { clock, at, textAt } of views) {
     const colour = clock.isLocal ? look.ink : look.ink2
-    ground(pen, look, textAt.x, textAt.y, dataWidth(clock.text, look.sizes.small))
-    write(pen, look, clock.text, textAt.x, textAt.y, { colour, isData: true })
+    drawTextBackground(pen, look, textAt.x, textAt.y, dataWidth(clock.text, look.sizes.small))
+    drawText(pen, look, clock.text, textAt.x, textAt.y, { colour, isData: true })
     if (!clock.isLocal) continue
     pen.beginPath()
     pen.arc(at.x, at.y, 3.5, 0, 2 * Math.PI)

@@ -37,7 +37,7 @@ function pastOf(columns: RunColumns, row: number) {
   const carriers = new Int32Array(nodes.length).fill(-1)
   if (!hasLane(columns, row)) return { past, carriers }
   past[rows.lane[row]!] = row
-  let least = leastOf(past)
+  let least = minBoundaryOf(past)
   for (let at = row; at >= 0 && at > least; at--) {
     const id = arrivalAt(columns, at)
     if (id < 0 || at > past[rows.lane[at]!]!) continue
@@ -45,7 +45,7 @@ function pastOf(columns: RunColumns, row: number) {
     if (messages.sentRow[id]! <= past[from]!) continue
     past[from] = messages.sentRow[id]!
     carriers[from] = id
-    least = leastOf(past)
+    least = minBoundaryOf(past)
   }
   return { past, carriers }
 }
@@ -76,7 +76,7 @@ function arrivalAt({ rows, messages }: RunColumns, row: number): number {
 }
 
 /** Returns the lowest boundary row. Rows at or below it cannot extend the cone. */
-function leastOf(border: Int32Array): number {
+function minBoundaryOf(border: Int32Array): number {
   let least = NEVER
   for (const row of border) least = Math.min(least, row)
   return least

@@ -12,7 +12,7 @@ export function endOf({ messages }: RunColumns, id: number): number {
   return end < 0 ? FOREVER : end
 }
 
-export class Crossing {
+export class InFlightIndex {
   private readonly endAt: (place: number) => number
   private readonly count: number
   /** Level 0 has one entry per 32 messages. Each higher level has one entry per 32 entries of the level below. */

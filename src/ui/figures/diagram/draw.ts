@@ -1,11 +1,11 @@
 // Draws the diagram with any pen. From back to front: aggregated messages, faults, lanes, messages, individual events,
 // the rail and the axis. Losses and violations are drawn on top.
 
-import { ALARM, DIAMOND, hatch, type Look, outline, type Pen, write } from '../shared/pen.ts'
+import { ALARM, DIAMOND, hatch, type CanvasTheme, outline, type Pen, drawText } from '../shared/pen.ts'
 import { drawClocks } from './clocks.ts'
 import {
   drawBars,
-  drawBeginnings,
+  drawStretchStarts,
   drawClientLanes,
   drawFaultNames,
   drawFaults,
@@ -20,10 +20,10 @@ export interface DrawOptions {
   readonly selected: string | null
 }
 
-export function draw(pen: Pen, geometry: DiagramGeometry, look: Look, { selected }: DrawOptions): void {
+export function draw(pen: Pen, geometry: DiagramGeometry, look: CanvasTheme, { selected }: DrawOptions): void {
   const { layout, messages, stretches, scale } = geometry
   const phase = -scale.span.from / scale.perPx
-  washRow(pen, geometry, look, selected)
+  highlightSelectedLane(pen, geometry, look, selected)
   if (messages.aggregates !== null) drawAggregates(pen, look, layout, messages.aggregates)
   drawFaults(pen, look, geometry.faults, phase)
   drawClientLanes(pen, look, geometry)
@@ -34,7 +34,7 @@ export function draw(pen: Pen, geometry: DiagramGeometry, look: Look, { selected
   drawBars(pen, look, geometry.bars)
   drawDots(pen, look, geometry.dots)
   drawClocks(pen, look, geometry.clocks)
-  drawBeginnings(pen, look, stretches)
+  drawStretchStarts(pen, look, stretches)
   drawInterventions(pen, look, geometry.interventions)
   drawViolations(pen, geometry, look)
   for (const mark of geometry.rail) drawRailMark(pen, look, mark, layout.railY)
@@ -42,9 +42,9 @@ export function draw(pen: Pen, geometry: DiagramGeometry, look: Look, { selected
 }
 
 /** Draws the lane names into the picture itself, for exported images. */
-export function drawNames(pen: Pen, { layout }: DiagramGeometry, look: Look): void {
+export function drawNames(pen: Pen, { layout }: DiagramGeometry, look: CanvasTheme): void {
   for (const { id, isClient, y } of layout.lanes)
-    write(pen, look, id, -14, y, {
+    drawText(pen, look, id, -14, y, {
       colour: isClient ? look.ink2 : look.ink,
       weight: isClient ? 400 : 600,
       align: 'right',
@@ -52,7 +52,7 @@ export function drawNames(pen: Pen, { layout }: DiagramGeometry, look: Look): vo
     })
 }
 
-function washRow(pen: Pen, { layout, width }: DiagramGeometry, look: Look, selected: string | null): void {
+function highlightSelectedLane(pen: Pen, { layout, width }: DiagramGeometry, look: CanvasTheme, selected: string | null): void {
   const row = layout.lanes.find(({ id }) => id === selected)
   if (row === undefined) return
   pen.fillStyle = look.wash
@@ -60,7 +60,7 @@ function washRow(pen: Pen, { layout, width }: DiagramGeometry, look: Look, selec
   pen.fillRect(0, row.y - h / 2, width, h)
 }
 
-function drawDots(pen: Pen, look: Look, dots: readonly Dot[]): void {
+function drawDots(pen: Pen, look: CanvasTheme, dots: readonly Dot[]): void {
   pen.beginPath()
   for (const { x, y } of dots) {
     pen.moveTo(x, y - 4.5)
@@ -71,11 +71,11 @@ function drawDots(pen: Pen, look: Look, dots: readonly Dot[]): void {
   pen.stroke()
   for (const { x, y, count } of dots)
     if (count > 1)
-      write(pen, look, `×${count}`, x, y - 12, { colour: look.ink3, isData: true, align: 'center' })
+      drawText(pen, look, `×${count}`, x, y - 12, { colour: look.ink3, isData: true, align: 'center' })
 }
 
 /** Marks each intervention with a small hatched square. */
-function drawInterventions(pen: Pen, look: Look, interventions: readonly InterventionMark[]): void {
+function drawInterventions(pen: Pen, look: CanvasTheme, interventions: readonly InterventionMark[]): void {
   for (const { x, y } of interventions) {
     if (y === null) continue
     const top = y - 15
@@ -91,7 +91,7 @@ function drawInterventions(pen: Pen, look: Look, interventions: readonly Interve
 }
 
 /** Draws a dashed line from each violation marker on the rail down to the axis, on top of the lanes and messages. */
-function drawViolations(pen: Pen, { rail, layout }: DiagramGeometry, look: Look): void {
+function drawViolations(pen: Pen, { rail, layout }: DiagramGeometry, look: CanvasTheme): void {
   pen.beginPath()
   for (const { x, kind } of rail) {
     if (kind !== 'violation') continue
@@ -105,7 +105,7 @@ function drawViolations(pen: Pen, { rail, layout }: DiagramGeometry, look: Look)
   pen.setLineDash([])
 }
 
-function drawRailMark(pen: Pen, look: Look, { x, kind, hue }: RailMark, y: number): void {
+function drawRailMark(pen: Pen, look: CanvasTheme, { x, kind, hue }: RailMark, y: number): void {
   pen.beginPath()
   switch (kind) {
     case 'violation':
@@ -151,7 +151,7 @@ function drawRailMark(pen: Pen, look: Look, { x, kind, hue }: RailMark, y: numbe
 }
 
 /** A hatched flag where a fault began, an open one where it was healed. */
-function flag(pen: Pen, look: Look, x: number, y: number, isHatched: boolean): void {
+function flag(pen: Pen, look: CanvasTheme, x: number, y: number, isHatched: boolean): void {
   pen.fillStyle = look.paper
   pen.fillRect(x, y - 7, 9, 7)
   if (isHatched) hatch(pen, look, x, x + 9, y - 3.5, 7, x)
@@ -164,7 +164,7 @@ function flag(pen: Pen, look: Look, x: number, y: number, isHatched: boolean): v
   pen.stroke()
 }
 
-function drawAxis(pen: Pen, { layout, ticks, width }: DiagramGeometry, look: Look): void {
+function drawAxis(pen: Pen, { layout, ticks, width }: DiagramGeometry, look: CanvasTheme): void {
   const { small } = look.sizes
   pen.beginPath()
   pen.moveTo(0, layout.axisY)
@@ -178,7 +178,7 @@ function drawAxis(pen: Pen, { layout, ticks, width }: DiagramGeometry, look: Loo
   pen.stroke()
   for (const { x, label } of ticks) {
     if (label === null || x < small * 1.5 || x > width - small * 1.5) continue
-    write(pen, look, label, x, layout.axisY + 8 + small * 0.55, {
+    drawText(pen, look, label, x, layout.axisY + 8 + small * 0.55, {
       colour: look.ink3,
       isData: true,
       align: 'center',

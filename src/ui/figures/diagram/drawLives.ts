@@ -1,7 +1,7 @@
 // Draws the lanes: node roles and downtime, client operation bars, and faults as bands and walls.
 
 import { group } from 'd3-array'
-import { crossAt, ground, hatch, type Look, type Pen, write } from '../shared/pen.ts'
+import { crossAt, drawTextBackground, hatch, type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { FaultView } from './faultViews.ts'
 import type { DiagramGeometry } from './geometry.ts'
@@ -14,7 +14,7 @@ const BAND_HEIGHT = 6
 /** A client's lane is a hairline, so that its bars stand out. */
 export function drawClientLanes(
   pen: Pen,
-  look: Look,
+  look: CanvasTheme,
   { layout, startX, endX, width }: DiagramGeometry,
 ): void {
   pen.beginPath()
@@ -28,7 +28,7 @@ export function drawClientLanes(
   pen.stroke()
 }
 
-export function drawStretches(pen: Pen, look: Look, views: readonly StretchView[], phase: number): void {
+export function drawStretches(pen: Pen, look: CanvasTheme, views: readonly StretchView[], phase: number): void {
   const groups = group(views, ({ style, hue }) => `${style} ${hue}`)
   for (const own of groups.values()) {
     const { style, hue } = own[0]!
@@ -44,7 +44,7 @@ export function drawStretches(pen: Pen, look: Look, views: readonly StretchView[
 
 function strokeStretches(
   pen: Pen,
-  look: Look,
+  look: CanvasTheme,
   views: readonly StretchView[],
   style: 'leads' | 'follows' | 'stands',
   hue: number,
@@ -64,7 +64,7 @@ function strokeStretches(
 }
 
 /** Marks the event that starts a stretch: a cross for a crash, two bars for a pause, a dashed ring for a candidacy. */
-export function drawBeginnings(pen: Pen, look: Look, views: readonly StretchView[]): void {
+export function drawStretchStarts(pen: Pen, look: CanvasTheme, views: readonly StretchView[]): void {
   let last = Number.NEGATIVE_INFINITY
   for (const { style, hue, x1, y, begins } of views) {
     if (!begins || style === 'leads' || style === 'follows') continue
@@ -77,7 +77,7 @@ export function drawBeginnings(pen: Pen, look: Look, views: readonly StretchView
   }
 }
 
-function cross(pen: Pen, look: Look, x: number, y: number): void {
+function cross(pen: Pen, look: CanvasTheme, x: number, y: number): void {
   for (const [colour, width] of [
     [look.paper, 6.5],
     [look.ink, 2.5],
@@ -98,14 +98,14 @@ function disc(pen: Pen, colour: string, x: number, y: number, r: number): void {
   pen.fill()
 }
 
-function pauseBars(pen: Pen, look: Look, x: number, y: number): void {
+function pauseBars(pen: Pen, look: CanvasTheme, x: number, y: number): void {
   disc(pen, look.paper, x, y, 8)
   pen.fillStyle = look.ink
   pen.fillRect(x - 4.5, y - 5.5, 2.5, 11)
   pen.fillRect(x + 2, y - 5.5, 2.5, 11)
 }
 
-function ring(pen: Pen, look: Look, colour: string, x: number, y: number): void {
+function ring(pen: Pen, look: CanvasTheme, colour: string, x: number, y: number): void {
   disc(pen, look.paper, x, y, 8.5)
   pen.beginPath()
   pen.moveTo(x + 8.5, y)
@@ -118,22 +118,22 @@ function ring(pen: Pen, look: Look, colour: string, x: number, y: number): void 
 }
 
 /** Bars shorter than this are drawn without end caps. */
-const MIN_ENDED_PX = 3
+const MIN_CAPPED_BAR_PX = 3
 
-export function drawBars(pen: Pen, look: Look, bars: readonly BarView[]): void {
+export function drawBars(pen: Pen, look: CanvasTheme, bars: readonly BarView[]): void {
   for (const bar of bars) drawBar(pen, look, bar)
   for (const { label, answer, isBroken } of bars) {
-    if (label !== null) words(pen, look, label, look.ink2, true)
-    if (answer !== null) words(pen, look, answer, isBroken ? look.broken : look.ink, !isBroken)
+    if (label !== null) drawBarText(pen, look, label, look.ink2, true)
+    if (answer !== null) drawBarText(pen, look, answer, isBroken ? look.broken : look.ink, !isBroken)
   }
 }
 
-function drawBar(pen: Pen, look: Look, { x1, x2, y, isOpen, isBroken, begins, ends }: BarView): void {
+function drawBar(pen: Pen, look: CanvasTheme, { x1, x2, y, isOpen, isBroken, begins, ends }: BarView): void {
   const w = look.sizes.line + (isBroken ? 1 : 0)
   pen.fillStyle = isBroken ? look.broken : isOpen ? look.ink3 : look.ink
   if (isOpen) dashes(pen, x1, x2, y, w)
   else pen.fillRect(x1, y - w / 2, Math.max(1, x2 - x1), w)
-  if (x2 - x1 < MIN_ENDED_PX) return
+  if (x2 - x1 < MIN_CAPPED_BAR_PX) return
   if (begins) pen.fillRect(x1 - w / 2, y - 5, w, 10)
   if (ends) pen.fillRect(x2 - w / 2, y - 5, w, 10)
 }
@@ -143,30 +143,30 @@ function dashes(pen: Pen, x1: number, x2: number, y: number, w: number): void {
   for (let x = x1; x < x2; x += 7) pen.fillRect(x, y - w / 2, Math.min(4, x2 - x), w)
 }
 
-function words(pen: Pen, look: Look, { text, x, y }: BarText, colour: string, isData: boolean): void {
+function drawBarText(pen: Pen, look: CanvasTheme, { text, x, y }: BarText, colour: string, isData: boolean): void {
   const { small } = look.sizes
-  ground(pen, look, x, y, isData ? dataWidth(text, small) : textWidth(text, small))
-  write(pen, look, text, x, y, { colour, isData, weight: isData ? 400 : 600 })
+  drawTextBackground(pen, look, x, y, isData ? dataWidth(text, small) : textWidth(text, small))
+  drawText(pen, look, text, x, y, { colour, isData, weight: isData ? 400 : 600 })
 }
 
-export function drawFaults(pen: Pen, look: Look, views: readonly FaultView[], phase: number): void {
+export function drawFaults(pen: Pen, look: CanvasTheme, views: readonly FaultView[], phase: number): void {
   for (const view of views) {
-    if (view.teeth !== 0) oneWay(pen, look, view, view.teeth)
-    else if (view.shape !== 'gap') hatched(pen, look, view, phase)
+    if (view.teeth !== 0) drawOneWayFault(pen, look, view, view.teeth)
+    else if (view.shape !== 'gap') drawHatchedFault(pen, look, view, phase)
   }
 }
 
 /** Draws the fault labels, on top of any lines that cross them. */
-export function drawFaultNames(pen: Pen, look: Look, views: readonly FaultView[]): void {
+export function drawFaultNames(pen: Pen, look: CanvasTheme, views: readonly FaultView[]): void {
   for (const { text, title } of views) {
     if (text === null) continue
-    ground(pen, look, text.x, text.y, textWidth(title, look.sizes.small))
-    write(pen, look, title, text.x, text.y, { colour: look.ink2 })
+    drawTextBackground(pen, look, text.x, text.y, textWidth(title, look.sizes.small))
+    drawText(pen, look, title, text.x, text.y, { colour: look.ink2 })
   }
 }
 
 /** Draws a fault as a hatched band, with end caps where it began and ended. */
-function hatched(pen: Pen, look: Look, view: FaultView, phase: number): void {
+function drawHatchedFault(pen: Pen, look: CanvasTheme, view: FaultView, phase: number): void {
   const { x1, x2, y, shape, begins, ends } = view
   const h = shape === 'wall' ? WALL_HEIGHT : BAND_HEIGHT
   pen.fillStyle = look.paper
@@ -186,10 +186,10 @@ function hatched(pen: Pen, look: Look, view: FaultView, phase: number): void {
   pen.stroke()
 }
 
-const TEETH_APART = 12
+const TOOTH_SPACING_PX = 12
 
 /** Draws a one-way partition as a line with teeth pointing at the side whose messages are blocked. */
-function oneWay(pen: Pen, look: Look, { x1, x2, y }: FaultView, towards: -1 | 1): void {
+function drawOneWayFault(pen: Pen, look: CanvasTheme, { x1, x2, y }: FaultView, towards: -1 | 1): void {
   pen.beginPath()
   pen.moveTo(x1, y)
   pen.lineTo(x2, y)
@@ -197,7 +197,7 @@ function oneWay(pen: Pen, look: Look, { x1, x2, y }: FaultView, towards: -1 | 1)
   pen.lineWidth = look.sizes.line
   pen.stroke()
   pen.beginPath()
-  for (let x = x1 + TEETH_APART / 2; x < x2; x += TEETH_APART) {
+  for (let x = x1 + TOOTH_SPACING_PX / 2; x < x2; x += TOOTH_SPACING_PX) {
     pen.moveTo(x - 4, y)
     pen.lineTo(x + 4, y)
     pen.lineTo(x, y + 6 * towards)

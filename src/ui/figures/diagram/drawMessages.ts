@@ -4,27 +4,27 @@ import { group } from 'd3-array'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { CORNERS } from '../glyphs/paths.ts'
 import { direction } from '../shared/geometry.ts'
-import { ARROW, crossAt, DIAMOND, type Look, outline, type Pen } from '../shared/pen.ts'
-import type { Aggregates, Ink, Ribbon } from './aggregates.ts'
+import { ARROW, crossAt, DIAMOND, type CanvasTheme, outline, type Pen } from '../shared/pen.ts'
+import type { Aggregates, DensityStrokes, Ribbon } from './aggregates.ts'
 import type { Layout } from './layout.ts'
 import { type Lines, WITH_CROSS, WITH_MARK } from './lines.ts'
 import type { Messages } from './messages.ts'
 
 /** The number of opacity levels for aggregated strokes. */
 const STEPS = 12
-const DARKEST = 0.86
+const MAX_OPACITY = 0.86
 /** The gap in pixels between a lane and the aggregated strokes on either side. */
-const OFF_LANE = 4
+const LANE_GAP_PX = 4
 /** Message count thresholds. Marks are large up to the first, small up to the second, and omitted beyond that. */
-const LARGE_MARKS = 260
-const SMALL_MARKS = 900
+const MAX_LARGE_MARKS = 260
+const MAX_SMALL_MARKS = 900
 /** With more lost messages than this, crosses are drawn small and without a halo. */
-const GROUNDED_CROSSES = 60
+const MAX_HALOED_CROSSES = 60
 
 const HEARTBEAT = MARKS.indexOf('heartbeat')
 
-export function drawAggregates(pen: Pen, look: Look, layout: Layout, aggregates: Aggregates): void {
-  if (aggregates.ink !== null) drawInk(pen, look, layout, aggregates.ink)
+export function drawAggregates(pen: Pen, look: CanvasTheme, layout: Layout, aggregates: Aggregates): void {
+  if (aggregates.ink !== null) drawDensityStrokes(pen, look, layout, aggregates.ink)
   drawRibbons(pen, look, aggregates.ribbons)
 }
 
@@ -34,11 +34,11 @@ function stepOf(strength: number): number {
 }
 
 function opacityOf(step: number): number {
-  return 0.1 + ((DARKEST - 0.1) * step) / STEPS
+  return 0.1 + ((MAX_OPACITY - 0.1) * step) / STEPS
 }
 
 /** Batches strokes by hue and opacity, and merges identical adjacent strokes into one rectangle. */
-function drawInk(pen: Pen, look: Look, layout: Layout, ink: Ink): void {
+function drawDensityStrokes(pen: Pen, look: CanvasTheme, layout: Layout, ink: DensityStrokes): void {
   const paths = new Map<number, number[]>()
   for (let space = 0; space < ink.spaces; space++) {
     let start = 0
@@ -64,21 +64,21 @@ function drawInk(pen: Pen, look: Look, layout: Layout, ink: Ink): void {
         Math.round(ink.x + runs[i + 1]! * ink.columnPx),
         Math.round(ink.x + runs[i + 2]! * ink.columnPx),
       ]
-      const top = Math.round(above.y) + OFF_LANE
-      pen.fillRect(from, top, to - from, Math.round(below.y) - OFF_LANE - top)
+      const top = Math.round(above.y) + LANE_GAP_PX
+      pen.fillRect(from, top, to - from, Math.round(below.y) - LANE_GAP_PX - top)
     }
   }
   pen.globalAlpha = 1
 }
 
 /** Packs a stroke's hue and opacity level into one number. Returns 0 for no stroke. */
-function keyAt(ink: Ink, column: number, space: number): number {
+function keyAt(ink: DensityStrokes, column: number, space: number): number {
   const i = column * ink.spaces + space
   const step = stepOf(ink.strength[i]!)
   return step === 0 ? 0 : (ink.hue[i]! << 4) | step
 }
 
-function drawRibbons(pen: Pen, look: Look, ribbons: readonly Ribbon[]): void {
+function drawRibbons(pen: Pen, look: CanvasTheme, ribbons: readonly Ribbon[]): void {
   const groups = group(ribbons, ({ hue, strength }) => (hue << 4) | stepOf(strength))
   for (const [key, own] of groups) {
     pen.fillStyle = look.hues[key >> 4]!
@@ -100,7 +100,7 @@ function drawRibbons(pen: Pen, look: Look, ribbons: readonly Ribbon[]): void {
  * Draws crosses for the aggregated messages that were lost. Called after the other messages are drawn, so none is
  * covered.
  */
-export function drawCrosses(pen: Pen, look: Look, { crosses }: Aggregates): void {
+export function drawCrosses(pen: Pen, look: CanvasTheme, { crosses }: Aggregates): void {
   pen.beginPath()
   for (const { x, y } of crosses) crossAt(pen, x, y, 2)
   pen.strokeStyle = look.ink
@@ -108,17 +108,17 @@ export function drawCrosses(pen: Pen, look: Look, { crosses }: Aggregates): void
   pen.stroke()
 }
 
-export function drawLines(pen: Pen, look: Look, { lines, count }: Messages): void {
+export function drawLines(pen: Pen, look: CanvasTheme, { lines, count }: Messages): void {
   for (let hue = 0; hue < look.hues.length; hue++) {
     strokeLines(pen, look, lines, hue, true, 1)
-    strokeLines(pen, look, lines, hue, false, count <= LARGE_MARKS ? look.sizes.line : 1)
+    strokeLines(pen, look, lines, hue, false, count <= MAX_LARGE_MARKS ? look.sizes.line : 1)
   }
-  const r = count <= LARGE_MARKS ? 4.5 : count <= SMALL_MARKS ? 3 : 0
+  const r = count <= MAX_LARGE_MARKS ? 4.5 : count <= MAX_SMALL_MARKS ? 3 : 0
   if (r > 0) for (let hue = 0; hue < look.hues.length; hue++) drawMarks(pen, look, lines, hue, r)
   drawLost(pen, look, lines, Math.max(3, r))
 }
 
-function strokeLines(pen: Pen, look: Look, lines: Lines, hue: number, isQuiet: boolean, width: number): void {
+function strokeLines(pen: Pen, look: CanvasTheme, lines: Lines, hue: number, isQuiet: boolean, width: number): void {
   let isAny = false
   pen.beginPath()
   for (let i = 0; i < lines.count; i++) {
@@ -136,7 +136,7 @@ function strokeLines(pen: Pen, look: Look, lines: Lines, hue: number, isQuiet: b
 }
 
 /** Draws the marks of one hue, batched by kind. */
-function drawMarks(pen: Pen, look: Look, lines: Lines, hue: number, r: number): void {
+function drawMarks(pen: Pen, look: CanvasTheme, lines: Lines, hue: number, r: number): void {
   const own = MARKS.map(() => [] as number[])
   for (let i = 0; i < lines.count; i++)
     if (lines.hue[i] === hue && lines.end[i] === WITH_MARK) own[lines.mark[i]!]!.push(i)
@@ -172,7 +172,7 @@ function outlines(pen: Pen, lines: Lines, places: readonly number[], r: number, 
 
 function solid(
   pen: Pen,
-  look: Look,
+  look: CanvasTheme,
   colour: string,
   lines: Lines,
   places: readonly number[],
@@ -190,7 +190,7 @@ function solid(
 
 function hollow(
   pen: Pen,
-  look: Look,
+  look: CanvasTheme,
   colour: string,
   lines: Lines,
   places: readonly number[],
@@ -208,7 +208,7 @@ function hollow(
 
 function bars(
   pen: Pen,
-  look: Look,
+  look: CanvasTheme,
   colour: string,
   lines: Lines,
   places: readonly number[],
@@ -251,11 +251,11 @@ function tip(lines: Lines, i: number, r: number) {
 }
 
 /** Draws a cross where each message was lost, with a halo if there are few enough. */
-function drawLost(pen: Pen, look: Look, lines: Lines, r: number): void {
+function drawLost(pen: Pen, look: CanvasTheme, lines: Lines, r: number): void {
   let count = 0
   for (let i = 0; i < lines.count; i++) if (lines.end[i] === WITH_CROSS) count++
   if (count === 0) return
-  if (count <= GROUNDED_CROSSES) {
+  if (count <= MAX_HALOED_CROSSES) {
     strokeCrosses(pen, lines, r * 0.72, look.paper, 4.5)
     strokeCrosses(pen, lines, r * 0.72, look.ink, 2)
   } else strokeCrosses(pen, lines, 2.2, look.ink, 1)

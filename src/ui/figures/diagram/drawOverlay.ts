@@ -1,13 +1,13 @@
 // Draws the diagram's overlay: the playhead, the dimmed future, the selected causal chain, and the causal past and
 // future of the hovered event.
 
-import { along, type Point } from '../shared/geometry.ts'
-import { type Look, type Pen, write } from '../shared/pen.ts'
+import { lerpPoint, type Point } from '../shared/geometry.ts'
+import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { milliseconds } from '../shared/time.ts'
 import { type Cone, NEVER } from './cone.ts'
 import type { DiagramGeometry } from './geometry.ts'
-import { wayOf } from './lines.ts'
+import { messageLineOf } from './lines.ts'
 import type { Model } from './model.ts'
 
 export interface Playhead {
@@ -16,7 +16,7 @@ export interface Playhead {
 }
 
 /** The highlight for the hovered event. */
-export interface Lit {
+export interface EventHighlight {
   readonly cone: Cone
   /** `causes` holds the rows from the event back to its root cause, and `effects` the rows it directly caused. */
   readonly causes: readonly number[]
@@ -31,30 +31,30 @@ export interface Overlay {
   readonly isFutureHidden: boolean
   /** The rows of the causal chain that the user requested with "Why?". */
   readonly chain: readonly number[]
-  readonly lit: Lit | null
+  readonly lit: EventHighlight | null
 }
 
 /** The opacity of the layer that dims events after the playhead. */
 const AHEAD_OPACITY = 0.62
 /** The opacity of the layer that dims events concurrent with the hovered event. */
-const ELSEWHERE_OPACITY = 0.7
+const CONCURRENT_OPACITY = 0.7
 
 export function drawOverlay(
   pen: Pen,
   model: Model,
   geometry: DiagramGeometry,
-  look: Look,
+  look: CanvasTheme,
   { playhead, isFutureHidden, chain, lit }: Overlay,
 ): void {
   const x = geometry.scale.xAt(playhead.row, playhead.atUs)
   if (isFutureHidden) drawHidden(pen, geometry, look, x)
-  else drawAhead(pen, geometry, look, x)
-  if (lit !== null) drawLit(pen, model, geometry, look, lit)
+  else dimFuture(pen, geometry, look, x)
+  if (lit !== null) drawHighlight(pen, model, geometry, look, lit)
   drawChain(pen, model, geometry, look, chain)
   drawNeedle(pen, geometry, look, x, playhead.atUs)
 }
 
-function drawAhead(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Look, x: number): void {
+function dimFuture(pen: Pen, { width, layout, endX }: DiagramGeometry, look: CanvasTheme, x: number): void {
   const from = Math.max(0, x)
   const to = Math.min(width, endX + 8)
   if (to <= from) return
@@ -64,7 +64,7 @@ function drawAhead(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Loo
   pen.globalAlpha = 1
 }
 
-function drawHidden(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Look, x: number): void {
+function drawHidden(pen: Pen, { width, layout, endX }: DiagramGeometry, look: CanvasTheme, x: number): void {
   const from = Math.max(0, Math.min(x, endX))
   if (from >= width) return
   pen.fillStyle = look.wash
@@ -72,14 +72,14 @@ function drawHidden(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Lo
   const { small } = look.sizes
   if (width - from < small * 6) return
   for (const [i, word] of ['hidden', 'until you', 'answer'].entries())
-    write(pen, look, word, from + 10, layout.top + small * (0.9 + i * 1.35), { colour: look.ink3 })
+    drawText(pen, look, word, from + 10, layout.top + small * (0.9 + i * 1.35), { colour: look.ink3 })
 }
 
 /** Draws the playhead across all lanes, with its time on the axis. */
 export function drawNeedle(
   pen: Pen,
   { width, layout }: DiagramGeometry,
-  look: Look,
+  look: CanvasTheme,
   x: number,
   atUs: number,
 ): void {
@@ -97,7 +97,7 @@ export function drawNeedle(
   const w = dataWidth(words, small) + 14
   const left = Math.max(0, Math.min(width - w, x - w / 2))
   pen.fillRect(left, layout.axisY + 3, w, small * 1.9)
-  write(pen, look, words, left + w / 2, layout.axisY + 3 + small * 0.98, {
+  drawText(pen, look, words, left + w / 2, layout.axisY + 3 + small * 0.98, {
     colour: look.onInk,
     isData: true,
     weight: 500,
@@ -105,17 +105,17 @@ export function drawNeedle(
   })
 }
 
-function drawLit(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look, lit: Lit): void {
-  drawElsewhere(pen, geometry, look, lit.cone)
+function drawHighlight(pen: Pen, model: Model, geometry: DiagramGeometry, look: CanvasTheme, lit: EventHighlight): void {
+  dimConcurrentEvents(pen, geometry, look, lit.cone)
   drawCarriers(pen, model, geometry, look, lit.cone)
-  if (lit.message >= 0) drawWay(pen, model, geometry, look, lit.message, look.sizes.line + 1.5)
+  if (lit.message >= 0) drawMessageLine(pen, model, geometry, look, lit.message, look.sizes.line + 1.5)
   drawChain(pen, model, geometry, look, lit.causes)
   for (const effect of lit.effects) drawChain(pen, model, geometry, look, [effect, lit.cone.row])
   drawPoint(pen, model, geometry, look, lit.cone.row)
 }
 
 /** Returns the x of the cone's past and future boundaries on each lane, clamped to the viewport. */
-export function borders({ layout, scale, width }: DiagramGeometry, { past, future }: Cone) {
+export function coneBoundariesOf({ layout, scale, width }: DiagramGeometry, { past, future }: Cone) {
   const inside = (x: number) => Math.max(-1, Math.min(width + 1, x))
   return layout.lanes.map(({ lane, y, pitch }) => ({
     y,
@@ -126,8 +126,8 @@ export function borders({ layout, scale, width }: DiagramGeometry, { past, futur
 }
 
 /** Dims everything that is in neither the causal past nor the causal future of the event. */
-function drawElsewhere(pen: Pen, geometry: DiagramGeometry, look: Look, cone: Cone): void {
-  const rows = borders(geometry, cone)
+function dimConcurrentEvents(pen: Pen, geometry: DiagramGeometry, look: CanvasTheme, cone: Cone): void {
+  const rows = coneBoundariesOf(geometry, cone)
   const [first, last] = [rows[0], rows.at(-1)]
   if (first === undefined || last === undefined) return
   const { layout } = geometry
@@ -141,7 +141,7 @@ function drawElsewhere(pen: Pen, geometry: DiagramGeometry, look: Look, cone: Co
   for (const { future, y } of [...rows].reverse()) pen.lineTo(future, y)
   pen.lineTo(first.future, top)
   pen.closePath()
-  pen.globalAlpha = ELSEWHERE_OPACITY
+  pen.globalAlpha = CONCURRENT_OPACITY
   pen.fillStyle = look.paper
   pen.fill()
   pen.globalAlpha = 1
@@ -161,7 +161,7 @@ function drawElsewhere(pen: Pen, geometry: DiagramGeometry, look: Look, cone: Co
   )
 }
 
-function drawBorder(pen: Pen, look: Look, points: readonly Point[], top: number, bottom: number): void {
+function drawBorder(pen: Pen, look: CanvasTheme, points: readonly Point[], top: number, bottom: number): void {
   pen.beginPath()
   pen.moveTo(points[0]!.x, top)
   for (const { x, y } of points) pen.lineTo(x, y)
@@ -178,22 +178,22 @@ function drawCarriers(
   pen: Pen,
   model: Model,
   geometry: DiagramGeometry,
-  look: Look,
+  look: CanvasTheme,
   { carriers }: Cone,
 ): void {
   for (const id of [...carriers.past, ...carriers.future])
-    if (id >= 0) drawWay(pen, model, geometry, look, id, look.sizes.line + 0.25)
+    if (id >= 0) drawMessageLine(pen, model, geometry, look, id, look.sizes.line + 0.25)
 }
 
-function drawWay(
+function drawMessageLine(
   pen: Pen,
   model: Model,
   geometry: DiagramGeometry,
-  look: Look,
+  look: CanvasTheme,
   id: number,
   width: number,
 ): void {
-  const way = wayOf(model, geometry.scale, geometry.layout, id)
+  const way = messageLineOf(model, geometry.scale, geometry.layout, id)
   if (Number.isNaN(way.y1) || Number.isNaN(way.y2)) return
   pen.strokeStyle = look.hues[model.columns.messages.hue[id]!]!
   pen.lineWidth = width
@@ -205,7 +205,7 @@ function drawChain(
   pen: Pen,
   model: Model,
   geometry: DiagramGeometry,
-  look: Look,
+  look: CanvasTheme,
   rows: readonly number[],
 ): void {
   const points = rows.map((row) => pointOf(model, geometry, row))
@@ -232,7 +232,7 @@ export function pointOf({ columns }: Model, { scale, layout }: DiagramGeometry, 
   return y === undefined || Number.isNaN(y) ? null : { x: scale.x(row), y }
 }
 
-function drawPoint(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look, row: number): void {
+function drawPoint(pen: Pen, model: Model, geometry: DiagramGeometry, look: CanvasTheme, row: number): void {
   const point = pointOf(model, geometry, row)
   if (point === null) return
   pen.beginPath()
@@ -248,7 +248,7 @@ function drawPoint(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look
 /** Strokes the part of a left-to-right line that lies within the viewport. */
 function strokeWithin(pen: Pen, from: Point, to: Point, width: number): void {
   if (to.x < 0 || from.x > width) return
-  const at = (x: number) => along(from, to, (x - from.x) / (to.x - from.x))
+  const at = (x: number) => lerpPoint(from, to, (x - from.x) / (to.x - from.x))
   const begin = from.x < 0 ? at(0) : from
   const end = to.x > width ? at(width) : to
   pen.beginPath()

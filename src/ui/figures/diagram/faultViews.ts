@@ -29,7 +29,7 @@ export interface FaultView {
 /** Bands above the lanes use at most this many rows. */
 export const MAX_FAULT_ROWS = 3
 /** The vertical offset in pixels between simultaneous walls in the same lane gap. */
-const WALLS_APART = 10
+const WALL_SPACING_PX = 10
 
 interface Placed {
   readonly fault: FaultStretch
@@ -105,7 +105,7 @@ function placedWalls(model: Model, layout: Layout): readonly Placed[] {
     const rows = rowsOfBands(cuts)
     return cuts.map((fault, n) => ({
       fault,
-      y: (above.y + below.y) / 2 + (rows[n]! % 2 === 0 ? 1 : -1) * Math.ceil(rows[n]! / 2) * WALLS_APART,
+      y: (above.y + below.y) / 2 + (rows[n]! % 2 === 0 ? 1 : -1) * Math.ceil(rows[n]! / 2) * WALL_SPACING_PX,
       shape: 'wall' as const,
       teeth: teethOf(fault, above, below)!,
     }))

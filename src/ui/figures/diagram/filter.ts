@@ -13,7 +13,7 @@ export interface Filter {
 
 export const HIDDEN = 0
 export const LOCAL = 1
-export const TOLD = 2
+export const NOTABLE = 2
 
 /** Returns the ids of the messages that pass the filter, in send order. */
 export function shownMessages(columns: RunColumns, filter: Filter): Int32Array {
@@ -43,12 +43,12 @@ export function classify(
   for (let row = 0; row < rowCount; row++) {
     const kind = rows.kind[row]!
     if (filter.hiddenLanes.has(rows.lane[row]!) || kind === DELIVER || kind === LOST) continue
-    classes[row] = kind === INTERVENTION ? TOLD : LOCAL
+    classes[row] = kind === INTERVENTION ? NOTABLE : LOCAL
   }
   for (const id of shown) {
-    classes[messages.sentRow[id]!] = TOLD
-    if (messages.endRow[id]! >= 0) classes[messages.endRow[id]!] = TOLD
+    classes[messages.sentRow[id]!] = NOTABLE
+    if (messages.endRow[id]! >= 0) classes[messages.endRow[id]!] = NOTABLE
   }
-  for (const row of landmarks) if (row < rowCount) classes[row] = TOLD
+  for (const row of landmarks) if (row < rowCount) classes[row] = NOTABLE
   return classes
 }

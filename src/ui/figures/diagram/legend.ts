@@ -2,7 +2,7 @@
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
-import { type Look, type Pen, write } from '../shared/pen.ts'
+import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { drawStretches } from './drawLives.ts'
 import { drawLines } from './drawMessages.ts'
@@ -32,13 +32,13 @@ const STYLE_NAMES: Readonly<Record<StretchView['style'], string>> = {
 interface Entry {
   readonly name: string
   /** Draws the sample from (0, 0) to the right. */
-  readonly sample: (pen: Pen, look: Look) => void
+  readonly sample: (pen: Pen, look: CanvasTheme) => void
 }
 
 const SAMPLE_PX = 34
-const APART_PX = 22
+const ENTRY_GAP_PX = 22
 
-export function drawLegend(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look): void {
+export function drawLegend(pen: Pen, model: Model, geometry: DiagramGeometry, look: CanvasTheme): void {
   const entries = [...laneEntries(geometry), ...messageEntries(model, geometry)]
   let x = 0
   let y = 0
@@ -52,8 +52,8 @@ export function drawLegend(pen: Pen, model: Model, geometry: DiagramGeometry, lo
     pen.translate(x, y)
     sample(pen, look)
     pen.restore()
-    write(pen, look, name, x + SAMPLE_PX + 8, y, { colour: look.ink2 })
-    x += width + APART_PX
+    drawText(pen, look, name, x + SAMPLE_PX + 8, y, { colour: look.ink2 })
+    x += width + ENTRY_GAP_PX
   }
 }
 

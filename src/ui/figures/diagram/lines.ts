@@ -1,10 +1,10 @@
 // Geometry of individually drawn messages: a slanted line from the send to the delivery or loss.
 
-import { FLYING, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
+import { FLYING, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
-import { flyingShare, lostShare } from './share.ts'
+import { inFlightShare, lostShare } from './share.ts'
 
 /** Line endings: the message's mark if delivered, a cross if lost, or nothing if in flight or clipped. */
 export const WITH_MARK = 0
@@ -24,7 +24,7 @@ export interface Lines {
 }
 
 /** A message's line in plot coordinates, not clipped to the viewport. */
-export interface Way {
+export interface MessageLine {
   readonly x1: number
   readonly y1: number
   readonly x2: number
@@ -32,17 +32,17 @@ export interface Way {
   readonly end: number
 }
 
-export function wayOf({ columns }: Model, scale: Scale, layout: Layout, id: number): Way {
+export function messageLineOf({ columns }: Model, scale: Scale, layout: Layout, id: number): MessageLine {
   const { messages, knownUs, rowCount } = columns
   const [y1, y] = [layout.yOf[messages.from[id]!]!, layout.yOf[messages.to[id]!]!]
   const x1 = scale.x(messages.sentRow[id]!)
   const fate = messages.fate[id]!
   if (fate === FLYING) {
-    const y2 = y1 + (y - y1) * flyingShare(columns, id)
+    const y2 = y1 + (y - y1) * inFlightShare(columns, id)
     return { x1, y1, x2: scale.xAt(rowCount - 1, knownUs), y2, end: WITH_NOTHING }
   }
   const x2 = scale.x(messages.endRow[id]!)
-  if (fate !== LOST_ON_THE_WAY) return { x1, y1, x2, y2: y, end: WITH_MARK }
+  if (fate !== LOST_IN_TRANSIT) return { x1, y1, x2, y2: y, end: WITH_MARK }
   return { x1, y1, x2, y2: y1 + (y - y1) * lostShare(columns, id), end: WITH_CROSS }
 }
 
@@ -52,7 +52,7 @@ export function linesOf(model: Model, scale: Scale, layout: Layout, places: read
   let count = 0
   for (const place of places) {
     const id = model.shown[place]!
-    const way = cut(wayOf(model, scale, layout, id), scale.width)
+    const way = clipLine(messageLineOf(model, scale, layout, id), scale.width)
     if (way === null) continue
     lines.id[count] = id
     lines.x1[count] = way.x1
@@ -80,7 +80,7 @@ function emptyLines(room: number) {
 }
 
 /** Clips a line to the viewport. Returns null if it is entirely outside. */
-function cut(way: Way, width: number): Way | null {
+function clipLine(way: MessageLine, width: number): MessageLine | null {
   const { x1, y1, x2, y2 } = way
   if (x2 < 0 || x1 > width) return null
   if (x1 >= 0 && x2 <= width) return way

@@ -77,11 +77,11 @@ function laneStretches({ columns, stretchesOf: places }: Model, scale: Scale, ro
 }
 
 export function barsOf(model: Model, scale: Scale, layout: Layout, sizes: FigureSizes): readonly BarView[] {
-  return layout.lanes.flatMap((row) => labelled(laneBars(model, scale, row), model, scale, sizes))
+  return layout.lanes.flatMap((row) => addBarLabels(laneBars(model, scale, row), model, scale, sizes))
 }
 
 /** Bars shorter than this are indistinguishable and may be merged. */
-const TOLD_APART_PX = 2
+const MIN_DISTINCT_BAR_PX = 2
 
 type Bar = Omit<BarView, 'label' | 'answer'>
 
@@ -102,7 +102,7 @@ function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow):
     if (until < 0) continue
     const last = bars.at(-1)
     const isPlain = !isBroken && !isOpen && last?.isBroken === false && !last.isOpen
-    if (isPlain && from < last.x2 + 1 && until - from < TOLD_APART_PX) {
+    if (isPlain && from < last.x2 + 1 && until - from < MIN_DISTINCT_BAR_PX) {
       last.x2 = Math.max(last.x2, Math.min(scale.width, until))
       last.isSeveral = true
       continue
@@ -126,7 +126,7 @@ function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow):
  * Adds labels where they fit: the request before or inside its bar, and the reply after it. An incorrect reply that
  * does not fit goes above the bar.
  */
-function labelled(bars: readonly Bar[], { columns }: Model, scale: Scale, sizes: FigureSizes): BarView[] {
+function addBarLabels(bars: readonly Bar[], { columns }: Model, scale: Scale, sizes: FigureSizes): BarView[] {
   let taken = 0
   return bars.map((bar, i) => {
     const room = bars[i + 1]?.x1 ?? scale.width

@@ -33,7 +33,7 @@ export interface InterventionMark {
 }
 
 /** The minimum spacing in pixels between rail marks of the same kind. Closer ones are skipped. */
-const MARK_APART = 7
+const MIN_MARK_SPACING_PX = 7
 /** With more rows than this in view, local events are too dense to draw. */
 const MAX_DOTS = 1_500
 
@@ -51,7 +51,7 @@ const RANK: readonly Landmark['kind'][] = [
 
 export function railMarks({ landmarksOf }: Model, scale: Scale): readonly RailMark[] {
   return [...landmarksOf.values()]
-    .flatMap((landmarks) => marksApart(landmarks, scale))
+    .flatMap((landmarks) => spacedMarksOf(landmarks, scale))
     .sort((a, b) => RANK.indexOf(a.kind) - RANK.indexOf(b.kind))
 }
 
@@ -59,7 +59,7 @@ export function railMarks({ landmarksOf }: Model, scale: Scale): readonly RailMa
  * Returns marks at least MIN_MARK_SPACING_PX apart. Uses binary search, because hundreds may be skipped between two
  * marks.
  */
-function marksApart(landmarks: readonly Landmark[], scale: Scale): readonly RailMark[] {
+function spacedMarksOf(landmarks: readonly Landmark[], scale: Scale): readonly RailMark[] {
   const firstFrom = (x: number) =>
     landmarks[firstWhere(landmarks.length, (i) => scale.x(landmarks[i]!.row) >= x)]
   const marks: RailMark[] = []
@@ -69,7 +69,7 @@ function marksApart(landmarks: readonly Landmark[], scale: Scale): readonly Rail
     const x = scale.x(row)
     if (x > scale.width) break
     marks.push({ x, kind, hue: hue ?? 0, row })
-    next = firstFrom(x + MARK_APART)
+    next = firstFrom(x + MIN_MARK_SPACING_PX)
   }
   return marks
 }

@@ -38,7 +38,7 @@ export function messagesOf(model: Model, scale: Scale, layout: Layout, mostLines
     const places = [...before, ...Array.from({ length: to - from }, (_, i) => from + i)]
     return { count, lines: linesOf(model, scale, layout, places), aggregates: null }
   }
-  const slantPx = usualWay(model, scale, from, to)
+  const slantPx = medianSlantOf(model, scale, from, to)
   const columnPx = slantPx < UPRIGHT_PX ? 1 : ribbonWidth(model, scale)
   const grid = columnsOf(scale, columnPx, placeFrom)
   const aggregates = aggregate(model, layout, grid, slantPx, UPRIGHT_PX)
@@ -56,7 +56,7 @@ export function firstSentFrom({ columns: { messages }, shown }: Model, row: numb
  * Returns the typical horizontal distance from send to arrival, in pixels. It is a sample median, so long-held messages
  * do not skew it.
  */
-function usualWay({ columns: { messages }, shown }: Model, scale: Scale, from: number, to: number): number {
+function medianSlantOf({ columns: { messages }, shown }: Model, scale: Scale, from: number, to: number): number {
   const step = Math.max(1, Math.floor((to - from) / SAMPLES))
   const ways: number[] = []
   for (let place = from; place < to; place += step) {

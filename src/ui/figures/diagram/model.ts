@@ -5,7 +5,7 @@ import { group } from 'd3-array'
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { INTERVENTION } from '../../../lab/run/diagram/part.ts'
 import type { Landmark } from '../../../lab/run/frame.ts'
-import { Crossing } from './crossing.ts'
+import { InFlightIndex } from './crossing.ts'
 import { classify, type Filter, shownMessages } from './filter.ts'
 import { type Slots, slotsOf } from './slots.ts'
 import { Tallies } from './tallies.ts'
@@ -23,7 +23,7 @@ export interface Model {
   readonly shown: Int32Array
   readonly classes: Uint8Array
   readonly slots: Slots
-  readonly crossing: Crossing
+  readonly crossing: InFlightIndex
   readonly tallies: Tallies
   /** The rows of interventions by the user or the scenario. */
   readonly interventionRows: Int32Array
@@ -51,7 +51,7 @@ export function modelOf(columns: RunColumns, landmarks: readonly Landmark[], opt
     shown,
     classes,
     slots: slotsOf(classes, options.isCollapsed),
-    crossing: new Crossing(columns, shown),
+    crossing: new InFlightIndex(columns, shown),
     tallies: new Tallies(columns, shown),
     interventionRows: interventionRowsOf(columns),
     stretchesOf: byLane(columns, stretches.lane, stretches.lane.length),

@@ -8,7 +8,7 @@ export function lostShare({ rows, messages }: RunColumns, id: number): number {
 }
 
 /** Returns the progress of a message that is still in flight at the end of the known run. */
-export function flyingShare({ rows, messages, knownUs }: RunColumns, id: number): number {
+export function inFlightShare({ rows, messages, knownUs }: RunColumns, id: number): number {
   return shareAt(messages.wayUs[id]!, knownUs - rows.atUs[messages.sentRow[id]!]!)
 }
 

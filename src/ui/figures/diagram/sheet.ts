@@ -1,7 +1,7 @@
 // Exports the diagram as an image with a title, lane names, a legend and a link to the same moment. The same drawing
 // code produces SVG and, through a canvas, PNG.
 
-import { type Look, type Pen, write } from '../shared/pen.ts'
+import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { draw, drawNames } from './draw.ts'
 import { drawNeedle, type Playhead } from './drawOverlay.ts'
@@ -9,18 +9,18 @@ import { diagramGeometry } from './geometry.ts'
 import { drawLegend } from './legend.ts'
 import type { Model } from './model.ts'
 import type { Mode, Span } from './scale.ts'
-import { escaped, SvgPen } from './svgPen.ts'
+import { escapeSvgText, SvgPen } from './svgPen.ts'
 
 export interface Sheet {
   readonly model: Model
   readonly mode: Mode
   readonly span: Span
   readonly playhead: Playhead
-  readonly look: Look
-  readonly words: SheetWords
+  readonly look: CanvasTheme
+  readonly words: SheetText
 }
 
-export interface SheetWords {
+export interface SheetText {
   readonly title: string
   /** A subtitle with the seed and other details that identify the run. */
   readonly about: string
@@ -60,7 +60,7 @@ export function drawSheet(
   drawLegend(pen, model, geometry, look)
   pen.restore()
   link(() =>
-    write(pen, look, fitted(words.link, LINK_PX), MARGIN, SHEET.height - 22, {
+    drawText(pen, look, truncateLink(words.link, LINK_PX), MARGIN, SHEET.height - 22, {
       colour: look.ink3,
       isData: true,
       sizePx: 11,
@@ -68,14 +68,14 @@ export function drawSheet(
   )
 }
 
-function drawHead(pen: Pen, look: Look, { title, about, unsafe }: SheetWords): void {
-  write(pen, look, title, MARGIN, 34, { colour: look.ink, weight: 600, sizePx: 22 })
-  write(pen, look, about, MARGIN, 60, { colour: look.ink3, sizePx: 13 })
-  if (unsafe !== null) drawPlate(pen, look, unsafe)
+function drawHead(pen: Pen, look: CanvasTheme, { title, about, unsafe }: SheetText): void {
+  drawText(pen, look, title, MARGIN, 34, { colour: look.ink, weight: 600, sizePx: 22 })
+  drawText(pen, look, about, MARGIN, 60, { colour: look.ink3, sizePx: 13 })
+  if (unsafe !== null) drawUnsafeLabel(pen, look, unsafe)
 }
 
 /** Draws the "unsafe variant" label in a box with a clipped corner. */
-function drawPlate(pen: Pen, look: Look, words: string): void {
+function drawUnsafeLabel(pen: Pen, look: CanvasTheme, words: string): void {
   const [right, top, h, torn] = [SHEET.width - MARGIN, 22, 26, 9]
   const left = right - textWidth(words, 13) - 20
   pen.beginPath()
@@ -88,10 +88,10 @@ function drawPlate(pen: Pen, look: Look, words: string): void {
   pen.strokeStyle = look.ink
   pen.lineWidth = 1.5
   pen.stroke()
-  write(pen, look, words, left + 10, top + h / 2, { colour: look.ink, weight: 500, sizePx: 13 })
+  drawText(pen, look, words, left + 10, top + h / 2, { colour: look.ink, weight: 500, sizePx: 13 })
 }
 
-function fitted(link: string, roomPx: number): string {
+function truncateLink(link: string, roomPx: number): string {
   const most = Math.floor(roomPx / dataWidth('m', 11))
   return link.length <= most ? link : `${link.slice(0, most - 1)}…`
 }
@@ -100,12 +100,12 @@ function fitted(link: string, roomPx: number): string {
 export function diagramSvg(sheet: Sheet): string {
   const pen = new SvgPen()
   const { title, about, link } = sheet.words
-  drawSheet(pen, sheet, (inside) => pen.wrap(`<a href="${escaped(link)}">`, '</a>', inside))
+  drawSheet(pen, sheet, (inside) => pen.wrap(`<a href="${escapeSvgText(link)}">`, '</a>', inside))
   const { width, height } = SHEET
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,
-    `<title>${escaped(title)}</title>`,
-    `<desc>${escaped(about)}</desc>`,
+    `<title>${escapeSvgText(title)}</title>`,
+    `<desc>${escapeSvgText(about)}</desc>`,
     pen.toString(),
     '</svg>',
     '',

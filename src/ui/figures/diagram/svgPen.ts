@@ -89,8 +89,8 @@ export class SvgPen implements Pen {
     const anchor = ANCHORS[this.textAlign]
     const [weight, size, ...family] = this.font.split(' ')
     this.parts.push(
-      `<text x="${left}" y="${top}" dy=".35em" font-weight="${weight}" font-size="${size}" font-family="${escaped(family.join(' '))}"` +
-        `${anchor === undefined ? '' : ` text-anchor="${anchor}"`} fill="${this.fillStyle}"${this.opacity()}>${escaped(text)}</text>`,
+      `<text x="${left}" y="${top}" dy=".35em" font-weight="${weight}" font-size="${size}" font-family="${escapeSvgText(family.join(' '))}"` +
+        `${anchor === undefined ? '' : ` text-anchor="${anchor}"`} fill="${this.fillStyle}"${this.opacity()}>${escapeSvgText(text)}</text>`,
     )
   }
   setLineDash(dash: readonly number[]): void {
@@ -127,7 +127,7 @@ export class SvgPen implements Pen {
   }
 }
 
-export function escaped(text: string): string {
+export function escapeSvgText(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')

@@ -2,7 +2,7 @@
 // takes constant time for any range.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
-import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
+import { HEARTBEAT, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'
 import { lostShare } from './share.ts'
 
 const HUES = 5
@@ -10,15 +10,15 @@ const HUES = 5
  * Offsets within each lane pair's counters: ordinary messages by hue, heartbeats by hue, lost messages, and the total
  * distance the lost ones traveled in 255ths of a path.
  */
-export const LOUD = 0
-export const QUIET = HUES
+export const ORDINARY_OFFSET = 0
+export const HEARTBEAT_OFFSET = HUES
 export const LOST = 2 * HUES
-export const LOST_WAY = LOST + 1
-export const PER_PAIR = LOST_WAY + 1
-export const WHOLE_WAY = 255
+export const LOST_DISTANCE_OFFSET = LOST + 1
+export const PER_PAIR = LOST_DISTANCE_OFFSET + 1
+export const FULL_DISTANCE = 255
 
 const BITS = 6
-const APART = 1 << BITS
+const BLOCK_SIZE = 1 << BITS
 
 export interface Pair {
   readonly from: number
@@ -52,7 +52,7 @@ export class Tallies {
 
   /** Counts the messages at indexes [from, to) into `into`, overwriting it. */
   between(from: number, to: number, into: Uint32Array): void {
-    const first = (from + APART - 1) >> BITS
+    const first = (from + BLOCK_SIZE - 1) >> BITS
     const last = to >> BITS
     if (first >= last) {
       into.fill(0)
@@ -71,10 +71,10 @@ export class Tallies {
     for (let i = from; i < to; i++) {
       const id = this.shown[i]!
       const at = this.pairOf[messages.from[id]! * this.lanes + messages.to[id]!]! * PER_PAIR
-      into[at + (messages.mark[id] === HEARTBEAT ? QUIET : LOUD) + messages.hue[id]!]!++
-      if (messages.fate[id] !== LOST_ON_THE_WAY) continue
+      into[at + (messages.mark[id] === HEARTBEAT ? HEARTBEAT_OFFSET : ORDINARY_OFFSET) + messages.hue[id]!]!++
+      if (messages.fate[id] !== LOST_IN_TRANSIT) continue
       into[at + LOST]!++
-      into[at + LOST_WAY]! += Math.round(lostShare(this.columns, id) * WHOLE_WAY)
+      into[at + LOST_DISTANCE_OFFSET]! += Math.round(lostShare(this.columns, id) * FULL_DISTANCE)
     }
   }
 

@@ -2,7 +2,7 @@
 // reported once a gesture pauses.
 
 import { useEffect, useMemo, useRef } from 'react'
-import { held } from './moves.ts'
+import { clampSpan } from './moves.ts'
 import type { Mode, Span } from './scale.ts'
 
 export interface Viewport {
@@ -56,7 +56,7 @@ export function useViewport(
           now.timer = 0
         }
         const wanted = now.timer === 0 ? next : now.span
-        const span = wanted === null ? null : held(wanted, whole)
+        const span = wanted === null ? null : clampSpan(wanted, whole)
         const isUnchanged = mode === now.mode && isSameSpan(span ?? whole, now.span ?? now.whole)
         now.mode = mode
         now.whole = whole

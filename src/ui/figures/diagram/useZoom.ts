@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale'
 import { type Selection, select } from 'd3-selection'
 import { type D3ZoomEvent, zoom, zoomIdentity } from 'd3-zoom'
 import { type RefObject, useEffect } from 'react'
-import { lengthOf, MIN_SPAN, panned } from './moves.ts'
+import { lengthOf, MIN_SPAN, panSpan } from './moves.ts'
 import type { Mode } from './scale.ts'
 import type { Viewport } from './useViewport.ts'
 
@@ -59,7 +59,7 @@ export function useZoom(
     const scroll = (event: WheelEvent) => {
       event.preventDefault()
       const px = (event.deltaX || event.deltaY) * WHEEL_UNIT_PX[event.deltaMode]!
-      if (isSideways(event)) viewport.move(panned(viewport.span(), px / widthPx, viewport.whole()))
+      if (isSideways(event)) viewport.move(panSpan(viewport.span(), px / widthPx, viewport.whole()))
       sync()
     }
     selection

@@ -77,7 +77,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
       </text>
       <path d={`M${px(x1)} ${y}H${px(x2)}`} className={style} />
       <path d={`M${px(x1)} ${y - 5}v10${isOpen ? '' : `M${px(x2)} ${y - 5}v10`}`} className={style} />
-      {place !== null && <Place number={place} x={placeX} y={y} />}
+      {place !== null && <OrderDisc number={place} x={placeX} y={y} />}
       <rect
         x={px(anchor === 'start' ? textX - 2 : textX - width - 2)}
         y={y - small * 0.7}
@@ -98,7 +98,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
 }
 
 /** A numbered disc that shows an operation's position in the longest valid order. */
-function Place({ number, x, y }: { readonly number: number; readonly x: number; readonly y: number }) {
+function OrderDisc({ number, x, y }: { readonly number: number; readonly x: number; readonly y: number }) {
   return (
     <g transform={`translate(${px(x)} ${y})`}>
       <circle r={DISC} className="knock" />

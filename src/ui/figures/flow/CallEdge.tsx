@@ -2,7 +2,7 @@
 
 import type { Edge, EdgeProps } from '@xyflow/react'
 import { use } from 'react'
-import { thingKey } from '../../base/selectable.ts'
+import { stageItemKey } from '../../base/selectable.ts'
 import { type Point, pathOf, px } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { describeRoute, labelRoute } from './labels.ts'
@@ -22,7 +22,7 @@ export function CallEdge({ data }: EdgeProps<CallEdgeType>) {
   // React Flow applies a new layout one render after the scene does, so this route may no longer exist.
   if (view === undefined) return null
   const { from, to, role, way, isMain } = route
-  const key = editing ? editorKey({ kind: 'link', a: from, b: to }) : thingKey(linkOf(route))
+  const key = editing ? editorKey({ kind: 'link', a: from, b: to }) : stageItemKey(linkOf(route))
   const button = press(key, () => (editing ? `Connection from ${from} to ${to}` : describeRoute(route, view)))
   const line = pathOf(...way.points)
   const stripes = stripesOf(view.sum)

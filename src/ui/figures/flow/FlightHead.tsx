@@ -4,7 +4,7 @@ import type { FlightPicture } from '../../../kit/pictures/picture.ts'
 import { useHatch } from '../glyphs/Hatch.tsx'
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
 import { type Point, px } from '../shared/geometry.ts'
-import { flightWords } from '../stage/ariaLabels.ts'
+import { flightAriaLabel } from '../stage/ariaLabels.ts'
 import type { ThingProps } from '../stage/useStageGestures.ts'
 
 export interface FlightView {
@@ -33,7 +33,7 @@ export function FlightHead({ view, hands, isSelected }: Props) {
       transform={`translate(${px(at.x)} ${px(at.y)})`}
       role="button"
       aria-pressed={isSelected}
-      aria-label={flightWords(flight)}
+      aria-label={flightAriaLabel(flight)}
       {...hands}
     >
       {isSelected && <circle r={RADIUS + 8} className="sel" />}

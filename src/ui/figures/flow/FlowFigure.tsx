@@ -6,7 +6,7 @@ import { Maximize, Minus, Plus } from 'lucide-react'
 import { memo, type RefObject, useId, useMemo, useRef } from 'react'
 import type { FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
-import { type Thing, thingKey } from '../../base/selectable.ts'
+import { type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
 import { boxAt, centre, type Size } from '../shared/geometry.ts'
 import { SIZES, useSizes } from '../shared/sizes.ts'
@@ -20,7 +20,7 @@ import { FlightHead, type FlightView } from './FlightHead.tsx'
 import { type FaultMark, markFaults } from './faults.ts'
 import { buildGraph, type FlowGraph } from './graph.ts'
 import { type Layout, layOut } from './layout.ts'
-import { Reasons } from './Reasons.tsx'
+import { ReasonCallouts } from './Reasons.tsx'
 import { placeAt } from './Server.tsx'
 import { ServerCard } from './ServerCard.tsx'
 import { editorKey, type FlowEditing, MotionContext, type Scene, SceneContext } from './scene.ts'
@@ -47,7 +47,7 @@ export interface FlowFigureProps extends GestureHandlers {
   readonly maxZoom?: number
   /** Dragging and pinching move the viewport. Leave it off where the parent has a drag gesture of its own. */
   readonly canPan?: boolean
-  readonly selected?: Thing | null
+  readonly selected?: StageItem | null
   readonly editing?: FlowEditing
   /** A caption shown in a corner of the figure. */
   readonly caption?: string | null
@@ -131,7 +131,7 @@ const Figure = memo(function Figure(
   for (const { flight, at } of flights)
     stops.push({ key: `message ${flight.id}`, thing: { kind: 'message', id: flight.id }, at })
   const handsOf = useStageGestures(box, stops, props)
-  const selectedKey = selected ? (editing ? editorKey : thingKey)(selected) : null
+  const selectedKey = selected ? (editing ? editorKey : stageItemKey)(selected) : null
   const places = new Map(stops.map(({ key, at }) => [key, at]))
   const press: Scene['press'] = (key, describe) =>
     places.has(key) && onSelect
@@ -173,7 +173,7 @@ const Figure = memo(function Figure(
       </SceneContext>
       {faults.length > 0 && <Faults faults={faults} port={port} />}
       {onSelect && !editing && cluster.nodes.some(({ reason }) => reason) && (
-        <Reasons nodes={cluster.nodes} layout={layout} faults={faults} viewport={port.viewport} room={room} />
+        <ReasonCallouts nodes={cluster.nodes} layout={layout} faults={faults} viewport={port.viewport} room={room} />
       )}
       {flights.length > 0 && (
         <Flights flights={flights} port={port} handsOf={handsOf} selectedKey={selectedKey} />

@@ -3,7 +3,7 @@
 import type { Viewport } from '@xyflow/react'
 import { useMemo } from 'react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
-import { around, type Box, grown, type Size } from '../shared/geometry.ts'
+import { squareAround, type Box, inflateBox, type Size } from '../shared/geometry.ts'
 import { Callout, CalloutTail } from '../stage/Callout.tsx'
 import { placeCallouts } from '../stage/callouts.ts'
 import type { FaultMark } from './faults.ts'
@@ -17,7 +17,7 @@ interface Props {
   readonly room: Size
 }
 
-export function Reasons({ nodes, layout, faults, viewport, room }: Props) {
+export function ReasonCallouts({ nodes, layout, faults, viewport, room }: Props) {
   // Causes lie downstream of their effects, so the deepest servers are placed first.
   const explained = nodes.filter(({ reason }) => reason !== undefined).reverse()
   // Digits are masked in the key, because rates change every frame and must not move the callouts.
@@ -57,15 +57,15 @@ function placeReasons({ nodes, layout, faults, viewport: { x, y, zoom }, room }:
     h: box.h * zoom,
   })
   // Badges and captions stick out of a component.
-  const outlineOf = (component: Box) => grown(onScreen(component), 8)
+  const outlineOf = (component: Box) => inflateBox(onScreen(component), 8)
   const cards = new Map(
     layout.components.flatMap((each) => each.servers.map(({ id }) => [id, outlineOf(each)] as const)),
   )
   const reserved = [
-    ...layout.routes.flatMap(({ way }) => way.points.map((point) => around(point, WIRE_PX))),
+    ...layout.routes.flatMap(({ way }) => way.points.map((point) => squareAround(point, WIRE_PX))),
     ...faults.flatMap(({ label }) => label ?? []),
   ].map(onScreen)
-  const stage = grown({ x: 0, y: 0, w: room.width, h: room.height }, -4)
+  const stage = inflateBox({ x: 0, y: 0, w: room.width, h: room.height }, -4)
   return placeCallouts(
     nodes.filter(({ id }) => cards.has(id)),
     { cards, stage, reserved, routes: [], walls: [] },

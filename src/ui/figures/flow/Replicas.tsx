@@ -4,8 +4,8 @@ import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
 import { describeRegion } from '../../base/format.ts'
-import { thingKey } from '../../base/selectable.ts'
-import { along, angleDeg, centre, direction, moved, pathOf } from '../shared/geometry.ts'
+import { stageItemKey } from '../../base/selectable.ts'
+import { lerpPoint, angleDeg, centre, direction, translatePoint, pathOf } from '../shared/geometry.ts'
 import { Label } from './CallEdge.tsx'
 import { findRegion, listRegions } from './graph.ts'
 import { listGroupLines } from './labels.ts'
@@ -127,16 +127,16 @@ interface LinkProps extends Props {
 function Link({ component, from, to, mode, state }: LinkProps) {
   const { links, press } = useScene()
   const [a, b] = [centre(component.places.get(from)!), centre(component.places.get(to)!)]
-  const [start, end] = [moved(a, direction(a, b), 27), moved(b, direction(b, a), 27)]
+  const [start, end] = [translatePoint(a, direction(a, b), 27), translatePoint(b, direction(b, a), 27)]
   const { cut, disturbed } = findLinkFault([from], [to], links)
   const describe = () =>
     [`${from} replicates to ${to}`, state, cut !== 'none' && 'cut', disturbed].filter(Boolean).join(', ')
-  const middle = along(start, end, 0.5)
+  const middle = lerpPoint(start, end, 0.5)
   return (
     <g
       className="flow-wire"
       data-state={state}
-      {...press(thingKey({ kind: 'link', a: from, b: to }), describe)}
+      {...press(stageItemKey({ kind: 'link', a: from, b: to }), describe)}
     >
       <path d={pathOf(start, end)} className="flow-hit" />
       <path d={pathOf(start, end)} className="way" />

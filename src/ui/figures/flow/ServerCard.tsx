@@ -7,12 +7,12 @@ import {
   centre,
   clampInto,
   distance,
-  grown,
+  inflateBox,
   overlap,
   pathOf,
   type Size,
 } from '../shared/geometry.ts'
-import { nodeWords } from '../stage/ariaLabels.ts'
+import { nodeAriaLabel } from '../stage/ariaLabels.ts'
 import { CardContents } from '../stage/Card.tsx'
 import { cardSize } from '../stage/cardSize.ts'
 import { type Layout, locateServer } from './layout.ts'
@@ -57,7 +57,7 @@ export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClo
         data-density="full"
         data-status={node.status}
         role="img"
-        aria-label={nodeWords(node)}
+        aria-label={nodeAriaLabel(node)}
         onClick={onClose}
       >
         <CardContents node={node} density="full" />
@@ -68,7 +68,7 @@ export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClo
 
 /** Places the card near the server, where it covers the least. */
 function placeCard({ width: w, height: h }: Size, server: Box, components: readonly Box[], room: Size): Box {
-  const frame = grown({ x: 0, y: 0, w: room.width, h: room.height }, -4)
+  const frame = inflateBox({ x: 0, y: 0, w: room.width, h: room.height }, -4)
   const menu = { x: server.x, y: 0, w: MENU_WIDTH_PX, h: room.height }
   const xs = [server.x - GAP_PX - w, server.x + Math.max(server.w, MENU_WIDTH_PX) + GAP_PX]
   const ys = [

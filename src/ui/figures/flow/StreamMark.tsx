@@ -1,7 +1,7 @@
 // Draws the traffic on a wire. Its width shows the rate, retries have their own hue, and the failing share is dashed.
 
 import { px } from '../shared/geometry.ts'
-import { beside, lengthOf, type Polyline, spotAt } from './polyline.ts'
+import { offsetPathOf, lengthOf, type Polyline, spotAt } from './polyline.ts'
 import type { Stripes } from './stream.ts'
 import './stream.css'
 
@@ -23,11 +23,11 @@ export function StreamMark({
   return (
     <>
       {first.width > 0 && (
-        <path d={beside(way, first.aside)} className="flow-first" strokeWidth={px(first.width)} />
+        <path d={offsetPathOf(way, first.aside)} className="flow-first" strokeWidth={px(first.width)} />
       )}
       {again.width > 0 && (
         <path
-          d={beside(way, again.aside)}
+          d={offsetPathOf(way, again.aside)}
           className="flow-again"
           data-hue="2"
           strokeWidth={px(again.width)}
@@ -35,7 +35,7 @@ export function StreamMark({
       )}
       {failing.width > 0 && (
         <path
-          d={beside(way, failing.aside)}
+          d={offsetPathOf(way, failing.aside)}
           className="flow-gaps"
           strokeWidth={px(failing.width + 0.5)}
           strokeDasharray={`${DASH.gap} ${DASH.pitch - DASH.gap}`}

@@ -4,7 +4,7 @@
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
 import type { LinkPicture } from '../../../kit/pictures/picture.ts'
 import {
-  along,
+  lerpPoint,
   angleDeg,
   type Box,
   boxAt,
@@ -13,14 +13,14 @@ import {
   direction,
   distance,
   dot,
-  grown,
+  inflateBox,
   meetsBox,
-  moved,
+  translatePoint,
   normal,
   overlap,
   type Point,
 } from '../shared/geometry.ts'
-import { cheapest, newGround } from '../shared/labelPlacement.ts'
+import { pickCheapest, createLabelSpace } from '../shared/labelPlacement.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { type Layout, locateServer, type PlacedComponent } from './layout.ts'
 import { shiftPoints, spotAt } from './polyline.ts'
@@ -162,7 +162,7 @@ function markInside(
       const [a, b] = [centre(locateServer(component, link.a)), centre(locateServer(component, link.b))]
       const mark = { text: describe(link, link.a, link.b), cut: link.cut, angle: angleDeg(a, b) }
       if (drawn.some((pair) => pair.includes(link.a) && pair.includes(link.b)))
-        return { ...mark, at: along(a, b, 0.5), wires: [] }
+        return { ...mark, at: lerpPoint(a, b, 0.5), wires: [] }
       const wire = bendWire(component, link, a, b)
       return { ...mark, at: wire[1], wires: [wire] }
     })
@@ -176,17 +176,17 @@ function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Po
   const { form, body, shards } = component
   const isRing = form === 'ring'
   const isInward = isRing && [link.a, link.b].every((id) => shards![0]!.includes(id))
-  const [middle, side] = [along(a, b, 0.5), normal(direction(a, b))]
-  const pointsInward = dot(side, direction(middle, moved(centre(body), component, 1))) > 0
+  const [middle, side] = [lerpPoint(a, b, 0.5), normal(direction(a, b))]
+  const pointsInward = dot(side, direction(middle, translatePoint(centre(body), component, 1))) > 0
   const bendPx = isRing ? RING_BEND_PX : 14 + distance(a, b) / 5
-  const at = moved(middle, side, pointsInward === isInward ? bendPx : -bendPx)
+  const at = translatePoint(middle, side, pointsInward === isInward ? bendPx : -bendPx)
   const insetPx = isRing ? REPLICA_RADIUS_PX : 10
-  return [moved(a, direction(a, at), insetPx), at, moved(b, direction(b, at), insetPx)]
+  return [translatePoint(a, direction(a, at), insetPx), at, translatePoint(b, direction(b, at), insetPx)]
 }
 
 /** Places each label as near to its mark as possible without overlapping components or other labels. */
 function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[], area: Box): FaultMark[] {
-  const ground = newGround(area)
+  const ground = createLabelSpace(area)
   ground.boxes.push(...components, ...marks.map(({ at }) => boxAt(at, 20, 20)))
   ground.boxes.push(
     ...routes.filter(({ isMain, hasRate }) => isMain && hasRate).map(({ labelAt }) => boxAt(labelAt, 90, 20)),
@@ -195,14 +195,14 @@ function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[]
     if (i >= MAX_LABELS) return { ...mark, label: null }
     const [w, h] = [textWidth(mark.text, LABEL_FONT_PX) + 10, 18]
     const choices = LABEL_OFFSETS.map((offset) => ({
-      box: clampInto(boxAt(moved(mark.at, offset, 1), w, h), grown(area, -2)),
+      box: clampInto(boxAt(translatePoint(mark.at, offset, 1), w, h), inflateBox(area, -2)),
       is: null,
     }))
     // A leader line that crosses another component would appear to label that component.
     const others = components.filter((each) => overlap(each, boxAt(mark.at, 2, 2)) === 0)
     const isClear = ({ box }: { box: Box }) =>
       !others.some((each) => meetsBox({ from: mark.at, to: centre(box) }, each))
-    const { box } = cheapest(ground, [...choices.filter(isClear), ...choices])!
+    const { box } = pickCheapest(ground, [...choices.filter(isClear), ...choices])!
     ground.boxes.push(box)
     return { ...mark, label: box }
   })

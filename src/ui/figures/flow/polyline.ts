@@ -1,6 +1,6 @@
 // A wire as a polyline: the position at a fraction of its length, and parallel offset lines.
 
-import { angleDeg, direction, distance, dot, moved, normal, type Point, pathOf } from '../shared/geometry.ts'
+import { angleDeg, direction, distance, dot, translatePoint, normal, type Point, pathOf } from '../shared/geometry.ts'
 
 /** A point on the path and the path's direction there. */
 export interface Knot {
@@ -14,17 +14,17 @@ export interface Polyline {
   readonly lengths: readonly number[]
 }
 
-const PIECES = 18
+const CURVE_SEGMENTS = 18
 /**
  * The Bézier control point distance, as a fraction of the step. Curves leave a component straight and still look
  * smooth.
  */
-const ROUND = 0.5
+const CURVATURE = 0.5
 
 export function buildPolyline(knots: readonly Knot[]): Polyline {
   const points = [knots[0]!.at]
   knots.slice(1).forEach((knot, i) => {
-    points.push(...between(knots[i]!, knot))
+    points.push(...sampleCurve(knots[i]!, knot))
   })
   let length = 0
   const lengths = points.map((point, i) => {
@@ -34,15 +34,15 @@ export function buildPolyline(knots: readonly Knot[]): Polyline {
   return { points, lengths }
 }
 
-function between(a: Knot, b: Knot): readonly Point[] {
+function sampleCurve(a: Knot, b: Knot): readonly Point[] {
   const step = { x: b.at.x - a.at.x, y: b.at.y - a.at.y }
-  const reach = (towards: Point) => Math.abs(dot(step, towards)) * ROUND
-  const c1 = moved(a.at, a.towards, reach(a.towards))
-  const c2 = moved(b.at, b.towards, -reach(b.towards))
+  const reach = (towards: Point) => Math.abs(dot(step, towards)) * CURVATURE
+  const c1 = translatePoint(a.at, a.towards, reach(a.towards))
+  const c2 = translatePoint(b.at, b.towards, -reach(b.towards))
   const isStraight = Math.abs(dot(step, normal(a.towards))) < 0.01 && dot(a.towards, b.towards) > 0.999
   if (isStraight) return [b.at]
-  return Array.from({ length: PIECES }, (_, i) => {
-    const t = (i + 1) / PIECES
+  return Array.from({ length: CURVE_SEGMENTS }, (_, i) => {
+    const t = (i + 1) / CURVE_SEGMENTS
     const u = 1 - t
     const mix = (p: number, q: number, r: number, s: number) =>
       u * u * u * p + 3 * u * u * t * q + 3 * u * t * t * r + t * t * t * s
@@ -69,18 +69,18 @@ export function spotAt(way: Polyline, share: number): Spot {
   )
   const [a, b] = [points[next - 1]!, points[next] ?? points[next - 1]!]
   const along = distance(a, b)
-  const at = moved(a, direction(a, b), Math.max(0, Math.min(along, goal - lengths[next - 1]!)))
+  const at = translatePoint(a, direction(a, b), Math.max(0, Math.min(along, goal - lengths[next - 1]!)))
   return { at, angle: angleDeg(a, b) }
 }
 
 /** Returns the SVG path of a parallel line `by` pixels to the right. */
-export function beside(way: Polyline, by: number): string {
+export function offsetPathOf(way: Polyline, by: number): string {
   return pathOf(...shiftPoints(way, by))
 }
 
 export function shiftPoints({ points }: Polyline, by: number): Point[] {
   return points.map((point, i) => {
     const [before, after] = [points[Math.max(0, i - 1)]!, points[Math.min(points.length - 1, i + 1)]!]
-    return moved(point, normal(direction(before, after)), by)
+    return translatePoint(point, normal(direction(before, after)), by)
   })
 }

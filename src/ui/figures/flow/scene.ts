@@ -2,7 +2,7 @@
 // only with the layout.
 
 import { createContext, use } from 'react'
-import type { Thing } from '../../base/selectable.ts'
+import type { StageItem } from '../../base/selectable.ts'
 import type { ThingProps } from '../stage/useStageGestures.ts'
 import type { PlacedComponent } from './layout.ts'
 import type { Style } from './shapes.ts'
@@ -15,7 +15,7 @@ import type { Views } from './views.ts'
 export interface FlowEditing {
   readonly problems: ReadonlyMap<string, 'warning' | 'error'>
   /** The drop target under the component being dragged, or null. */
-  readonly dropTarget: Thing | null
+  readonly dropTarget: StageItem | null
   readonly onConnect: (from: string, to: string) => void
 }
 
@@ -45,11 +45,11 @@ export function useScene(): Scene {
 }
 
 /** Two components can call each other, so the key of a call has a direction. */
-export function editorKey(thing: Thing): string {
+export function editorKey(thing: StageItem): string {
   return thing.kind === 'link' ? `call ${thing.a} ${thing.b}` : `component ${thing.id}`
 }
 
-export function parseEditorKey(key: string): Thing | null {
+export function parseEditorKey(key: string): StageItem | null {
   const [kind, a = '', b = ''] = key.split(' ')
   if (kind === 'call') return { kind: 'link', a, b }
   return kind === 'component' ? { kind: 'node', id: a } : null

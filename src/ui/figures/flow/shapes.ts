@@ -2,7 +2,7 @@
 // layout is ready for the first paint.
 
 import { describeRegion } from '../../base/format.ts'
-import { around, type Box, type Point } from '../shared/geometry.ts'
+import { squareAround, type Box, type Point } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
 
@@ -127,7 +127,7 @@ function measureRing(ids: readonly string[], managers: readonly string[], titleP
   const replicas = ids.map((id, i) => {
     const angle = (2 * Math.PI * i) / ids.length
     const x = inset + (2 * reach.x * (1 - Math.cos(angle))) / (1 + right)
-    return [id, around({ x, y: 58 + reach.y * (1 - Math.sin(angle)) }, 22)] as const
+    return [id, squareAround({ x, y: 58 + reach.y * (1 - Math.sin(angle)) }, 22)] as const
   })
   const h = 2 * reach.y + 140
   return frame('ring', w, h, [...replicas, ...managers.map((id, i) => [id, managerBox(w, i)] as const)])

@@ -1,8 +1,8 @@
 // Lists the figure's focusable items and their positions, for arrow-key navigation.
 
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
-import { type Thing, thingKey } from '../../base/selectable.ts'
-import { along, centre, moved, type Point } from '../shared/geometry.ts'
+import { type StageItem, stageItemKey } from '../../base/selectable.ts'
+import { lerpPoint, centre, translatePoint, type Point } from '../shared/geometry.ts'
 import type { Stop } from '../stage/roving.ts'
 import { nameEnds } from './labels.ts'
 import type { Layout, PlacedComponent } from './layout.ts'
@@ -10,9 +10,9 @@ import type { Route } from './routes.ts'
 import { editorKey } from './scene.ts'
 
 export function listEditorStops({ components, routes }: Layout): Stop[] {
-  const stop = (thing: Thing, at: Point): Stop => ({ key: editorKey(thing), thing, at })
+  const stop = (thing: StageItem, at: Point): Stop => ({ key: editorKey(thing), thing, at })
   return [
-    ...components.map((each) => stop({ kind: 'node', id: each.name }, moved(centre(each.body), each, 1))),
+    ...components.map((each) => stop({ kind: 'node', id: each.name }, translatePoint(centre(each.body), each, 1))),
     ...routes
       .filter(({ isMain }) => isMain)
       .map(({ from, to, labelAt }) => stop({ kind: 'link', a: from, b: to }, labelAt)),
@@ -20,8 +20,8 @@ export function listEditorStops({ components, routes }: Layout): Stop[] {
 }
 
 export function listRunStops({ components, routes }: Layout, databases: readonly DatabasePicture[]): Stop[] {
-  const stop = (thing: Thing, at: Point): Stop => ({ key: thingKey(thing), thing, at })
-  const locate = (owner: PlacedComponent, id: string) => moved(centre(owner.places.get(id)!), owner, 1)
+  const stop = (thing: StageItem, at: Point): Stop => ({ key: stageItemKey(thing), thing, at })
+  const locate = (owner: PlacedComponent, id: string) => translatePoint(centre(owner.places.get(id)!), owner, 1)
   return [
     ...components.flatMap((each) =>
       each.servers.map(({ id }) => stop({ kind: 'node', id }, locate(each, id))),
@@ -29,13 +29,13 @@ export function listRunStops({ components, routes }: Layout, databases: readonly
     ...routes.map((route) => stop(linkOf(route), route.labelAt)),
     ...components.flatMap((each) =>
       listReplicationLinks(each, databases).map(([a, b]) =>
-        stop({ kind: 'link', a, b }, along(locate(each, a), locate(each, b), 0.5)),
+        stop({ kind: 'link', a, b }, lerpPoint(locate(each, a), locate(each, b), 0.5)),
       ),
     ),
   ]
 }
 
-export function linkOf(route: Route): Thing {
+export function linkOf(route: Route): StageItem {
   const { senders, receivers } = route
   const [a, b] = nameEnds(route)
   return { kind: 'link', a, b, ...(senders.length * receivers.length > 1 && { ends: [senders, receivers] }) }

@@ -4,20 +4,20 @@
 import type { WirePicture } from '../../../kit/pictures/flowPicture.ts'
 
 /** A hop that takes less screen time than this is too fast to see. */
-const SEEN_MS = 150
+const MIN_VISIBLE_HOP_MS = 150
 /** A hop that takes at least this much screen time is easy to follow. */
-const FOLLOWED_MS = 500
+const MIN_FOLLOWABLE_HOP_MS = 500
 /** Requests per second per pixel of width. The scale is fixed, so widths are comparable across wires and runs. */
-const PER_S_A_PX = 33
-const THINNEST_PX = 2
-const THICKEST_PX = 20
+const RATE_PER_PX = 33
+const MIN_STREAM_PX = 2
+const MAX_STREAM_PX = 20
 
 function hopMs(hopUs: number, usPerSecond: number): number {
   return (hopUs / usPerSecond) * 1000
 }
 
 export function isStream(hopUs: number, usPerSecond: number): boolean {
-  return hopMs(hopUs, usPerSecond) < SEEN_MS
+  return hopMs(hopUs, usPerSecond) < MIN_VISIBLE_HOP_MS
 }
 
 /**
@@ -25,12 +25,12 @@ export function isStream(hopUs: number, usPerSecond: number): boolean {
  * sorted slowest first.
  */
 export function speedToFollow(hopUs: number, speeds: readonly { readonly usPerSecond: number }[]): number {
-  const slow = speeds.filter(({ usPerSecond }) => hopMs(hopUs, usPerSecond) >= FOLLOWED_MS)
+  const slow = speeds.filter(({ usPerSecond }) => hopMs(hopUs, usPerSecond) >= MIN_FOLLOWABLE_HOP_MS)
   return Math.max(0, slow.length - 1)
 }
 
 export function widthOf(perS: number): number {
-  return perS <= 0 ? 0 : Math.max(THINNEST_PX, Math.min(THICKEST_PX, perS / PER_S_A_PX))
+  return perS <= 0 ? 0 : Math.max(MIN_STREAM_PX, Math.min(MAX_STREAM_PX, perS / RATE_PER_PX))
 }
 
 /** One stripe of a stream: its width, and the offset of its center from the wire. */
@@ -69,11 +69,11 @@ export function stripesOf({ perS, againPerS, failedPerS }: Rates): Stripes {
  */
 function failingOf(width: number, share: number): number {
   if (share < 0.05) return 0
-  return share > 0.9 ? width : Math.min(width, Math.max(THINNEST_PX, width * share))
+  return share > 0.9 ? width : Math.min(width, Math.max(MIN_STREAM_PX, width * share))
 }
 
 /** Combines several wires, such as those of a group, into one. */
-export function together(
+export function combineWires(
   wires: readonly WirePicture[],
 ): Rates & Pick<WirePicture, 'breaker' | 'out' | 'isOptional'> {
   const sum = (of: (wire: WirePicture) => number) => wires.reduce((total, wire) => total + of(wire), 0)

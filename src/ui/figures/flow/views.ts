@@ -7,12 +7,12 @@ import type {
   WirePicture,
 } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture, FlightPicture, LinkPicture } from '../../../kit/pictures/picture.ts'
-import { type Box, centre, moved } from '../shared/geometry.ts'
+import { type Box, centre, translatePoint } from '../shared/geometry.ts'
 import type { FlightView } from './FlightHead.tsx'
 import type { Layout } from './layout.ts'
 import { buildPolyline, type Polyline, spotAt } from './polyline.ts'
 import type { Route } from './routes.ts'
-import { together } from './stream.ts'
+import { combineWires } from './stream.ts'
 
 export interface ServerView {
   readonly box: BoxPicture
@@ -31,7 +31,7 @@ export interface LinkFault extends Pick<LinkPicture, 'cut' | 'disturbed'> {
 }
 
 export interface RouteView extends LinkFault {
-  readonly sum: ReturnType<typeof together>
+  readonly sum: ReturnType<typeof combineWires>
   /** The total rate over all routes of the same call. */
   readonly callPerS: number
 }
@@ -57,7 +57,7 @@ export function buildViews(
     .flatMap(({ sides }) => (sides[0].length <= sides[1].length ? sides[0] : sides[1]))
   const servers = boxes.map((box): [string, ServerView] => {
     const own = incoming.get(box.node) ?? []
-    const { out, breaker } = together(own)
+    const { out, breaker } = combineWires(own)
     const isCutOff = isolated.includes(box.node)
     return [
       box.node,
@@ -66,13 +66,13 @@ export function buildViews(
         badges: [...(badges.get(box.node) ?? []), ...(isCutOff ? ['cut off'] : [])],
         out,
         breaker: breaker?.says ?? null,
-        retriesPerS: box.shape === 'users' ? together(outgoing.get(box.node) ?? []).againPerS : 0,
+        retriesPerS: box.shape === 'users' ? combineWires(outgoing.get(box.node) ?? []).againPerS : 0,
       },
     ]
   })
   const sums = routes.map(({ senders, receivers }) => {
     const from = new Set(senders)
-    return together(receivers.flatMap((id) => incoming.get(id)?.filter((wire) => from.has(wire.from)) ?? []))
+    return combineWires(receivers.flatMap((id) => incoming.get(id)?.filter((wire) => from.has(wire.from)) ?? []))
   })
   const views = routes.map((route, i): [string, RouteView] => {
     const isSameCall = (k: number) => routes[k]!.from === route.from && routes[k]!.to === route.to
@@ -120,13 +120,13 @@ export function findLinkFault(
 }
 
 /** Replies are offset by this distance, so that they do not overlap requests. */
-const ASIDE_PX = 6
+const REPLY_OFFSET_PX = 6
 
 export function placeFlights(layout: Layout, flights: readonly FlightPicture[], atUs: number): FlightView[] {
   return flights.flatMap((flight) => {
     const forth = findRoute(layout.routes, flight.from, flight.to)
     const back = forth ? undefined : findRoute(layout.routes, flight.to, flight.from)
-    const way = (forth ?? back)?.way ?? findWayInside(layout, flight)
+    const way = (forth ?? back)?.way ?? findInternalPath(layout, flight)
     if (way === null) return []
     const share = shareOf(flight, atUs)
     const { at, angle } = spotAt(way, back ? 1 - share : share)
@@ -134,7 +134,7 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
     const isLost = flight.lost !== null && flight.lost.atUs <= atUs
     return {
       flight,
-      at: back ? moved(at, { x: -Math.sin(radians), y: Math.cos(radians) }, ASIDE_PX) : at,
+      at: back ? translatePoint(at, { x: -Math.sin(radians), y: Math.cos(radians) }, REPLY_OFFSET_PX) : at,
       angle: back ? angle + 180 : angle,
       state: flight.isHeld ? 'held' : isLost ? 'lost' : 'moving',
     }
@@ -153,9 +153,9 @@ function findRoute(routes: readonly Route[], from: string, to: string): Route | 
 }
 
 /** Returns a straight path between two servers of the same component, such as replicas, or null. */
-function findWayInside({ components }: Layout, { from, to }: FlightPicture): Polyline | null {
+function findInternalPath({ components }: Layout, { from, to }: FlightPicture): Polyline | null {
   const owner = components.find(({ places }) => places.has(from) && places.has(to))
   if (owner === undefined) return null
-  const locate = (box: Box) => ({ at: moved(centre(box), owner, 1), towards: { x: 0, y: 0 } })
+  const locate = (box: Box) => ({ at: translatePoint(centre(box), owner, 1), towards: { x: 0, y: 0 } })
   return buildPolyline([locate(owner.places.get(from)!), locate(owner.places.get(to)!)])
 }

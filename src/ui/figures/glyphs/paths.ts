@@ -57,7 +57,7 @@ export function arc(r: number, share: number): string {
 }
 
 /** A `w` by `h` rectangle with its top right corner clipped. */
-export function tornPlate(w: number, h: number): string {
+export function clippedCornerPath(w: number, h: number): string {
   const tear = Math.min(10, h / 2.4)
   return `M0 0H${px(w - tear)}L${px(w)} ${px(tear)}V${px(h)}H0Z`
 }

@@ -3,8 +3,8 @@
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 
-export const PLATE_WORDS = 'unsafe variant'
+export const UNSAFE_VARIANT_TEXT = 'unsafe variant'
 
 export function plateSize(sizes: FigureSizes): { readonly w: number; readonly h: number } {
-  return { w: textWidth(PLATE_WORDS, sizes.small) + 24, h: sizes.small * 1.9 }
+  return { w: textWidth(UNSAFE_VARIANT_TEXT, sizes.small) + 24, h: sizes.small * 1.9 }
 }

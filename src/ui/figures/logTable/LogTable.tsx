@@ -4,9 +4,9 @@
 import { type CSSProperties, useLayoutEffect, useMemo, useRef } from 'react'
 import type { TablePicture } from '../../../kit/pictures/tablePicture.ts'
 import { useSizes } from '../shared/sizes.ts'
-import { ROW_NAME_LETTERS, shortened } from '../shared/textWidth.ts'
+import { MAX_ROW_NAME_CHARS, truncateName } from '../shared/textWidth.ts'
 import { useBox } from '../shared/useBox.ts'
-import { type CellView, cellChars, hasFront, keyOf, keyWord, type RowView, rowViews } from './logTable.ts'
+import { type CellView, cellChars, hasLeadingColumn, legendMarksOf, legendText, type RowView, rowViews } from './logTable.ts'
 import './logTable.css'
 
 export interface LogTableProps {
@@ -52,7 +52,7 @@ export function LogTable({ table, selected = null, onSelect, showKey = true }: L
           </tbody>
         </table>
       </section>
-      {showKey && <Key table={table} />}
+      {showKey && <LogLegend table={table} />}
     </div>
   )
 }
@@ -74,7 +74,7 @@ function Head({ table }: { readonly table: TablePicture }) {
         <th scope="col" className="log-name">
           {table.title}
         </th>
-        {hasFront(table) && (
+        {hasLeadingColumn(table) && (
           <th scope="col" className="log-hidden">
             {table.hidden > 0 ? `${table.hidden} earlier` : <span className="vh">snapshot</span>}
           </th>
@@ -116,13 +116,13 @@ function Row({
             aria-pressed={isSelected}
             onClick={() => onSelect(row.node)}
           >
-            {shortened(row.node, ROW_NAME_LETTERS)}
+            {truncateName(row.node, MAX_ROW_NAME_CHARS)}
           </button>
         ) : (
           row.node
         )}
       </th>
-      {hasFront(table) && (
+      {hasLeadingColumn(table) && (
         <td colSpan={1 + view.gone} className={view.hasBarBefore ? 'log-hidden has-bar' : 'log-hidden'}>
           {row.snapshot ? (
             <span className="log-snapshot">snapshot to {row.snapshot.lastIndex}</span>
@@ -153,13 +153,13 @@ function Cell({ view }: { readonly view: CellView }) {
   )
 }
 
-function Key({ table }: { readonly table: TablePicture }) {
+function LogLegend({ table }: { readonly table: TablePicture }) {
   return (
     <ul className="log-key">
-      {keyOf(table).map((key) => (
+      {legendMarksOf(table).map((key) => (
         <li key={key}>
           <i className={`key-mark key-${key}`} aria-hidden="true" />
-          {keyWord(table, key)}
+          {legendText(table, key)}
         </li>
       ))}
       {table.note && <li className="log-note">{table.note}</li>}

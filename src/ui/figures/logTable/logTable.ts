@@ -46,7 +46,7 @@ function view(table: TablePicture, row: TableRowPicture, i: number, lastApplied:
     classes: classesOf(cell),
     isLastApplied: i === lastApplied,
     hasBar,
-    words: table.names === undefined ? wordsOf(cell, table, index) : namedWords(cell, table, i),
+    words: table.names === undefined ? entryAriaLabel(cell, table, index) : namedCellAriaLabel(cell, table, i),
   }
 }
 
@@ -61,35 +61,35 @@ function classesOf(cell: CellPicture | null): string {
   return ['cell', ...flags.filter((flag) => flag !== '')].join(' ')
 }
 
-function wordsOf(cell: CellPicture | null, table: TablePicture, index: number): string {
+function entryAriaLabel(cell: CellPicture | null, table: TablePicture, index: number): string {
   if (!cell) return `no entry ${index}`
   const tag = cell.tag === '' ? [] : [`${table.key?.tag ?? 'term'} ${cell.tag}`]
-  const parts = [`entry ${index}`, cell.text, ...tag, keyWord(table, cell.state)]
+  const parts = [`entry ${index}`, cell.text, ...tag, legendText(table, cell.state)]
   if (cell.members) parts.push(cell.members)
-  if (cell.isApplied) parts.push(keyWord(table, 'applied'))
+  if (cell.isApplied) parts.push(legendText(table, 'applied'))
   if (!cell.isOnDisk) parts.push('not yet on disk')
   if (cell.isMatched) parts.push(table.key?.matched ?? 'known to the leader')
   return parts.join(', ')
 }
 
 /** The screen reader label for a table with named columns, e.g. "x: 7, version 3, newest". */
-function namedWords(cell: CellPicture | null, table: TablePicture, i: number): string {
+function namedCellAriaLabel(cell: CellPicture | null, table: TablePicture, i: number): string {
   const name = table.names?.[i] ?? ''
   if (!cell) return `no ${name}`
   const parts = [
     `${name}: ${cell.text}`,
     ...(cell.tag === '' ? [] : [`${table.key?.tag ?? 'version'} ${cell.tag}`]),
-    keyWord(table, cell.state),
+    legendText(table, cell.state),
   ]
   if (!cell.isOnDisk) parts.push('not yet on disk')
-  if (cell.isMatched) parts.push(keyWord(table, 'matched'))
+  if (cell.isMatched) parts.push(legendText(table, 'matched'))
   return parts.join(', ')
 }
 
 /** Returns the marks to explain in the table's legend. Optional marks are listed only if they occur. */
-export function keyOf(table: TablePicture): readonly (keyof typeof KEY_WORDS)[] {
+export function legendMarksOf(table: TablePicture): readonly (keyof typeof LEGEND_LABELS)[] {
   const cells = table.rows.flatMap((row) => row.cells).filter((cell) => cell !== null)
-  const has: Record<keyof typeof KEY_WORDS, boolean> = {
+  const has: Record<keyof typeof LEGEND_LABELS, boolean> = {
     committed: true,
     appended: true,
     overwritten: cells.some((cell) => cell.state === 'overwritten'),
@@ -99,16 +99,16 @@ export function keyOf(table: TablePicture): readonly (keyof typeof KEY_WORDS)[] 
     matched: cells.some((cell) => cell.isMatched),
     members: cells.some((cell) => cell.members),
   }
-  return (Object.keys(KEY_WORDS) as (keyof typeof KEY_WORDS)[]).filter((key) => has[key])
+  return (Object.keys(LEGEND_LABELS) as (keyof typeof LEGEND_LABELS)[]).filter((key) => has[key])
 }
 
 /** Returns a mark's legend text, which the table may override. */
-export function keyWord({ key }: TablePicture, mark: keyof typeof KEY_WORDS): string {
-  const own: Partial<Record<keyof typeof KEY_WORDS, string | undefined>> = key ?? {}
-  return own[mark] ?? KEY_WORDS[mark]
+export function legendText({ key }: TablePicture, mark: keyof typeof LEGEND_LABELS): string {
+  const own: Partial<Record<keyof typeof LEGEND_LABELS, string | undefined>> = key ?? {}
+  return own[mark] ?? LEGEND_LABELS[mark]
 }
 
-const KEY_WORDS = {
+const LEGEND_LABELS = {
   committed: 'committed',
   appended: 'appended',
   overwritten: 'overwritten',
@@ -128,6 +128,6 @@ export function cellChars(table: TablePicture): number {
 }
 
 /** Whether the table needs a leading column for omitted or snapshotted entries. */
-export function hasFront({ hidden, rows }: TablePicture): boolean {
+export function hasLeadingColumn({ hidden, rows }: TablePicture): boolean {
   return hidden > 0 || rows.some(({ snapshot }) => snapshot !== undefined)
 }

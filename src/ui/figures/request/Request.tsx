@@ -7,7 +7,7 @@ import { cross } from '../glyphs/paths.ts'
 import { px } from '../shared/geometry.ts'
 import { useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
-import { type RequestGeometry, type RowView, requestGeometry, requestSays, type TryView } from './request.ts'
+import { type RequestGeometry, type RowView, requestGeometry, requestSummaryText, type AttemptView } from './request.ts'
 import './request.css'
 
 interface RequestProps {
@@ -31,7 +31,7 @@ export function Request({ request, atUs }: RequestProps) {
         </svg>
       )}
       {geometry.leftOut > 0 && <p className="quiet">and {geometry.leftOut} more calls</p>}
-      <p className="soft">{requestSays(request, atUs)}</p>
+      <p className="soft">{requestSummaryText(request, atUs)}</p>
     </div>
   )
 }
@@ -56,7 +56,7 @@ function Drawing({
           </text>
         </g>
       ))}
-      <Named name={request.users} y={y} isStrong />
+      <RowName name={request.users} y={y} isStrong />
       <rect y={px(y)} width={px(w)} height={BAR} className="r-user" />
       {isOver && hasFailed && (
         <>
@@ -67,13 +67,13 @@ function Drawing({
         </>
       )}
       {g.tries.map((one) => (
-        <Try key={one.number} view={one} left={g.left} isOnly={g.tries.length === 1} />
+        <AttemptRows key={one.number} view={one} left={g.left} isOnly={g.tries.length === 1} />
       ))}
     </>
   )
 }
 
-function Named({ name, y, isStrong = false }: { name: string; y: number; isStrong?: boolean }): ReactNode {
+function RowName({ name, y, isStrong = false }: { name: string; y: number; isStrong?: boolean }): ReactNode {
   return (
     <text x={-8} y={px(y + 11)} className={isStrong ? 'f2 strong end' : 'f2 end'}>
       {name}
@@ -81,14 +81,14 @@ function Named({ name, y, isStrong = false }: { name: string; y: number; isStron
   )
 }
 
-interface TryProps {
-  readonly view: TryView
+interface AttemptRowsProps {
+  readonly view: AttemptView
   readonly left: number
   readonly isOnly: boolean
 }
 
 /** One attempt. Retries are colored by attempt number. */
-function Try({ view: { number, title, y, rows, goneX }, left, isOnly }: TryProps) {
+function AttemptRows({ view: { number, title, y, rows, goneX }, left, isOnly }: AttemptRowsProps) {
   return (
     <g data-hue={number > 1 ? ((number - 1) % 4) + 1 : undefined}>
       {!isOnly && (
@@ -112,7 +112,7 @@ function Try({ view: { number, title, y, rows, goneX }, left, isOnly }: TryProps
 function Row({ row: { name, y, bars, says } }: { readonly row: RowView }) {
   return (
     <>
-      <Named name={name} y={y} />
+      <RowName name={name} y={y} />
       {bars.map(({ style, x, w, text }) => (
         <g key={style}>
           <rect x={px(x)} y={px(y)} width={px(w)} height={BAR} className={`r-${style}`} />

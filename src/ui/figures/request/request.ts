@@ -5,8 +5,8 @@ import { scaleLinear } from 'd3-scale'
 import type {
   RequestPicture,
   RequestStop,
-  RequestTry,
-  Stretch,
+  RequestAttempt,
+  TimeInterval,
 } from '../../../kit/pictures/requestPicture.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
@@ -34,7 +34,7 @@ export interface RowView {
   } | null
 }
 
-export interface TryView {
+export interface AttemptView {
   readonly number: number
   readonly title: string
   readonly y: number
@@ -48,7 +48,7 @@ export interface RequestGeometry {
   readonly left: number
   readonly width: number
   readonly user: { readonly y: number; readonly w: number; readonly isOver: boolean }
-  readonly tries: readonly TryView[]
+  readonly tries: readonly AttemptView[]
   readonly ticks: readonly (Tick & { readonly x: number })[]
   /** The number of rows omitted for lack of room. */
   readonly leftOut: number
@@ -56,7 +56,7 @@ export interface RequestGeometry {
 
 const MAX_ROWS = 9
 /** To show abandoned work, the axis extends to at most this multiple of the time that the user waited. */
-const AFTERWARDS = 1.5
+const MAX_AXIS_STRETCH = 1.5
 const MIN_BAR = 3
 
 export function requestGeometry(
@@ -66,7 +66,7 @@ export function requestGeometry(
   sizes: FigureSizes,
 ): RequestGeometry {
   const { wantedUs, endedUs, users, tries } = request
-  const shown = tries.map((one) => ({ ...one, stops: alike(one.stops.filter(isWorthARow)) }))
+  const shown = tries.map((one) => ({ ...one, stops: mergeRepeatedRejections(one.stops.filter(isWorthARow)) }))
   const names = [users, ...shown.flatMap(({ stops }) => stops.map(({ node }) => node))]
   const left = Math.min(width / 3, Math.max(...names.map((name) => textWidth(name, sizes.medium))) + 12)
   const toUs = endOf(request, nowUs)
@@ -79,7 +79,7 @@ export function requestGeometry(
   const user = { y, w: Math.max(MIN_BAR, x(Math.min(endedUs ?? nowUs, toUs))), isOver: endedUs !== null }
   y += rowH
   let rows = 0
-  const views = shown.flatMap((one, i): TryView[] => {
+  const views = shown.flatMap((one, i): AttemptView[] => {
     const stops = one.stops.slice(0, MAX_ROWS - rows)
     if (stops.length === 0) return []
     rows += stops.length
@@ -118,7 +118,7 @@ interface Stop extends RequestStop {
   readonly times: number
 }
 
-function alike(stops: readonly RequestStop[]): readonly Stop[] {
+function mergeRepeatedRejections(stops: readonly RequestStop[]): readonly Stop[] {
   const folded: Stop[] = []
   for (const stop of stops) {
     const last = folded.at(-1)
@@ -141,7 +141,7 @@ function isWorthARow({ waits, works, refusal, way }: RequestStop): boolean {
 
 function endOf({ wantedUs, endedUs, tries }: RequestPicture, nowUs: number): number {
   if (endedUs === null) return Math.max(nowUs, wantedUs + 1)
-  const most = Math.min(nowUs, wantedUs + (endedUs - wantedUs) * AFTERWARDS)
+  const most = Math.min(nowUs, wantedUs + (endedUs - wantedUs) * MAX_AXIS_STRETCH)
   const last = Math.max(
     ...tries.flatMap(({ stops }) =>
       stops.flatMap(({ waits, works }) =>
@@ -152,7 +152,7 @@ function endOf({ wantedUs, endedUs, tries }: RequestPicture, nowUs: number): num
   return Math.max(endedUs, Math.min(most, last), wantedUs + 1)
 }
 
-function titleOf({ number, sentUs }: RequestTry, before: RequestTry | undefined, wantedUs: number): string {
+function titleOf({ number, sentUs }: RequestAttempt, before: RequestAttempt | undefined, wantedUs: number): string {
   const name = `attempt ${number}`
   const fromUs = before?.stops[0]?.goneUs ?? before?.sentUs ?? wantedUs
   return sentUs - fromUs < 1000 ? name : `${name}, ${milliseconds(sentUs - fromUs)} later`
@@ -166,7 +166,7 @@ interface Place {
 
 function rowOf(key: string, stop: Stop, y: number, place: Place, sizes: FigureSizes): RowView {
   const bars = barsOf(stop, place, sizes)
-  return { key, name: stop.node, y, bars, says: sayingOf(stop, bars, place, sizes) }
+  return { key, name: stop.node, y, bars, says: rowLabelOf(stop, bars, place, sizes) }
 }
 
 function barsOf(
@@ -175,7 +175,7 @@ function barsOf(
   sizes: FigureSizes,
 ): readonly BarView[] {
   const bars: BarView[] = []
-  const add = (style: BarView['style'], stretch: Whole | null, text: string) => {
+  const add = (style: BarView['style'], stretch: ClosedRange | null, text: string) => {
     if (stretch === null) return
     const [x1, x2] = [x(stretch.fromUs), Math.min(width, x(stretch.untilUs))]
     if (x1 >= width || x2 - x1 < 0.5) return
@@ -197,7 +197,7 @@ function barsOf(
  * Returns the row's label: the processing time or the rejection reason. It goes after the last bar, or before it if
  * there is no room.
  */
-function sayingOf(
+function rowLabelOf(
   { way, works, refusal, times }: Stop,
   bars: readonly BarView[],
   { x, nowUs, width }: Place,
@@ -214,14 +214,14 @@ function sayingOf(
   return { text, x: fits ? end + 6 : from - 6, isEnd: !fits, isTime: refused === null }
 }
 
-type Whole = { readonly fromUs: number; readonly untilUs: number }
+type ClosedRange = { readonly fromUs: number; readonly untilUs: number }
 
 /** Splits a time range into the parts before and after `us`. An empty part is null. */
 function cutAt(
-  { fromUs, untilUs }: Stretch,
+  { fromUs, untilUs }: TimeInterval,
   us: number | null,
   nowUs: number,
-): readonly [Whole | null, Whole | null] {
+): readonly [ClosedRange | null, ClosedRange | null] {
   const end = untilUs ?? nowUs
   if (us === null || us >= end) return [{ fromUs, untilUs: end }, null]
   if (us <= fromUs) return [null, { fromUs, untilUs: end }]
@@ -241,7 +241,7 @@ function ticksOf(spanUs: number, width: number, { small }: FigureSizes): Request
 }
 
 /** Summarizes the request's outcome and any wasted work in a sentence or two. */
-export function requestSays({ wantedUs, endedUs, failure, tries }: RequestPicture, nowUs: number): string {
+export function requestSummaryText({ wantedUs, endedUs, failure, tries }: RequestPicture, nowUs: number): string {
   const waited = milliseconds((endedUs ?? nowUs) - wantedUs, {
     tenths: (endedUs ?? nowUs) - wantedUs < 10_000,
   })

@@ -5,9 +5,9 @@ import { useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
 import { type LoadBar, type LoadColumn, type LoadsGeometry, loadsGeometry, nodeAt } from './loads.ts'
 import type { RingModel } from './model.ts'
-import { litNode, type PlacementProps, Said } from './Ring.tsx'
+import { highlightedNodeOf, type PlacementProps, HighlightCaption } from './Ring.tsx'
 import { usePointing } from './usePointing.ts'
-import { Walk } from './Walk.tsx'
+import { PlacementNavigator } from './Walk.tsx'
 
 export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
   const { model, selected, isSaid = true } = props
@@ -16,7 +16,7 @@ export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
   const sizes = useSizes()
   const pointing = usePointing(props)
   const geometry = loadsGeometry(model, size, sizes.small)
-  const lit = litNode(model, pointing, selected)
+  const lit = highlightedNodeOf(model, pointing, selected)
   return (
     <figure className="loads">
       <div ref={box} className="loads-box">
@@ -30,7 +30,7 @@ export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
             ))}
           </svg>
         )}
-        <Walk
+        <PlacementNavigator
           model={model}
           pointing={pointing}
           label="Load per node. Use the left and right arrow keys to move between nodes"
@@ -40,7 +40,7 @@ export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
           }}
         />
       </div>
-      {isSaid && <Said model={model} pointing={pointing} hint="Bar: now. Tick: before the latest change." />}
+      {isSaid && <HighlightCaption model={model} pointing={pointing} hint="Bar: now. Tick: before the latest change." />}
     </figure>
   )
 }

@@ -3,7 +3,7 @@
 
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { Measure } from '../../state/view.ts'
-import { useLook } from '../shared/canvasTheme.ts'
+import { useCanvasTheme } from '../shared/canvasTheme.ts'
 import { useBox } from '../shared/useBox.ts'
 import { drawKeys } from './drawKeys.ts'
 import { drawRing } from './drawRing.ts'
@@ -14,7 +14,7 @@ import { ringGeometry } from './ringGeometry.ts'
 import { countOf, sentenceOf } from './things.ts'
 import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
-import { Walk } from './Walk.tsx'
+import { PlacementNavigator } from './Walk.tsx'
 
 /** The props shared by all placement figures. */
 export interface PlacementProps {
@@ -44,11 +44,11 @@ const COARSE_PX = 20
 
 export function Ring(props: RingProps) {
   const { model, measure, selected, children } = props
-  const look = useLook()
+  const look = useCanvasTheme()
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useBox(box)
   const pointing = usePointing(props)
-  const node = litNode(model, pointing, selected)
+  const node = highlightedNodeOf(model, pointing, selected)
   const geometry = useMemo(
     () =>
       ringGeometry(model, { size: { width, height }, measure, selected: node, labelPx: look.sizes.small }),
@@ -72,19 +72,19 @@ export function Ring(props: RingProps) {
           <canvas ref={layers.over} />
         </div>
         {children}
-        <Walk
+        <PlacementNavigator
           model={model}
           pointing={pointing}
           label={ringLabel(model)}
           hit={(at, isFine) => hitAt(model, geometry, at, isFine ? FINE_PX : COARSE_PX)}
         />
       </div>
-      <Said model={model} pointing={pointing} hint={model.picture.arcs === null ? NO_CIRCLE : HINT} />
+      <HighlightCaption model={model} pointing={pointing} hint={model.picture.arcs === null ? NO_CIRCLE : HINT} />
     </figure>
   )
 }
 
-interface SaidProps {
+interface HighlightCaptionProps {
   readonly model: RingModel
   readonly pointing: Pointing
   /** Shown while nothing is highlighted. */
@@ -92,7 +92,7 @@ interface SaidProps {
 }
 
 /** Describes the highlighted item below the figure. A tooltip would not work on projectors and touch screens. */
-export function Said({ model, pointing: { lit }, hint }: SaidProps) {
+export function HighlightCaption({ model, pointing: { lit }, hint }: HighlightCaptionProps) {
   return (
     <figcaption className="said" data-hint={lit === null || undefined}>
       {lit === null ? <span className="quiet">{hint}</span> : sentenceOf(model, lit)}
@@ -109,7 +109,7 @@ function ringLabel(model: RingModel): string {
 }
 
 /** Returns the index of the highlighted node, or else of the selected node, or null. */
-export function litNode(model: RingModel, { lit }: Pointing, selected: string | null): number | null {
+export function highlightedNodeOf(model: RingModel, { lit }: Pointing, selected: string | null): number | null {
   if (lit?.kind === 'node') return lit.index
   if (lit?.kind === 'token') return model.picture.arcs?.owner[lit.index] ?? null
   const index = model.picture.nodes.findIndex(({ id }) => id === selected)

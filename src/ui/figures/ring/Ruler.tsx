@@ -1,26 +1,26 @@
 // The ruler, a linear view of the ring. Like the ring, it is drawn on two canvases.
 
 import { useMemo, useRef } from 'react'
-import { useLook } from '../shared/canvasTheme.ts'
+import { useCanvasTheme } from '../shared/canvasTheme.ts'
 import { useBox } from '../shared/useBox.ts'
 import { drawRuler, drawRulerKeys } from './drawRuler.ts'
-import { litNode, type PlacementProps, Said } from './Ring.tsx'
+import { highlightedNodeOf, type PlacementProps, HighlightCaption } from './Ring.tsx'
 import { rulerGeometry } from './rulerGeometry.ts'
 import { rulerHit } from './rulerHit.ts'
 import { useLayers } from './useLayers.ts'
 import { usePointing } from './usePointing.ts'
-import { Walk } from './Walk.tsx'
+import { PlacementNavigator } from './Walk.tsx'
 
 const FINE_PX = 6
 const COARSE_PX = 16
 
 export function Ruler(props: PlacementProps) {
   const { model, selected, nowUs, onMoment } = props
-  const look = useLook()
+  const look = useCanvasTheme()
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useBox(box)
   const pointing = usePointing(props)
-  const node = litNode(model, pointing, selected)
+  const node = highlightedNodeOf(model, pointing, selected)
   const geometry = useMemo(
     () => rulerGeometry(model, { width, height }, look.sizes.small),
     [model, width, height, look],
@@ -42,14 +42,14 @@ export function Ruler(props: PlacementProps) {
           <canvas ref={layers.base} />
           <canvas ref={layers.over} />
         </div>
-        <Walk
+        <PlacementNavigator
           model={model}
           pointing={pointing}
           label={`Ruler: ${model.picture.scheme}, by hash and by key. Left and right arrows move; up and down switch between nodes, points and keys`}
           hit={(at, isFine) => rulerHit(model, geometry, at, isFine ? FINE_PX : COARSE_PX)}
         />
       </div>
-      <Said
+      <HighlightCaption
         model={model}
         pointing={pointing}
         hint="Keys in hash order (top) and key order (bottom), with one row per node."

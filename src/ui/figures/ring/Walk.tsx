@@ -3,21 +3,21 @@
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react'
 import type { Point } from '../shared/geometry.ts'
 import type { RingModel } from './model.ts'
-import { KIND_NAMES, type RingThing, sentenceOf } from './things.ts'
+import { KIND_NAMES, type RingItem, sentenceOf } from './things.ts'
 import type { Pointing } from './usePointing.ts'
 
 interface Props {
   readonly model: RingModel
   readonly pointing: Pointing
   readonly label: string
-  readonly hit: (at: Point, isFine: boolean) => RingThing | null
+  readonly hit: (at: Point, isFine: boolean) => RingItem | null
 }
 
-export function Walk({ model, pointing, label, hit }: Props) {
+export function PlacementNavigator({ model, pointing, label, hit }: Props) {
   const { here } = pointing
   const id = useId()
   const pointer = useRef('mouse')
-  const under = (event: MouseEvent): RingThing | null => {
+  const under = (event: MouseEvent): RingItem | null => {
     const box = event.currentTarget.getBoundingClientRect()
     return hit({ x: event.clientX - box.left, y: event.clientY - box.top }, pointer.current === 'mouse')
   }

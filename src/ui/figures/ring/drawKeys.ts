@@ -1,7 +1,7 @@
 // Draws the ring's overlay: the keys at the current time, and the path from the highlighted key to its replicas.
 
 import type { Point } from '../shared/geometry.ts'
-import { ARROW, type Look, outline, type Pen, write } from '../shared/pen.ts'
+import { ARROW, type CanvasTheme, outline, type Pen, drawText } from '../shared/pen.ts'
 import { type KeyMark, type KeyMarks, keyMarks } from './keyMarks.ts'
 import { type RingModel, walkOf } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
@@ -12,14 +12,14 @@ export function drawKeys(
   pen: Pen,
   model: RingModel,
   geometry: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
   atUs: number,
   lit: number | null,
 ): void {
   const marks = keyMarks(model, geometry, atUs)
   drawPiles(pen, marks, geometry, look)
   for (const mark of marks.marks) drawKey(pen, model, mark, geometry, look)
-  if (lit !== null && model.picture.keys[lit] !== undefined) drawWay(pen, model, lit, geometry, look)
+  if (lit !== null && model.picture.keys[lit] !== undefined) drawReplicaPath(pen, model, lit, geometry, look)
 }
 
 const KEY_R = 2.2
@@ -30,7 +30,7 @@ function drawKey(
   { picture }: RingModel,
   mark: KeyMark,
   { centre }: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
 ): void {
   const at = onCircle(centre, mark.radius, mark.angle)
   const isLit = mark.whose !== null
@@ -51,7 +51,7 @@ function disc(pen: Pen, { x, y }: Point, r: number): void {
 
 const PILE_PX = 16
 
-function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, look: Look): void {
+function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, look: CanvasTheme): void {
   if (piles === null) return
   const { centre, radii } = geometry
   const grow = (count: number) => radii.keys + 6 - (PILE_PX * count) / most
@@ -74,7 +74,7 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
 
 // The path from a key to its replicas.
 
-function drawWay(pen: Pen, model: RingModel, key: number, geometry: RingGeometry, look: Look): void {
+function drawReplicaPath(pen: Pen, model: RingModel, key: number, geometry: RingGeometry, look: CanvasTheme): void {
   const { centre, radii } = geometry
   const { at, owners } = model.picture.keys[key]!
   const start = onCircle(centre, radii.keys, angleOf(at))
@@ -103,7 +103,7 @@ function endOf({ end, from, until }: BarMark, centre: Point): Point {
 }
 
 /** Draws the clockwise walk from the key to its last replica. */
-function drawWalk(pen: Pen, from: number, until: number, geometry: RingGeometry, look: Look): void {
+function drawWalk(pen: Pen, from: number, until: number, geometry: RingGeometry, look: CanvasTheme): void {
   const { centre, radii } = geometry
   const start = angleOf(from)
   const end = until >= from ? angleOf(until) : angleOf(until) + 2 * Math.PI
@@ -127,7 +127,7 @@ function drawChord(
   node: number,
   order: number,
   { bars, centre }: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
 ): void {
   const bar = bars[node]
   if (bar === undefined) return
@@ -143,7 +143,7 @@ function drawChord(
   drawOrdinal(pen, to, order, look)
 }
 
-function spokeTo(pen: Pen, from: Point, to: Point, look: Look): void {
+function spokeTo(pen: Pen, from: Point, to: Point, look: CanvasTheme): void {
   pen.beginPath()
   pen.moveTo(from.x, from.y)
   pen.lineTo(to.x, to.y)
@@ -152,14 +152,14 @@ function spokeTo(pen: Pen, from: Point, to: Point, look: Look): void {
   pen.stroke()
 }
 
-function drawOrdinal(pen: Pen, at: Point, order: number, look: Look): void {
+function drawOrdinal(pen: Pen, at: Point, order: number, look: CanvasTheme): void {
   disc(pen, at, look.sizes.small * 0.68)
   pen.fillStyle = look.ink
   pen.fill()
   pen.strokeStyle = look.paper
   pen.lineWidth = 1.5
   pen.stroke()
-  write(pen, look, String(order + 1), at.x, at.y, {
+  drawText(pen, look, String(order + 1), at.x, at.y, {
     colour: look.paper,
     isData: true,
     weight: 500,

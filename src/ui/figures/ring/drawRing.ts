@@ -2,13 +2,13 @@
 // are drawn in a separate layer.
 
 import type { RingNodePicture } from '../../../kit/pictures/picture.ts'
-import { type Look, type Pen, write } from '../shared/pen.ts'
+import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { dataWidth } from '../shared/textWidth.ts'
-import { most } from './bins.ts'
+import { maxCountOf } from './bins.ts'
 import type { RingModel } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
 import type { RimLabel } from './rimLabels.ts'
-import { type BarMark, hueIndex, type Pieces, type RingGeometry } from './ringGeometry.ts'
+import { type BarMark, hueIndex, type PixelBins, type RingGeometry } from './ringGeometry.ts'
 
 const TURN = 2 * Math.PI
 /** The overlap in radians between adjacent arcs, which avoids visible seams. */
@@ -19,7 +19,7 @@ export function drawRing(
   model: RingModel,
   geometry: RingGeometry,
   labels: readonly RimLabel[],
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   drawRim(pen, geometry, look)
@@ -35,7 +35,7 @@ function arc(pen: Pen, { centre }: RingGeometry, radius: number, from: number, u
   pen.arc(centre.x, centre.y, radius, from, until)
 }
 
-function drawRim(pen: Pen, geometry: RingGeometry, look: Look): void {
+function drawRim(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void {
   arc(pen, geometry, geometry.radii.rim, 0, TURN)
   pen.strokeStyle = look.line
   pen.lineWidth = 1
@@ -48,7 +48,7 @@ function drawBand(
   pen: Pen,
   model: RingModel,
   geometry: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   const { inner, outer } = geometry.radii
@@ -62,7 +62,7 @@ function drawBand(
 }
 
 /** Draws an empty band, for schemes that do not use a ring. */
-function drawEmptyBand(pen: Pen, geometry: RingGeometry, look: Look): void {
+function drawEmptyBand(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void {
   pen.strokeStyle = look.line
   pen.lineWidth = 1
   for (const radius of [geometry.radii.inner, geometry.radii.outer]) {
@@ -75,7 +75,7 @@ function drawArcs(
   pen: Pen,
   { picture }: RingModel,
   geometry: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   const { inner, outer } = geometry.radii
@@ -95,7 +95,7 @@ function drawArcs(
   for (const { owner, name } of arcs) {
     if (name === null) continue
     const colour = owner === selected ? look.paper : look.ink
-    write(pen, look, picture.nodes[owner]!.id, name.x, name.y, { colour, isData: true, align: 'center' })
+    drawText(pen, look, picture.nodes[owner]!.id, name.x, name.y, { colour, isData: true, align: 'center' })
   }
 }
 
@@ -106,9 +106,9 @@ function spoke(pen: Pen, { centre }: RingGeometry, from: number, to: number, ang
 }
 
 /** Draws each pixel bin's token count from the outer edge, and the selected node's share from the inner edge. */
-function drawPieces(pen: Pen, geometry: RingGeometry, { count, tokens, selected }: Pieces, look: Look): void {
+function drawPieces(pen: Pen, geometry: RingGeometry, { count, tokens, selected }: PixelBins, look: CanvasTheme): void {
   const { inner, outer } = geometry.radii
-  const [full, width] = [most(tokens), outer - inner]
+  const [full, width] = [maxCountOf(tokens), outer - inner]
   columns(pen, geometry, count, look.ink3, (i) => [outer - (0.4 * width * tokens[i]!) / full, outer])
   if (selected === null) return
   columns(pen, geometry, count, look.ink2, (i) => [inner, inner + 0.6 * width * selected[i]!])
@@ -134,7 +134,7 @@ function columns(
 
 // Ranges that changed owner.
 
-function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, look: Look): void {
+function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, look: CanvasTheme): void {
   const { rim, rimWidth, outer } = geometry.radii
   for (const { moved, from, until } of geometry.rim ?? []) {
     pen.strokeStyle = look.hues[hueIndex(picture.nodes[moved.now]!.hue)]!
@@ -149,15 +149,15 @@ function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, loo
 }
 
 /** The maximum factor by which small moved shares are uniformly scaled up. */
-const MAX_ENLARGED = 8
+const MAX_MAGNIFICATION = 8
 
 /** Draws the moved share of each pixel bin as a bar, stacked by hue. */
-function drawRimPieces(pen: Pen, geometry: RingGeometry, hues: readonly Float32Array[], look: Look): void {
+function drawRimPieces(pen: Pen, geometry: RingGeometry, hues: readonly Float32Array[], look: CanvasTheme): void {
   const { rim, rimWidth } = geometry.radii
   const count = hues[0]!.length
   const base = new Float32Array(count)
   const sums = hues[0]!.map((_, i) => hues.reduce((sum, shares) => sum + shares[i]!, 0))
-  const full = Math.max(1 / MAX_ENLARGED, ...sums)
+  const full = Math.max(1 / MAX_MAGNIFICATION, ...sums)
   hues.forEach((shares, hue) => {
     columns(pen, geometry, count, look.hues[hue]!, (i) => {
       const from = rim - rimWidth / 2 + base[i]!
@@ -167,28 +167,28 @@ function drawRimPieces(pen: Pen, geometry: RingGeometry, hues: readonly Float32A
   })
 }
 
-function drawLabels(pen: Pen, { picture }: RingModel, labels: readonly RimLabel[], look: Look): void {
+function drawLabels(pen: Pen, { picture }: RingModel, labels: readonly RimLabel[], look: CanvasTheme): void {
   const { small } = look.sizes
   for (const { now, was, at, isLeft } of labels) {
     const { id, hue } = picture.nodes[now]!
     const [align, side] = isLeft ? (['right', -1] as const) : (['left', 1] as const)
     const colour = look.hues[hueIndex(hue)]!
-    write(pen, look, id, at.x, at.y, { colour, isData: true, weight: 500, align, sizePx: small + 1 })
+    drawText(pen, look, id, at.x, at.y, { colour, isData: true, weight: 500, align, sizePx: small + 1 })
     const past = at.x + side * (dataWidth(id, small + 1) + 6)
-    write(pen, look, `from ${picture.nodes[was]!.id}`, past, at.y, { colour: look.ink2, align })
+    drawText(pen, look, `from ${picture.nodes[was]!.id}`, past, at.y, { colour: look.ink2, align })
   }
 }
 
 const QUARTERS = ['0', '¼', '½', '¾']
 
 /** Labels the quarter positions of the ring, if there is room. */
-function drawQuarters(pen: Pen, geometry: RingGeometry, look: Look): void {
+function drawQuarters(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void {
   const { keys, bars } = geometry.radii
   const radius = keys - look.sizes.small
   if (bars !== null && radius - bars.to < look.sizes.small) return
   QUARTERS.forEach((text, i) => {
     const at = onCircle(geometry.centre, radius, angleOf(0) + (i * TURN) / 4)
-    write(pen, look, text, at.x, at.y, { colour: look.ink3, align: 'center' })
+    drawText(pen, look, text, at.x, at.y, { colour: look.ink3, align: 'center' })
   })
 }
 
@@ -199,7 +199,7 @@ function drawBar(
   { id, hue, keysBefore, isMember, isUp }: RingNodePicture,
   bar: BarMark,
   geometry: RingGeometry,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   const base = geometry.radii.bars!.from
@@ -215,7 +215,7 @@ function drawBar(
   if (bar.fair !== null) fairLine(pen, geometry, bar.fair, bar, look)
   if (bar.name === null) return
   const colour = isMember && isUp ? look.ink : look.ink3
-  write(pen, look, id, bar.name.x, bar.name.y, { colour, isData: true, align: 'center' })
+  drawText(pen, look, id, bar.name.x, bar.name.y, { colour, isData: true, align: 'center' })
 }
 
 function sector(
@@ -245,7 +245,7 @@ function edge(
   pen.stroke()
 }
 
-function fairLine(pen: Pen, geometry: RingGeometry, radius: number, bar: BarMark, look: Look): void {
+function fairLine(pen: Pen, geometry: RingGeometry, radius: number, bar: BarMark, look: CanvasTheme): void {
   const between = (2 * Math.PI) / geometry.bars.length / 2
   const middle = (bar.from + bar.until) / 2
   pen.setLineDash([2, 3])

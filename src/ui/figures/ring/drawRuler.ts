@@ -1,7 +1,7 @@
 // Draws the ruler: the ranges that each node owns, with the keys on top. A moved key changes row but keeps its
 // horizontal position.
 
-import { type Look, type Pen, write } from '../shared/pen.ts'
+import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { progressOf } from './keyMarks.ts'
 import type { RingModel } from './model.ts'
 import { hueIndex } from './ringGeometry.ts'
@@ -11,7 +11,7 @@ export function drawRuler(
   pen: Pen,
   model: RingModel,
   geometry: RulerGeometry,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   for (const strip of geometry.strips) {
@@ -30,11 +30,11 @@ function drawRows(
   { picture: { nodes } }: RingModel,
   geometry: RulerGeometry,
   strip: Strip,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   const { hasNames, left, width, rowH } = geometry
-  write(pen, look, strip.title, left, strip.y - 13, {
+  drawText(pen, look, strip.title, left, strip.y - 13, {
     colour: look.ink,
     weight: 600,
     sizePx: look.sizes.medium,
@@ -51,7 +51,7 @@ function drawRows(
     }
     if (!hasNames) return
     const colour = isMember && isUp ? look.ink : look.ink3
-    write(pen, look, id, 0, y, { colour, isData: true, weight: node === selected ? 500 : 400 })
+    drawText(pen, look, id, 0, y, { colour, isData: true, weight: node === selected ? 500 : 400 })
   })
 }
 
@@ -59,7 +59,7 @@ function drawSegments(
   pen: Pen,
   geometry: RulerGeometry,
   strip: Strip,
-  look: Look,
+  look: CanvasTheme,
   selected: number | null,
 ): void {
   const height = geometry.rowH * 0.72
@@ -83,7 +83,7 @@ function drawBounds(
   { rowH }: RulerGeometry,
   { y, bounds }: Strip,
   { picture }: RingModel,
-  look: Look,
+  look: CanvasTheme,
 ): void {
   pen.beginPath()
   for (const x of bounds) {
@@ -100,12 +100,12 @@ function drawTicks(
   { rowH, width }: RulerGeometry,
   strip: Strip,
   { picture }: RingModel,
-  look: Look,
+  look: CanvasTheme,
 ): void {
   const y = strip.y + rowH * picture.nodes.length + 9
   for (const { x, text } of strip.ticks) {
     const align = x <= 0 ? 'left' : x >= width ? 'right' : 'center'
-    write(pen, look, text, x, y, { colour: look.ink3, isData: strip.id === 'key', align })
+    drawText(pen, look, text, x, y, { colour: look.ink3, isData: strip.id === 'key', align })
   }
 }
 
@@ -115,7 +115,7 @@ export function drawRulerKeys(
   pen: Pen,
   model: RingModel,
   geometry: RulerGeometry,
-  look: Look,
+  look: CanvasTheme,
   atUs: number,
   lit: number | null,
 ): void {
@@ -123,7 +123,7 @@ export function drawRulerKeys(
   pen.translate(geometry.left, 0)
   for (const strip of geometry.strips)
     for (const place of strip.keys) drawKey(pen, model, geometry, strip, place, look, atUs)
-  if (lit !== null) drawLit(pen, model, geometry, look, lit)
+  if (lit !== null) drawHighlightedKey(pen, model, geometry, look, lit)
   pen.restore()
 }
 
@@ -133,7 +133,7 @@ function drawKey(
   geometry: RulerGeometry,
   strip: Strip,
   { key, x }: KeyPlace,
-  look: Look,
+  look: CanvasTheme,
   atUs: number,
 ): void {
   const { owners, ownersBefore } = picture.keys[key]!
@@ -145,7 +145,7 @@ function drawKey(
   const from = isMoved ? rowY(geometry, strip, ownersBefore[0]!) : to
   const colour = isMoved ? look.hues[hueIndex(picture.nodes[owners[0]!]!.hue)]! : look.ink
   const y = from + (to - from) * (progress ?? 1)
-  if (isMoved) thread(pen, x, from, y, colour)
+  if (isMoved) drawTrail(pen, x, from, y, colour)
   pen.beginPath()
   pen.arc(x, y, isMoved ? 3 : 1.8, 0, 2 * Math.PI)
   pen.fillStyle = isAwaited ? look.paper : colour
@@ -157,7 +157,7 @@ function drawKey(
 }
 
 /** Draws the trail of a moved key. */
-function thread(pen: Pen, x: number, from: number, to: number, colour: string): void {
+function drawTrail(pen: Pen, x: number, from: number, to: number, colour: string): void {
   pen.beginPath()
   pen.moveTo(x, from)
   pen.lineTo(x, to)
@@ -169,7 +169,7 @@ function thread(pen: Pen, x: number, from: number, to: number, colour: string): 
 }
 
 /** Highlights a key and its replicas in both strips, joined by a dotted line. */
-function drawLit(pen: Pen, { picture }: RingModel, geometry: RulerGeometry, look: Look, key: number): void {
+function drawHighlightedKey(pen: Pen, { picture }: RingModel, geometry: RulerGeometry, look: CanvasTheme, key: number): void {
   const owners = picture.keys[key]?.owners ?? []
   const places = geometry.strips.flatMap((strip) => {
     const place = strip.keys.find((each) => each.key === key)
@@ -189,7 +189,7 @@ function drawLit(pen: Pen, { picture }: RingModel, geometry: RulerGeometry, look
     for (const [i, node] of owners.entries()) drawCopy(pen, x, rowY(geometry, strip, node), i, geometry, look)
 }
 
-function drawCopy(pen: Pen, x: number, y: number, order: number, { rowH }: RulerGeometry, look: Look): void {
+function drawCopy(pen: Pen, x: number, y: number, order: number, { rowH }: RulerGeometry, look: CanvasTheme): void {
   const isLarge = rowH >= look.sizes.small * 1.2
   pen.beginPath()
   pen.arc(x, y, isLarge ? look.sizes.small * 0.62 : 3.5, 0, 2 * Math.PI)
@@ -197,5 +197,5 @@ function drawCopy(pen: Pen, x: number, y: number, order: number, { rowH }: Ruler
   pen.fill()
   if (!isLarge) return
   const style = { colour: look.paper, isData: true, weight: 500, align: 'center' } as const
-  write(pen, look, String(order + 1), x, y, style)
+  drawText(pen, look, String(order + 1), x, y, style)
 }

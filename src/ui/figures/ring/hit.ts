@@ -3,11 +3,11 @@
 import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
-import { apart, placeAt } from './polar.ts'
+import { ringDistance, placeAt } from './polar.ts'
 import type { RingGeometry } from './ringGeometry.ts'
-import type { RingThing } from './things.ts'
+import type { RingItem } from './things.ts'
 
-export function hitAt(model: RingModel, geometry: RingGeometry, at: Point, nearPx: number): RingThing | null {
+export function hitAt(model: RingModel, geometry: RingGeometry, at: Point, nearPx: number): RingItem | null {
   const { centre, radii, bars } = geometry
   const [dx, dy] = [at.x - centre.x, at.y - centre.y]
   const radius = Math.hypot(dx, dy)
@@ -22,16 +22,16 @@ export function hitAt(model: RingModel, geometry: RingGeometry, at: Point, nearP
   return index < bars.length ? { kind: 'node', index } : null
 }
 
-function arcUnder({ picture: { arcs } }: RingModel, place: number): RingThing | null {
+function arcUnder({ picture: { arcs } }: RingModel, place: number): RingItem | null {
   return arcs === null ? null : { kind: 'token', index: arcAt(arcs, place) }
 }
 
 /** Returns the key nearest to `place` within `reach`, or null. */
-function keyNear({ picture, byPlace }: RingModel, place: number, reach: number): RingThing | null {
+function keyNear({ picture, byPlace }: RingModel, place: number, reach: number): RingItem | null {
   let best: number | null = null
   let least = reach
   for (const key of byPlace) {
-    const far = apart(picture.keys[key]!.at, place)
+    const far = ringDistance(picture.keys[key]!.at, place)
     if (far <= least) [best, least] = [key, far]
   }
   return best === null ? null : { kind: 'key', index: best }

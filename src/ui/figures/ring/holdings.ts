@@ -2,7 +2,7 @@
 // text.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { RingModel } from './model.ts'
 import { hasNamedKeys, hasReplicas } from './namedKeys.ts'
 import { isRebalance } from './quietGeometry.ts'
@@ -48,7 +48,7 @@ export function listKeyNotes(picture: RingPicture): KeyNote[] {
   )
   const moving = keyBytes === null ? [] : absent.filter((key) => listTargets(picture, key).length > 0)
   const note = (mark: KeyNote['mark'], count: number, text: string): KeyNote[] =>
-    count === 0 ? [] : [{ mark, text: `${counted(count, 'key')} ${text}` }]
+    count === 0 ? [] : [{ mark, text: `${pluralize(count, 'key')} ${text}` }]
   const countFaults = (fault: RingKeyPicture['fault']) => keys.filter((key) => key.fault === fault).length
   const hasDownCopy = keys.some(({ held }) => held.some((node) => !nodes[node]!.isUp))
   return [
@@ -80,7 +80,7 @@ export function listHints(picture: RingPicture): string[] {
 function describeRewritten({ keys }: RingPicture): KeyNote[] {
   const names = keys.filter(({ isRewritten }) => isRewritten).map(({ key }) => key)
   if (names.length === 0) return []
-  const subject = names.length <= MAX_NAMED ? names.join(', ') : counted(names.length, 'key')
+  const subject = names.length <= MAX_NAMED ? names.join(', ') : pluralize(names.length, 'key')
   return [{ mark: 'lost', text: `${subject}: old value lost, written anew by a client` }]
 }
 
@@ -90,7 +90,7 @@ function describeRewritten({ keys }: RingPicture): KeyNote[] {
  */
 function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
   const copies = moving.flatMap((key) => listTargets(picture, key)).length
-  const text = `${counted(copies, hasReplicas(picture) ? 'replica' : 'key')} still to copy`
+  const text = `${pluralize(copies, hasReplicas(picture) ? 'replica' : 'key')} still to copy`
   return copies === 0 ? [] : [{ mark: 'absent', text: text + describeRoute(picture, moving) }]
 }
 
@@ -132,7 +132,7 @@ export function describeHeadline({ picture, totals }: RingModel): {
   const members = picture.nodes.filter(({ isMember }) => isMember).length
   const remaining = keys - picture.keys.filter(({ fault }) => fault === 'lost').length
   return {
-    title: `${remaining < keys ? `${remaining} of ` : ''}${keys} keys on ${counted(members, 'node')}`,
+    title: `${remaining < keys ? `${remaining} of ` : ''}${keys} keys on ${pluralize(members, 'node')}`,
     note: '',
   }
 }

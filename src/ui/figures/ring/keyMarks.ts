@@ -2,7 +2,7 @@
 // outward to the rim, following the progress of the message that carries it.
 
 import type { RingFlightPicture, RingPicture } from '../../../kit/pictures/picture.ts'
-import { counted, most } from './bins.ts'
+import { histogramOf, maxCountOf } from './bins.ts'
 import type { RingModel } from './model.ts'
 import { angleOf } from './polar.ts'
 import type { RingGeometry } from './ringGeometry.ts'
@@ -19,10 +19,10 @@ export function progressOf(
   // If no data is transferred (a cache tier), the key belongs to its new owner immediately.
   if (keyBytes === null || held.includes(owners[0]!)) return 1
   const flight = flights.find((one) => one.key === key && one.to === owners[0])
-  return flight === undefined ? 0 : flown(flight, atUs)
+  return flight === undefined ? 0 : transferProgressOf(flight, atUs)
 }
 
-export function flown({ sentUs, arrivesUs }: RingFlightPicture, atUs: number): number {
+export function transferProgressOf({ sentUs, arrivesUs }: RingFlightPicture, atUs: number): number {
   if (arrivesUs <= sentUs) return atUs < sentUs ? 0 : 1
   return Math.max(0, Math.min(1, (atUs - sentUs) / (arrivesUs - sentUs)))
 }
@@ -67,7 +67,7 @@ export function keyMarks(model: RingModel, geometry: RingGeometry, atUs: number)
   return {
     marks: flying.map((key) => markOf(model, geometry, key, atUs)),
     piles,
-    most: most(piles.map(({ count }) => count)),
+    most: maxCountOf(piles.map(({ count }) => count)),
   }
 }
 
@@ -81,11 +81,11 @@ function markOf(model: RingModel, { radii }: RingGeometry, key: number, atUs: nu
 }
 
 function pilesOf({ picture, states }: RingModel, count: number): readonly KeyPile[] {
-  const all = counted(
+  const all = histogramOf(
     count,
     picture.keys.map(({ at }) => at),
   )
-  const moved = counted(
+  const moved = histogramOf(
     count,
     picture.keys.flatMap(({ at }, i) => (states[i]!.isMoved ? [at] : [])),
   )

@@ -5,7 +5,7 @@ import { scaleLinear } from 'd3-scale'
 import type { Measure } from '../../state/view.ts'
 import type { Size } from '../shared/geometry.ts'
 import { fairShares, type RingModel } from './model.ts'
-import { counted, percent, times } from './numbers.ts'
+import { groupedNumberText, percent, loadRatioText } from './numbers.ts'
 
 export interface LoadBar {
   readonly y: number
@@ -56,7 +56,7 @@ const HEAD = 3.7
 const FOOT = 1.8
 const ROW = { least: 2, most: 34 }
 /** In ems: the minimum row height for stacking a second row of panels, and the minimum panel width. */
-const NAMED = 1.65
+const MIN_STACKED_ROW_EMS = 1.65
 const MIN_COLUMN = 16
 const GAP_PX = 36
 
@@ -66,7 +66,7 @@ export function loadsGeometry(model: RingModel, { width, height }: Size, labelPx
   const [headPx, footPx] = [HEAD * labelPx, FOOT * labelPx]
   const leastColumn = MIN_COLUMN * labelPx
   const beside = Math.max(1, Math.min(all.length, Math.floor(width / leastColumn)))
-  const most = Math.floor(height / (headPx + nodes.length * NAMED * labelPx))
+  const most = Math.floor(height / (headPx + nodes.length * MIN_STACKED_ROW_EMS * labelPx))
   const below = Math.max(1, Math.min(Math.ceil(all.length / beside), most))
   const rowH = Math.max(ROW.least, Math.min(ROW.most, (height / below - headPx - footPx) / nodes.length))
   const isNamed = rowH >= labelPx * 1.1
@@ -112,14 +112,14 @@ function valuesOf(model: RingModel): readonly Values[] {
     before: id === 'keys' ? nodes.map(({ keysBefore }) => keysBefore) : none,
     fair: fairShares(picture, id),
     lid: none,
-    print: counted,
+    print: groupedNumberText,
   })
   const circle: Values = {
     id: 'share',
     title: 'Share of the circle',
     now: shares ?? [],
     before: none,
-    fair: fairOfCircle(model),
+    fair: fairRingSharesOf(model),
     lid: nodes.map(({ lid }) => lid),
     print: percent,
   }
@@ -134,7 +134,7 @@ function valuesOf(model: RingModel): readonly Values[] {
   ]
 }
 
-function fairOfCircle({ picture: { nodes } }: RingModel): readonly number[] {
+function fairRingSharesOf({ picture: { nodes } }: RingModel): readonly number[] {
   const all = nodes.reduce((sum, { isMember, weight }) => sum + (isMember ? weight : 0), 0)
   return nodes.map(({ isMember, weight }) => (isMember && all > 0 ? weight / all : 0))
 }
@@ -142,8 +142,8 @@ function fairOfCircle({ picture: { nodes } }: RingModel): readonly number[] {
 function summaryOf({ now, fair, lid }: Values): string {
   const ratios = now.flatMap((value, i) => (fair[i]! > 0 ? [value / fair[i]!] : []))
   const bounds = lid.flatMap((each, i) => (each === null || fair[i]! === 0 ? [] : [each / fair[i]!]))
-  const bound = bounds.length === 0 ? '' : `, at most ${times(Math.max(...bounds))}`
-  return ratios.length === 0 ? 'nothing yet' : `fullest ${times(Math.max(...ratios))} × fair${bound}`
+  const bound = bounds.length === 0 ? '' : `, at most ${loadRatioText(Math.max(...bounds))}`
+  return ratios.length === 0 ? 'nothing yet' : `fullest ${loadRatioText(Math.max(...ratios))} × fair${bound}`
 }
 
 function barsOf(

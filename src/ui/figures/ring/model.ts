@@ -73,13 +73,13 @@ function totalsOf({ nodes, keys, moves, keyBytes }: RingPicture): Totals {
   }
 }
 
-export function measured(node: RingNodePicture, measure: Measure): number {
+export function measureValueOf(node: RingNodePicture, measure: Measure): number {
   return node[measure]
 }
 
 /** Returns each node's weighted fair share of the total. Non-members get 0. */
 export function fairShares({ nodes }: RingPicture, measure: Measure): readonly number[] {
-  const total = nodes.reduce((sum, node) => sum + measured(node, measure), 0)
+  const total = nodes.reduce((sum, node) => sum + measureValueOf(node, measure), 0)
   const weights = nodes.reduce((sum, { isMember, weight }) => sum + (isMember ? weight : 0), 0)
   return nodes.map(({ isMember, weight }) => (isMember && weights > 0 ? (total * weight) / weights : 0))
 }
@@ -88,7 +88,7 @@ export function fairShares({ nodes }: RingPicture, measure: Measure): readonly n
 export function maxOverMean(picture: RingPicture, measure: Measure): number | null {
   const fair = fairShares(picture, measure)
   const ratios = picture.nodes.flatMap((node, i) =>
-    fair[i]! > 0 ? [measured(node, measure) / fair[i]!] : [],
+    fair[i]! > 0 ? [measureValueOf(node, measure) / fair[i]!] : [],
   )
   return ratios.length === 0 ? null : Math.max(...ratios)
 }

@@ -15,7 +15,7 @@ export function bytesText(bytes: number): string {
 }
 
 /** Formats progress, e.g. "60 of 250 kB", or just "250 kB" when complete. */
-export function partText(bytes: number, of: number): string {
+export function bytesProgressText(bytes: number, of: number): string {
   const all = bytesText(of)
   if (bytes === of) return all
   const [, unit = ''] = all.split(' ')
@@ -24,15 +24,15 @@ export function partText(bytes: number, of: number): string {
 }
 
 /** Formats a multiple of the fair share, e.g. "1.23". */
-export function times(ratio: number): string {
+export function loadRatioText(ratio: number): string {
   return ratio.toFixed(2)
 }
 
-export function counted(value: number): string {
+export function groupedNumberText(value: number): string {
   return withCommas(value)
 }
 
 /** Formats a difference, e.g. "+12", "−3" or "0". */
-export function signed(value: number): string {
+export function signedNumberText(value: number): string {
   return value > 0 ? `+${withCommas(value)}` : withCommas(value)
 }

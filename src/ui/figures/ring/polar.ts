@@ -22,7 +22,7 @@ export function onCircle(centre: Point, radius: number, angle: number): Point {
 }
 
 /** Returns the shortest distance around the ring between two positions. */
-export function apart(a: number, b: number): number {
+export function ringDistance(a: number, b: number): number {
   const way = Math.abs(a - b)
   return Math.min(way, CIRCLE - way)
 }

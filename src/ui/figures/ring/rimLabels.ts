@@ -2,7 +2,7 @@
 // omitted; the table lists them all.
 
 import type { Box, Point } from '../shared/geometry.ts'
-import { costOf, newGround, UNFIT } from '../shared/labelPlacement.ts'
+import { costOf, createLabelSpace, OVERLAP_COST } from '../shared/labelPlacement.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { RingModel } from './model.ts'
 import { onCircle } from './polar.ts'
@@ -22,7 +22,7 @@ const MIN_PX = 5
 export function rimLabels(model: RingModel, geometry: RingGeometry, labelPx: number): readonly RimLabel[] {
   const { size, rim, radii } = geometry
   if (rim === null) return []
-  const ground = newGround({ x: 0, y: 0, w: size.width, h: size.height })
+  const ground = createLabelSpace({ x: 0, y: 0, w: size.width, h: size.height })
   const wide = [...rim]
     .filter(({ from, until }) => (until - from) * radii.rim >= MIN_PX)
     .sort((a, b) => b.until - b.from - (a.until - a.from))
@@ -30,7 +30,7 @@ export function rimLabels(model: RingModel, geometry: RingGeometry, labelPx: num
   for (const mark of wide) {
     const label = labelOf(mark, geometry)
     const box = boxOf(model, label, labelPx)
-    if (labels.length >= MAX_LABELS || costOf(ground, box) >= UNFIT) continue
+    if (labels.length >= MAX_LABELS || costOf(ground, box) >= OVERLAP_COST) continue
     ground.boxes.push(box)
     labels.push(label)
   }

@@ -6,8 +6,8 @@ import type { Measure } from '../../state/view.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { eachArc, type MovedArc } from './arcs.ts'
-import { counted, cover } from './bins.ts'
-import { fairShares, measured, type RingModel } from './model.ts'
+import { histogramOf, addCoverage } from './bins.ts'
+import { fairShares, measureValueOf, type RingModel } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
 
 export interface Radii {
@@ -31,7 +31,7 @@ export interface ArcMark {
 }
 
 /** Pixel-wide bins of the ring, used when arcs are too narrow to draw individually. */
-export interface Pieces {
+export interface PixelBins {
   readonly count: number
   /** The number of tokens in each bin. */
   readonly tokens: Uint32Array
@@ -62,7 +62,7 @@ export interface RingGeometry {
   readonly radii: Radii
   /** The individual arcs, or null if there are too many. */
   readonly arcs: readonly ArcMark[] | null
-  readonly pieces: Pieces | null
+  readonly pieces: PixelBins | null
   readonly rim: readonly RimMark[] | null
   /**
    * For each hue, starting with the neutral one, the fraction of each bin that changed owner. Null if arcs are drawn
@@ -82,7 +82,7 @@ const NAME_ROOM = 2.1
 const MAX_NAMED = 24
 const GAP = 0.24
 
-export interface RingAsked {
+export interface RingGeometryOptions {
   readonly size: Size
   readonly measure: Measure
   /** The index of the selected node, or null. */
@@ -90,7 +90,7 @@ export interface RingAsked {
   readonly labelPx: number
 }
 
-export function ringGeometry(model: RingModel, asked: RingAsked): RingGeometry {
+export function ringGeometry(model: RingModel, asked: RingGeometryOptions): RingGeometry {
   const { size, selected, labelPx } = asked
   const centre = { x: size.width / 2, y: size.height / 2 }
   const radii = radiiIn(size, labelPx)
@@ -155,14 +155,14 @@ function arcMarks({ picture }: RingModel, centre: Point, radii: Radii, labelPx: 
   return marks
 }
 
-function piecesOf({ picture }: RingModel, count: number, selected: number | null): Pieces {
+function piecesOf({ picture }: RingModel, count: number, selected: number | null): PixelBins {
   const arcs = picture.arcs!
   const own = selected === null ? null : new Float32Array(count)
   if (own !== null)
     eachArc(arcs, (from, until, owner) => {
-      if (owner === selected) cover(own, from, until)
+      if (owner === selected) addCoverage(own, from, until)
     })
-  return { count, tokens: counted(count, arcs.until), selected: own }
+  return { count, tokens: histogramOf(count, arcs.until), selected: own }
 }
 
 function rimMark(moved: MovedArc): RimMark {
@@ -171,7 +171,7 @@ function rimMark(moved: MovedArc): RimMark {
 
 function rimPieces({ picture, movedArcs }: RingModel, count: number): readonly Float32Array[] {
   const hues = Array.from({ length: 5 }, () => new Float32Array(count))
-  for (const { from, until, now } of movedArcs) cover(hues[picture.nodes[now]!.hue ?? 0]!, from, until)
+  for (const { from, until, now } of movedArcs) addCoverage(hues[picture.nodes[now]!.hue ?? 0]!, from, until)
   return hues
 }
 
@@ -185,7 +185,7 @@ function barMarks(
   const { nodes } = picture
   const fair = fairShares(picture, measure)
   const before = nodes.map(({ keysBefore }) => (measure === 'keys' ? keysBefore : null))
-  const values = nodes.map((node) => measured(node, measure))
+  const values = nodes.map((node) => measureValueOf(node, measure))
   const full = Math.max(1, ...values, ...before.map((value) => value ?? 0), ...fair)
   const radius = (value: number) => base + ((top - base) * value) / full
   const step = (2 * Math.PI) / nodes.length

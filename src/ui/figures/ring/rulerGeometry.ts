@@ -5,7 +5,7 @@ import { scaleLinear } from 'd3-scale'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Size } from '../shared/geometry.ts'
 import { CIRCLE, eachArc } from './arcs.ts'
-import { cover } from './bins.ts'
+import { addCoverage } from './bins.ts'
 import type { RingModel } from './model.ts'
 
 /**
@@ -91,7 +91,7 @@ function hashStrip({ picture }: RingModel, width: number, y: number): Strip {
 }
 
 function arcSegments({ arcs, nodes }: RingPicture, width: number): readonly Segment[] {
-  if (arcs!.until.length * MIN_SEGMENT_PX > width) return pieces({ arcs, nodes }, Math.round(width))
+  if (arcs!.until.length * MIN_SEGMENT_PX > width) return binnedSegments({ arcs, nodes }, Math.round(width))
   const segments: Segment[] = []
   eachArc(arcs!, (from, until, node) => {
     segments.push({ node, x: (from / CIRCLE) * width, width: ((until - from) / CIRCLE) * width, share: 1 })
@@ -100,9 +100,9 @@ function arcSegments({ arcs, nodes }: RingPicture, width: number): readonly Segm
 }
 
 /** Bins arcs by pixel, giving each node's share of each pixel. */
-function pieces({ arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>, count: number): readonly Segment[] {
+function binnedSegments({ arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>, count: number): readonly Segment[] {
   const rows = nodes.map(() => new Float32Array(count))
-  eachArc(arcs!, (from, until, node) => cover(rows[node]!, from, until))
+  eachArc(arcs!, (from, until, node) => addCoverage(rows[node]!, from, until))
   return rows.flatMap((row, node) =>
     Array.from(row, (share, x): Segment => ({ node, x, width: 1, share })).filter(({ share }) => share > 0),
   )

@@ -4,14 +4,14 @@ import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import type { RulerGeometry, Strip } from './rulerGeometry.ts'
-import type { RingThing } from './things.ts'
+import type { RingItem } from './things.ts'
 
 export function rulerHit(
   model: RingModel,
   geometry: RulerGeometry,
   at: Point,
   nearPx: number,
-): RingThing | null {
+): RingItem | null {
   const { strips, left, rowH } = geometry
   const { nodes, keys } = model.picture
   const strip = strips.find(({ y }) => at.y >= y - 4 && at.y <= y + rowH * nodes.length + 4)
@@ -46,7 +46,7 @@ function arcUnder(
   strip: Strip,
   { x }: Point,
   node: number,
-): RingThing {
+): RingItem {
   if (arcs === null || strip.id === 'key') return { kind: 'node', index: node }
   const index = arcAt(arcs, Math.min(CIRCLE - 1, Math.floor(((x - left) / width) * CIRCLE)))
   return arcs.owner[index] === node ? { kind: 'token', index } : { kind: 'node', index: node }

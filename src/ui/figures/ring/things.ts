@@ -6,21 +6,21 @@ import type { RingModel } from './model.ts'
 import { percent } from './numbers.ts'
 
 /** `index` refers to `picture.nodes`, to the arcs in ring order, or to `picture.keys`. */
-export type RingThing =
+export type RingItem =
   | { readonly kind: 'node'; readonly index: number }
   | { readonly kind: 'token'; readonly index: number }
   | { readonly kind: 'key'; readonly index: number }
 
-export type ThingKind = RingThing['kind']
+export type RingItemKind = RingItem['kind']
 
-export const KIND_NAMES: Readonly<Record<ThingKind, string>> = {
+export const KIND_NAMES: Readonly<Record<RingItemKind, string>> = {
   node: 'nodes',
   token: 'points',
   key: 'keys',
 }
 
 /** Returns the kinds of item present, in the order that the Up and Down keys cycle through them. */
-export function kindsOf({ picture }: RingModel): readonly ThingKind[] {
+export function kindsOf({ picture }: RingModel): readonly RingItemKind[] {
   return [
     'node',
     ...(picture.arcs === null ? [] : (['token'] as const)),
@@ -28,26 +28,26 @@ export function kindsOf({ picture }: RingModel): readonly ThingKind[] {
   ]
 }
 
-export function countOf({ picture }: RingModel, kind: ThingKind): number {
+export function countOf({ picture }: RingModel, kind: RingItemKind): number {
   if (kind === 'node') return picture.nodes.length
   return kind === 'token' ? (picture.arcs?.until.length ?? 0) : picture.keys.length
 }
 
 /** Returns the item at a position in navigation order. Keys are ordered by ring position, and other items by index. */
-export function thingAt({ byPlace }: RingModel, kind: ThingKind, place: number): RingThing {
+export function ringItemAt({ byPlace }: RingModel, kind: RingItemKind, place: number): RingItem {
   return { kind, index: kind === 'key' ? byPlace[place]! : place }
 }
 
-export function positionOf({ byPlace }: RingModel, { kind, index }: RingThing): number {
+export function positionOf({ byPlace }: RingModel, { kind, index }: RingItem): number {
   return kind === 'key' ? byPlace.indexOf(index) : index
 }
 
 /** Returns the navigation position after a key press, or null for an unbound key. */
-export function afterKey(
+export function positionAfterKey(
   model: RingModel,
   name: string,
-  now: { readonly kind: ThingKind; readonly place: number },
-): { readonly kind: ThingKind; readonly place: number } | null {
+  now: { readonly kind: RingItemKind; readonly place: number },
+): { readonly kind: RingItemKind; readonly place: number } | null {
   const count = countOf(model, now.kind)
   const kinds = kindsOf(model)
   const other = (step: number) => {
@@ -83,11 +83,11 @@ export function afterKey(
  */
 function nearest(
   model: RingModel,
-  { kind, place }: { readonly kind: ThingKind; readonly place: number },
-  wanted: ThingKind,
+  { kind, place }: { readonly kind: RingItemKind; readonly place: number },
+  wanted: RingItemKind,
 ): number {
   const { arcs, keys } = model.picture
-  const { index } = thingAt(model, kind, place)
+  const { index } = ringItemAt(model, kind, place)
   if (wanted === 'node') return kind === 'token' ? arcs!.owner[index]! : (keys[index]?.owners[0] ?? 0)
   const at =
     kind === 'key' ? keys[index]!.at : kind === 'token' ? arcs!.until[index]! : firstPointOf(model, index)
@@ -110,7 +110,7 @@ export function placeText(at: number): string {
   return (Math.floor((at / CIRCLE) * 1000) / 1000).toFixed(3)
 }
 
-export function sentenceOf(model: RingModel, thing: RingThing): string {
+export function sentenceOf(model: RingModel, thing: RingItem): string {
   if (thing.kind === 'node') return nodeSentence(model, thing.index)
   return thing.kind === 'token' ? tokenSentence(model, thing.index) : keySentence(model, thing.index)
 }
@@ -144,12 +144,12 @@ function keySentence({ picture, states }: RingModel, index: number): string {
     copies.length === 0 ? '' : `, with replicas on ${copies.join(' and ')}`,
     state.isMoved ? `; before, ${name(ownersBefore[0]!)} was` : '',
     state.isAwaited ? `. Not yet on ${missing.join(' and ')}` : '',
-    ...elsewhere(picture, index),
+    ...describeStaleRoutes(picture, index),
   ].join('')
 }
 
 /** Describes the nodes whose stale routing table sends this key to another owner. */
-function elsewhere({ keys, nodes, behind }: RingPicture, index: number): readonly string[] {
+function describeStaleRoutes({ keys, nodes, behind }: RingPicture, index: number): readonly string[] {
   return behind
     .filter(({ owners }) => owners[index] !== keys[index]!.owners[0])
     .map(

@@ -2,7 +2,7 @@
 // and highlights.
 
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { useLook } from '../shared/canvasTheme.ts'
+import { useCanvasTheme } from '../shared/canvasTheme.ts'
 import type { Size } from '../shared/geometry.ts'
 import { useCanvas } from '../shared/useCanvas.ts'
 
@@ -20,7 +20,7 @@ interface Layers {
 }
 
 export function useLayers({ size, base, over, drawn, lit, onMoment, isMoving }: Layers) {
-  const { paper } = useLook()
+  const { paper } = useCanvasTheme()
   const below = useRef<HTMLCanvasElement>(null)
   const above = useRef<HTMLCanvasElement>(null)
   const askBase = useCanvas({ element: below, ...size, ground: paper, draw: base })

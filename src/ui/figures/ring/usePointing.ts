@@ -3,43 +3,43 @@
 
 import { useCallback, useState } from 'react'
 import type { PlacementProps } from './Ring.tsx'
-import { afterKey, countOf, positionOf, type RingThing, type ThingKind, thingAt } from './things.ts'
+import { positionAfterKey, countOf, positionOf, type RingItem, type RingItemKind, ringItemAt } from './things.ts'
 
 interface Place {
-  readonly kind: ThingKind
+  readonly kind: RingItemKind
   readonly place: number
 }
 
 export interface Pointing {
-  readonly lit: RingThing | null
+  readonly lit: RingItem | null
   /** The keyboard position, and the number of items of that kind. */
-  readonly here: Place & { readonly thing: RingThing; readonly count: number }
-  readonly hover: (thing: RingThing | null) => void
+  readonly here: Place & { readonly thing: RingItem; readonly count: number }
+  readonly hover: (thing: RingItem | null) => void
   readonly setFocus: (hasFocus: boolean) => void
   /** Handles a key press. Returns true if the key was used. */
   readonly press: (name: string) => boolean
-  readonly pick: (thing: RingThing | null) => void
-  readonly menu: (thing: RingThing | null, at: { readonly x: number; readonly y: number }) => boolean
+  readonly pick: (thing: RingItem | null) => void
+  readonly menu: (thing: RingItem | null, at: { readonly x: number; readonly y: number }) => boolean
 }
 
 export function usePointing({ model, pinned, onPin, onSelect, onMenu, selected }: PlacementProps): Pointing {
-  const [hovered, setHovered] = useState<RingThing | null>(null)
+  const [hovered, setHovered] = useState<RingItem | null>(null)
   const [hasFocus, setFocus] = useState(false)
   const [asked, setAsked] = useState<Place>({ kind: 'node', place: 0 })
   const count = countOf(model, asked.kind)
   // Clamp the stored position, because the placement may have changed.
   const place: Place =
     count === 0 ? { kind: 'node', place: 0 } : { ...asked, place: Math.min(asked.place, count - 1) }
-  const thing = thingAt(model, place.kind, place.place)
+  const thing = ringItemAt(model, place.kind, place.place)
   const pinnedIndex = model.picture.keys.findIndex(({ key }) => key === pinned)
-  const pin: RingThing | null = pinnedIndex < 0 ? null : { kind: 'key', index: pinnedIndex }
+  const pin: RingItem | null = pinnedIndex < 0 ? null : { kind: 'key', index: pinnedIndex }
   const isHoveredHere = hovered !== null && hovered.index < countOf(model, hovered.kind)
-  const ownerOf = (of: RingThing): string | null => {
+  const ownerOf = (of: RingItem): string | null => {
     const { nodes, arcs } = model.picture
     const index = of.kind === 'node' ? of.index : (arcs?.owner[of.index] ?? -1)
     return of.kind === 'key' ? null : (nodes[index]?.id ?? null)
   }
-  const pick = (picked: RingThing | null) => {
+  const pick = (picked: RingItem | null) => {
     if (picked === null) return
     setAsked({ kind: picked.kind, place: positionOf(model, picked) })
     if (picked.kind === 'key') {
@@ -53,7 +53,7 @@ export function usePointing({ model, pinned, onPin, onSelect, onMenu, selected }
   return {
     lit: isHoveredHere ? hovered : hasFocus ? thing : pin,
     here: { ...place, thing, count: Math.max(1, count) },
-    hover: useCallback((next: RingThing | null) => {
+    hover: useCallback((next: RingItem | null) => {
       setHovered((old) => (old?.kind === next?.kind && old?.index === next?.index ? old : next))
     }, []),
     setFocus,
@@ -62,7 +62,7 @@ export function usePointing({ model, pinned, onPin, onSelect, onMenu, selected }
         pick(thing)
         return true
       }
-      const next = afterKey(model, name, place)
+      const next = positionAfterKey(model, name, place)
       if (next === null) return false
       setHovered(null)
       setAsked(next)

@@ -28,7 +28,7 @@ export function RoleChart({ chart }: RoleChartProps) {
           height={geometry.height}
           viewBox={`0 0 ${geometry.width} ${geometry.height}`}
           role="img"
-          aria-label={chartWords(chart)}
+          aria-label={chartAriaLabel(chart)}
         >
           {geometry.states.map((view) => (
             <State key={view.state.id} view={view} sizes={sizes} />
@@ -38,7 +38,7 @@ export function RoleChart({ chart }: RoleChartProps) {
           ))}
         </svg>
       )}
-      {geometry.isNumbered && <Words arrows={geometry.arrows} />}
+      {geometry.isNumbered && <TransitionList arrows={geometry.arrows} />}
     </div>
   )
 }
@@ -117,7 +117,7 @@ function Arrow({
   )
 }
 
-function Words({ arrows }: { readonly arrows: readonly ArrowView[] }) {
+function TransitionList({ arrows }: { readonly arrows: readonly ArrowView[] }) {
   return (
     <ol className="role-words">
       {arrows.map((arrow) => (
@@ -129,7 +129,7 @@ function Words({ arrows }: { readonly arrows: readonly ArrowView[] }) {
   )
 }
 
-function chartWords(chart: ChartPicture): string {
+function chartAriaLabel(chart: ChartPicture): string {
   const lit = chart.states.filter((state) => state.nodes.length > 0)
   const last = chart.arrows.find((arrow) => arrow.isLast)
   const now = lit.map((state) => `${state.title}: ${state.nodes.join(', ')}`).join('; ')

@@ -53,17 +53,17 @@ export function chartGeometry(chart: ChartPicture, width: number, sizes: FigureS
     const [from, to] = [states[place(arrow).from]?.box, states[place(arrow).to]?.box]
     const side = isBack(arrow) ? 1 : -1
     const level = (side < 0 ? above : below).levels.get(arrow) ?? 0
-    return from && to ? [arrowOf(arrow, i + 1, from, to, side, NEAREST + level * pitch, sizes)] : []
+    return from && to ? [arrowOf(arrow, i + 1, from, to, side, FIRST_LEVEL_PX + level * pitch, sizes)] : []
   })
   const height = bottom + roomFor(below.count, pitch)
   return { width, height, isNumbered, states, arrows: arrows.flat() }
 }
 
-const NEAREST = 14
+const FIRST_LEVEL_PX = 14
 
 /** Returns the height needed for `levels` levels of arrows, including half a line for the outermost label. */
 function roomFor(levels: number, pitch: number): number {
-  return levels === 0 ? 2 : NEAREST + (levels - 1) * pitch + pitch / 2
+  return levels === 0 ? 2 : FIRST_LEVEL_PX + (levels - 1) * pitch + pitch / 2
 }
 
 type Place = (arrow: Arrow) => { readonly from: number; readonly to: number }

@@ -2,12 +2,12 @@
 // changes.
 
 import { useMemo, useSyncExternalStore } from 'react'
-import type { Look } from './pen.ts'
+import type { CanvasTheme } from './pen.ts'
 import { type FigureSizes, SIZES, useSizes } from './sizes.ts'
 
 type Read = (token: string) => string
 
-function lookFrom(read: Read, sizes: FigureSizes): Look {
+function buildCanvasTheme(read: Read, sizes: FigureSizes): CanvasTheme {
   return {
     paper: read('--paper'),
     wash: read('--wash'),
@@ -28,17 +28,17 @@ function lookFrom(read: Read, sizes: FigureSizes): Look {
 }
 
 /** Reads the theme that applies to `element`, which may differ from the page's. */
-export function lookOf(element: Element, sizes: FigureSizes): Look {
+export function readCanvasTheme(element: Element, sizes: FigureSizes): CanvasTheme {
   const style = getComputedStyle(element)
-  return lookFrom((token) => style.getPropertyValue(token).trim(), sizes)
+  return buildCanvasTheme((token) => style.getPropertyValue(token).trim(), sizes)
 }
 
 /** Returns a light theme for exported images, regardless of the page's theme. */
-export function lightLook(): Look {
+export function lightCanvasTheme(): CanvasTheme {
   const sample = document.createElement('div')
   sample.dataset.theme = 'projector'
   document.body.append(sample)
-  const look = lookOf(sample, SIZES)
+  const look = readCanvasTheme(sample, SIZES)
   sample.remove()
   return look
 }
@@ -65,9 +65,9 @@ function themeNow(): string {
   return [theme, scale, ...MEDIA.map((query) => matchMedia(query).matches)].join()
 }
 
-export function useLook(): Look {
+export function useCanvasTheme(): CanvasTheme {
   const sizes = useSizes()
   const theme = useSyncExternalStore(subscribe, themeNow)
   // Deliberate extra dependency: the colors depend on `theme`.
-  return useMemo(() => lookOf(document.documentElement, sizes), [sizes, theme])
+  return useMemo(() => readCanvasTheme(document.documentElement, sizes), [sizes, theme])
 }

@@ -31,7 +31,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Interpolates linearly from `a` (share 0) to `b` (share 1). */
-export function along(a: Point, b: Point, share: number): Point {
+export function lerpPoint(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }
 
@@ -46,7 +46,7 @@ export function normal(v: Point): Point {
   return { x: -v.y, y: v.x }
 }
 
-export function moved(p: Point, v: Point, by: number): Point {
+export function translatePoint(p: Point, v: Point, by: number): Point {
   return { x: p.x + v.x * by, y: p.y + v.y * by }
 }
 
@@ -62,7 +62,7 @@ export function centre(box: Box): Point {
   return { x: box.x + box.w / 2, y: box.y + box.h / 2 }
 }
 
-export function around(p: Point, radius: number): Box {
+export function squareAround(p: Point, radius: number): Box {
   return { x: p.x - radius, y: p.y - radius, w: radius * 2, h: radius * 2 }
 }
 
@@ -80,7 +80,7 @@ export function clampInto({ x, y, w, h }: Box, frame: Box): Box {
   }
 }
 
-export function grown(box: Box, by: number): Box {
+export function inflateBox(box: Box, by: number): Box {
   return { x: box.x - by, y: box.y - by, w: box.w + by * 2, h: box.h + by * 2 }
 }
 
@@ -91,7 +91,7 @@ export function overlap(a: Box, b: Box): number {
 }
 
 /** Area of `box` that sticks out of `frame`. */
-export function outside(box: Box, frame: Box): number {
+export function areaOutside(box: Box, frame: Box): number {
   return box.w * box.h - overlap(box, frame)
 }
 

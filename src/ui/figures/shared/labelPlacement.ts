@@ -3,37 +3,37 @@
 
 import {
   type Box,
-  grown,
+  inflateBox,
   meetsBox,
   meetsCircle,
-  outside,
+  areaOutside,
   overlap,
   type Point,
   type Segment,
 } from './geometry.ts'
 
 /** A cost of at least this means that the label would cover something. */
-export const UNFIT = 1000
+export const OVERLAP_COST = 1000
 
-export interface Ground {
+export interface LabelSpace {
   readonly frame: Box
   readonly boxes: Box[]
   readonly discs: { readonly at: Point; readonly radius: number }[]
   readonly lines: { readonly line: Segment; readonly cost: number }[]
 }
 
-export function newGround(frame: Box): Ground {
+export function createLabelSpace(frame: Box): LabelSpace {
   return { frame, boxes: [], discs: [], lines: [] }
 }
 
-export function costOf(ground: Ground, box: Box): number {
-  const near = grown(box, 2)
-  let cost = outside(box, ground.frame) > 1 ? UNFIT * 4 + outside(box, ground.frame) : 0
+export function costOf(ground: LabelSpace, box: Box): number {
+  const near = inflateBox(box, 2)
+  let cost = areaOutside(box, ground.frame) > 1 ? OVERLAP_COST * 4 + areaOutside(box, ground.frame) : 0
   for (const other of ground.boxes) {
     const area = overlap(near, other)
-    if (area > 0) cost += UNFIT + area
+    if (area > 0) cost += OVERLAP_COST + area
   }
-  for (const disc of ground.discs) if (meetsCircle(box, disc.at, disc.radius)) cost += UNFIT * 2
+  for (const disc of ground.discs) if (meetsCircle(box, disc.at, disc.radius)) cost += OVERLAP_COST * 2
   for (const { line, cost: each } of ground.lines) if (meetsBox(line, near)) cost += each
   return cost
 }
@@ -44,8 +44,8 @@ export interface Choice<T> {
 }
 
 /** Returns the lowest-cost choice, preferring earlier ones, or null if there are none. */
-export function cheapest<T>(
-  ground: Ground,
+export function pickCheapest<T>(
+  ground: LabelSpace,
   choices: readonly Choice<T>[],
 ): (Choice<T> & { readonly cost: number }) | null {
   let best: (Choice<T> & { readonly cost: number }) | null = null

@@ -29,7 +29,7 @@ export type Pen = Pick<
 >
 
 /** The current theme's colors, fonts and sizes. */
-export interface Look {
+export interface CanvasTheme {
   readonly paper: string
   readonly wash: string
   readonly wash2: string
@@ -57,7 +57,7 @@ export interface TextStyle {
 }
 
 /** Draws text vertically centered on `y`. */
-export function write(pen: Pen, look: Look, text: string, x: number, y: number, style: TextStyle): void {
+export function drawText(pen: Pen, look: CanvasTheme, text: string, x: number, y: number, style: TextStyle): void {
   const { colour, isData = false, weight = 400, align = 'left', sizePx = look.sizes.small } = style
   pen.font = `${weight} ${sizePx}px ${isData ? look.dataFont : look.textFont}`
   pen.textAlign = align
@@ -67,18 +67,18 @@ export function write(pen: Pen, look: Look, text: string, x: number, y: number, 
 }
 
 /** Fills a background box that hides the lines behind a text of the given width. */
-export function ground(pen: Pen, look: Look, x: number, y: number, width: number): void {
+export function drawTextBackground(pen: Pen, look: CanvasTheme, x: number, y: number, width: number): void {
   pen.fillStyle = look.paper
   pen.fillRect(x - 4, y - look.sizes.small * 0.7, width + 8, look.sizes.small * 1.4)
 }
 
-const HATCH_APART = 6
+const HATCH_SPACING_PX = 6
 
 /** Draws 45-degree hatching from `x1` to `x2`. `phase` keeps the pattern fixed to the content while panning. */
-export function hatch(pen: Pen, look: Look, x1: number, x2: number, y: number, h: number, phase = 0): void {
+export function hatch(pen: Pen, look: CanvasTheme, x1: number, x2: number, y: number, h: number, phase = 0): void {
   pen.beginPath()
-  const first = x1 - h + ((((phase - x1 + h) % HATCH_APART) + HATCH_APART) % HATCH_APART)
-  for (let x = first; x < x2; x += HATCH_APART) {
+  const first = x1 - h + ((((phase - x1 + h) % HATCH_SPACING_PX) + HATCH_SPACING_PX) % HATCH_SPACING_PX)
+  for (let x = first; x < x2; x += HATCH_SPACING_PX) {
     const [from, to] = [Math.max(x1, x), Math.min(x2, x + h)]
     if (to <= from) continue
     pen.moveTo(from, y + h / 2 - (from - x))

@@ -22,9 +22,9 @@ export function dataWidth(text: string, sizePx: number): number {
 }
 
 /** Shortens a name with an ellipsis in the middle. The end is preserved, because similar names usually differ there. */
-export function shortened(name: string, letters: number): string {
+export function truncateName(name: string, letters: number): string {
   return name.length <= letters ? name : `${name.slice(0, letters - 3)}…${name.slice(-2)}`
 }
 
 /** The maximum length of a name at the start of a lane or log row. */
-export const ROW_NAME_LETTERS = 11
+export const MAX_ROW_NAME_CHARS = 11

@@ -29,7 +29,7 @@ export function useSlider(
   return {
     onKeyDown(event: KeyboardEvent) {
       if (event.ctrlKey || event.metaKey || event.altKey) return
-      const us = afterKey(event.key, atUs, endUs, stepUs)
+      const us = timeAfterKey(event.key, atUs, endUs, stepUs)
       if (us === null) return
       event.preventDefault()
       event.stopPropagation()
@@ -42,7 +42,7 @@ export function useSlider(
  * Returns the time that a key seeks to, or null for other keys. Page Up and Page Down are left to presentation
  * clickers.
  */
-export function afterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
+export function timeAfterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
   const clamp = (us: number) => Math.max(0, Math.min(endUs, Math.round(us)))
   switch (key) {
     case 'ArrowRight':

@@ -2,7 +2,7 @@
 
 import { memo } from 'react'
 import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../../kit/pictures/nodeParts.ts'
-import { useShape } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/useShape.ts'
 import { marksOf } from './Parts.tsx'
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [
@@ -22,7 +22,7 @@ interface Props {
 
 export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) {
   // On a phone the legend is one scrolling line, which must be reachable by keyboard.
-  const scrolls = useShape() === 'phone'
+  const scrolls = usePageLayout() === 'phone'
   return (
     <ul
       className={scrolls ? 'stage-legend scrolls-sideways' : 'stage-legend'}

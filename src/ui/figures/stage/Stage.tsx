@@ -3,11 +3,11 @@
 
 import { memo, type RefObject, useMemo, useRef } from 'react'
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
-import { isSame, type Thing, thingKey } from '../../base/selectable.ts'
+import { isSameStageItem, type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
-import { clusterWords, nodeWords } from './ariaLabels.ts'
+import { clusterAriaLabel, nodeAriaLabel } from './ariaLabels.ts'
 import { Callout, LostMessages } from './Callout.tsx'
 import { CardContents } from './Card.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
@@ -24,7 +24,7 @@ import './cards.css'
 export interface StageProps extends GestureHandlers {
   readonly cluster: ClusterPicture
   readonly atUs: number
-  readonly selected?: Thing | null
+  readonly selected?: StageItem | null
   readonly isStill?: boolean
   readonly isPlaying?: boolean
   /** Called when the user clicks a partition's wall. */
@@ -60,7 +60,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
     [cluster, plan, selected, isPlaying],
   )
   const handlersByKey = useStageGestures(box, stopsOf(plan, scene), props)
-  const handlersOf = onSelect ? (thing: Thing) => handlersByKey(thingKey(thing)) : null
+  const handlersOf = onSelect ? (thing: StageItem) => handlersByKey(stageItemKey(thing)) : null
   const { w: width, h: height } = plan.stage
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: pressing the background clears the selection, as Escape does
@@ -69,7 +69,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
       className="stage card-stage"
       style={{ width, height, transform: `scale(${plan.zoom})` }}
       role="group"
-      aria-label={clusterWords(cluster)}
+      aria-label={clusterAriaLabel(cluster)}
       aria-roledescription={
         onSelect
           ? 'diagram; arrow keys go from node to node, with Shift to messages and links too'
@@ -93,7 +93,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
           key={node.id}
           node={node}
           plan={plan}
-          isSelected={isSame({ kind: 'node', id: node.id }, selected)}
+          isSelected={isSameStageItem({ kind: 'node', id: node.id }, selected)}
           handlers={handlersOf?.({ kind: 'node', id: node.id })}
         />
       ))}
@@ -126,7 +126,7 @@ function Card({ node, plan, isSelected, handlers }: CardProps) {
       data-hue={node.hue ?? undefined}
       data-outside={node.isOutside ?? node.isHearsay}
       data-doubt={node.isInDoubt}
-      aria-label={nodeWords(node)}
+      aria-label={nodeAriaLabel(node)}
       {...(handlers ? { ...handlers, role: 'button', 'aria-pressed': isSelected } : { role: 'img' })}
     >
       <CardContents node={node} density={density} />

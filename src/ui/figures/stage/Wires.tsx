@@ -2,11 +2,11 @@
 
 import { type KeyboardEvent, use } from 'react'
 import { isReplyMark } from '../../../kit/pictures/picture.ts'
-import { isSame, type Thing } from '../../base/selectable.ts'
+import { isSameStageItem, type StageItem } from '../../base/selectable.ts'
 import { useHatch } from '../glyphs/Hatch.tsx'
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
 import { angleDeg, centre, nearestIn, type Point, pathOf, px } from '../shared/geometry.ts'
-import { flightWords, linkWords } from './ariaLabels.ts'
+import { flightAriaLabel, linkAriaLabel } from './ariaLabels.ts'
 import { CalloutTail } from './Callout.tsx'
 import type { Label } from './labels.ts'
 import { MomentContext, shareAt } from './moment.ts'
@@ -18,22 +18,22 @@ import type { ThingProps } from './useStageGestures.ts'
 interface Props {
   readonly plan: StagePlan
   readonly scene: Scene
-  readonly selected: Thing | null
+  readonly selected: StageItem | null
   /** Null if links and messages are not interactive. */
-  readonly handlersOf: ((thing: Thing) => ThingProps) | null
+  readonly handlersOf: ((thing: StageItem) => ThingProps) | null
   readonly onHeal: ((fault: string) => void) | undefined
 }
 
 const translate = ({ x, y }: Point) => `translate(${px(x)} ${px(y)})`
 
 export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
-  const pressable = (thing: Thing, label: string) =>
+  const pressable = (thing: StageItem, label: string) =>
     handlersOf && {
       ...handlersOf(thing),
       className: 'thing',
       role: 'button',
       'aria-label': label,
-      'aria-pressed': isSame(thing, selected),
+      'aria-pressed': isSameStageItem(thing, selected),
     }
   return (
     <>
@@ -46,7 +46,7 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
       {scene.links.map((view) => (
         <g
           key={`${view.link.a} ${view.link.b}`}
-          {...pressable({ kind: 'link', a: view.link.a, b: view.link.b }, linkWords(view.link))}
+          {...pressable({ kind: 'link', a: view.link.a, b: view.link.b }, linkAriaLabel(view.link))}
         >
           <Link {...view} />
         </g>
@@ -66,7 +66,7 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
         <g
           key={view.flight.id}
           {...(view.isBackground &&
-            pressable({ kind: 'message', id: view.flight.id }, flightWords(view.flight)))}
+            pressable({ kind: 'message', id: view.flight.id }, flightAriaLabel(view.flight)))}
         >
           <Dot {...view} />
         </g>

@@ -15,12 +15,12 @@ export function nameIn({ nodes }: Pick<ClusterPicture, 'nodes'>, id: string): st
 }
 
 /** Describes a node, e.g. "n2, candidate, term 4, has 1 vote, needs 3". */
-export function nodeWords(node: NodePicture): string {
+export function nodeAriaLabel(node: NodePicture): string {
   const words = [node.id, node.label, node.caption]
   if (node.status !== 'up' && !node.caption.includes(node.status)) words.push(node.status)
   words.push(node.detail ?? '', node.isInDoubt ? 'in doubt' : '', node.isHearsay ? 'as last heard' : '')
   const reasons = [...(node.decisions ?? []).map(({ text }) => text), node.reason]
-  return [...words, ...node.badges, ...(node.parts ?? []).map(partWords), ...reasons]
+  return [...words, ...node.badges, ...(node.parts ?? []).map(partAriaLabel), ...reasons]
     .filter(Boolean)
     .join(', ')
 }
@@ -29,23 +29,23 @@ export function nodeWords(node: NodePicture): string {
  * Describes a card part, e.g. "log: 4 x=2 (committed), 5 x=3 (pending)". Timers are omitted, because they change too
  * often.
  */
-export function partWords(part: NodePart): string {
+export function partAriaLabel(part: NodePart): string {
   const list = (values: readonly string[]) => `${part.title}: ${values.join(', ') || 'empty'}`
   switch (part.kind) {
     case 'log':
-      return list(part.entries.map((entry) => `${entry.index} ${valueWords(entry)}`))
+      return list(part.entries.map((entry) => `${entry.index} ${valueAriaLabel(entry)}`))
     case 'table':
-      return list(part.rows.map((row) => `${row.key} ${valueWords(row)}`))
+      return list(part.rows.map((row) => `${row.key} ${valueAriaLabel(row)}`))
     case 'queue':
-      return list(part.items.map(valueWords))
+      return list(part.items.map(valueAriaLabel))
     case 'counter':
-      return `${part.title} ${valueWords(part)}`
+      return `${part.title} ${valueAriaLabel(part)}`
     case 'timer':
       return ''
   }
 }
 
-function valueWords({ text, state }: PartValue): string {
+function valueAriaLabel({ text, state }: PartValue): string {
   return state === undefined ? text : `${text} (${state})`
 }
 
@@ -62,12 +62,12 @@ export function lossWords({ from, to, caption, atUs, reason }: LossPicture, clus
   return `At ${(atUs / 1e6).toFixed(1)} s, ${nameIn(cluster, from)} → ${receivers}: “${caption}” (${reason})`
 }
 
-export function flightWords(flight: FlightPicture): string {
+export function flightAriaLabel(flight: FlightPicture): string {
   const fate = flight.lost ? `, ${flight.lost.reason}` : flight.isHeld ? ', held' : ''
   return `${flight.label}, from ${flight.from} to ${flight.to}${fate}`
 }
 
-export function linkWords(link: LinkPicture): string {
+export function linkAriaLabel(link: LinkPicture): string {
   const cut = {
     none: '',
     both: ', cut',
@@ -78,7 +78,7 @@ export function linkWords(link: LinkPicture): string {
 }
 
 /** Describes the cluster, e.g. "Cluster: 3 nodes. n1 holds x=2. Alice to n1: write x=2". */
-export function clusterWords(cluster: ClusterPicture): string {
+export function clusterAriaLabel(cluster: ClusterPicture): string {
   const { nodes, walls, arrows = [] } = cluster
   const name = (id: string) => nameIn(cluster, id)
   const fates = { flying: ', in flight', delivered: '', lost: ', dropped' }

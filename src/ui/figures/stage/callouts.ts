@@ -8,7 +8,7 @@ import {
   centre,
   clampInto,
   distance,
-  grown,
+  inflateBox,
   meetsBox,
   nearestIn,
   overlap,
@@ -106,7 +106,7 @@ export function placeCallouts(nodes: readonly NodePicture[], around: Surrounding
     })
     if (callout === null) continue
     callouts.push(callout)
-    taken.push(grown(callout.box, 3))
+    taken.push(inflateBox(callout.box, 3))
   }
   return callouts
 }
@@ -176,7 +176,7 @@ function place(
 }
 
 export function touchesWall(walls: readonly Route[], box: Box): boolean {
-  const padded = grown(box, WALL_HALF_WIDTH_PX)
+  const padded = inflateBox(box, WALL_HALF_WIDTH_PX)
   return walls.some((line) => segmentsOf(line).some((segment) => meetsBox(segment, padded)))
 }
 
@@ -211,8 +211,8 @@ function spotsBeside(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
 }
 
 function stemOf(card: Box, box: Box): Point[] {
-  const end = nearestIn(grown(box, -TITLE_OVERHANG_PX), centre(card))
-  const start = nearestIn(grown(card, -4), end)
+  const end = nearestIn(inflateBox(box, -TITLE_OVERHANG_PX), centre(card))
+  const start = nearestIn(inflateBox(card, -4), end)
   return distance(start, end) > MAX_STEM_PX ? [] : [start, end]
 }
 

@@ -7,7 +7,7 @@ import {
   centre,
   clampInto,
   distance,
-  grown,
+  inflateBox,
   nearestIn,
   overlap,
   type Point,
@@ -96,7 +96,7 @@ export function createLabeler(
         ? (findCheapest(free([...near, ...FAR.slice(0, 6)]), costOf) ??
           findIn(free([...FAR.slice(6), ...ASIDE]), () => true))
         : findIn(free(near), isClear)
-      if (label !== null) taken.push(grown(label.box, 1))
+      if (label !== null) taken.push(inflateBox(label.box, 1))
       return label
     },
   }

@@ -2,11 +2,11 @@
 
 import { polygonHull } from 'd3-polygon'
 import {
-  along,
+  lerpPoint,
   type Box,
-  grown,
+  inflateBox,
   meetsBox,
-  moved,
+  translatePoint,
   normal,
   type Point,
   type Segment,
@@ -29,8 +29,8 @@ export function findDivider(a: readonly Box[], b: readonly Box[]): Segment | nul
     const [one, other] = [project(a, direction), project(b, direction)]
     const [low, high] = [Math.min(one.max, other.max), Math.max(one.min, other.min)]
     if (high - low < MIN_DIVIDER_GAP_PX) continue
-    const middle = moved({ x: 0, y: 0 }, direction, (low + high) / 2)
-    return { from: moved(middle, normal(direction), -FAR_PX), to: moved(middle, normal(direction), FAR_PX) }
+    const middle = translatePoint({ x: 0, y: 0 }, direction, (low + high) / 2)
+    return { from: translatePoint(middle, normal(direction), -FAR_PX), to: translatePoint(middle, normal(direction), FAR_PX) }
   }
   return null
 }
@@ -54,13 +54,13 @@ function clip({ from, to }: Segment, box: Box): Segment {
     return Math.abs(delta) < 1 ? [0, 1] : ends.sort((a, b) => a - b)
   }
   const [x, y] = [range('x', box.w), range('y', box.h)]
-  return { from: along(from, to, Math.max(x[0]!, y[0]!)), to: along(from, to, Math.min(x[1]!, y[1]!)) }
+  return { from: lerpPoint(from, to, Math.max(x[0]!, y[0]!)), to: lerpPoint(from, to, Math.min(x[1]!, y[1]!)) }
 }
 
 /** The convex outline of some cards, closed: its last point repeats the first. */
 export function enclose(boxes: readonly Box[], paddingPx: number): Point[] {
   const corners = boxes.flatMap((box): [number, number][] => {
-    const { x, y, w, h } = grown(box, paddingPx)
+    const { x, y, w, h } = inflateBox(box, paddingPx)
     return [
       [x, y],
       [x + w, y],

@@ -2,7 +2,7 @@
 
 import { group } from 'd3-array'
 import type { ClusterPicture, NodePicture, WallPicture } from '../../../kit/pictures/picture.ts'
-import { type Box, boxAt, centre, clampInto, grown, type Point, type Size } from '../shared/geometry.ts'
+import { type Box, boxAt, centre, clampInto, inflateBox, type Point, type Size } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { arrangeNodes, boxesOf, hasRoomForWall, type LayoutProblem, rearrangeNodes } from './arrange.ts'
 import { cardSize, DENSITIES, type Density, TAG_OVERHANG_PX } from './cardSize.ts'
@@ -79,7 +79,7 @@ export function planStage(cluster: ClusterPicture, size: Size, options: PlanOpti
  */
 export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan): Box {
   const { width, height } = cardSize(node, 'full')
-  const area = grown(stage, -TAG_OVERHANG_PX / Math.min(1, zoom))
+  const area = inflateBox(stage, -TAG_OVERHANG_PX / Math.min(1, zoom))
   const scale = Math.min(Math.max(1, 1 / zoom), area.w / width, area.h / height)
   return clampInto(boxAt(centre(boxes.get(node.id)!), width * scale, height * scale), area)
 }
@@ -118,7 +118,7 @@ function createPlan(
   const stage = { x: 0, y: 0, w: size.width / zoom, h: size.height / zoom }
   const wallViews = walls.map((picture) => ({
     picture,
-    lines: traceWall(boxesFor(picture.sides[0]), boxesFor(picture.sides[1]), grown(stage, -6)),
+    lines: traceWall(boxesFor(picture.sides[0]), boxesFor(picture.sides[1]), inflateBox(stage, -6)),
   }))
   return {
     density,

@@ -2,13 +2,13 @@
 
 import { least } from 'd3-array'
 import {
-  along,
+  lerpPoint,
   type Box,
   centre,
   direction,
-  grown,
+  inflateBox,
   meetsBox,
-  moved,
+  translatePoint,
   normal,
   type Point,
 } from '../shared/geometry.ts'
@@ -40,7 +40,7 @@ export function findBend(
   walls: readonly (readonly Point[])[],
   stage: Box,
 ): number {
-  const obstacles = cards.filter((box) => box !== from && box !== to).map((box) => grown(box, 12))
+  const obstacles = cards.filter((box) => box !== from && box !== to).map((box) => inflateBox(box, 12))
   const isBlocked = (point: Point) => !contains(stage, point) || obstacles.some((box) => contains(box, point))
   const blocked = (bendPx: number) => {
     const route = traceRoute(from, to, bendPx, 0)
@@ -52,17 +52,17 @@ export function findBend(
 /** `asidePx` shifts the route to the right of its direction, so that a request and its reply do not overlap. */
 export function traceRoute(from: Box, to: Box, bendPx: number, asidePx: number): Route {
   const right = normal(direction(centre(from), centre(to)))
-  const [start, end] = [moved(centre(from), right, asidePx), moved(centre(to), right, asidePx)]
+  const [start, end] = [translatePoint(centre(from), right, asidePx), translatePoint(centre(to), right, asidePx)]
   const [first, second] = [
-    moved(along(start, end, 0.2), right, bendPx),
-    moved(along(start, end, 0.8), right, bendPx),
+    translatePoint(lerpPoint(start, end, 0.2), right, bendPx),
+    translatePoint(lerpPoint(start, end, 0.8), right, bendPx),
   ]
   const at = (t: number) => {
-    const middle = along(first, second, t)
-    return along(along(along(start, first, t), middle, t), along(middle, along(second, end, t), t), t)
+    const middle = lerpPoint(first, second, t)
+    return lerpPoint(lerpPoint(lerpPoint(start, first, t), middle, t), lerpPoint(middle, lerpPoint(second, end, t), t), t)
   }
   const exit = (box: Box, inside: number, outside: number) => {
-    const padded = grown(box, CARD_CLEARANCE_PX)
+    const padded = inflateBox(box, CARD_CLEARANCE_PX)
     for (let i = 0; i < 12; i++) {
       const middle = (inside + outside) / 2
       if (contains(padded, at(middle))) inside = middle
@@ -77,7 +77,7 @@ export function traceRoute(from: Box, to: Box, bendPx: number, asidePx: number):
 export function pointAt(route: Route, share: number): Point {
   const position = Math.max(0, Math.min(1, share)) * (route.length - 1)
   const i = Math.min(Math.floor(position), route.length - 2)
-  return along(route[i]!, route[i + 1]!, position - i)
+  return lerpPoint(route[i]!, route[i + 1]!, position - i)
 }
 
 export function cutShort(route: Route, share: number): Route {

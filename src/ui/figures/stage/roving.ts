@@ -1,6 +1,6 @@
 // Pure logic for the stage's roving tabindex: lists the focusable items and finds the target of an arrow key.
 
-import { type Thing, thingKey } from '../../base/selectable.ts'
+import { type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { centre, type Point } from '../shared/geometry.ts'
 import type { StagePlan } from './plan.ts'
 import { pointAt } from './routes.ts'
@@ -8,13 +8,13 @@ import type { Scene } from './scene.ts'
 
 export interface Stop {
   readonly key: string
-  readonly thing: Thing
+  readonly thing: StageItem
   readonly at: Point
 }
 
 /** Lists the focusable items in reading order: nodes, then messages, then links. */
 export function stopsOf({ boxes }: StagePlan, { arrows, dots, links }: Scene): readonly Stop[] {
-  const stop = (thing: Thing, at: Point): Stop => ({ key: thingKey(thing), thing, at })
+  const stop = (thing: StageItem, at: Point): Stop => ({ key: stageItemKey(thing), thing, at })
   return [
     ...[...boxes].map(([id, box]) => stop({ kind: 'node', id }, centre(box))),
     ...arrows.map(({ arrow, route }) => stop({ kind: 'message', id: arrow.id }, pointAt(route, 0.4))),
@@ -40,7 +40,7 @@ export function isArrow(key: string): boolean {
  * Returns the nearest node in the arrow key's direction, or the nearest item of any kind if `all` is set. Returns
  * `from` if there is none.
  */
-export function afterArrow(
+export function stopAfterArrowKey(
   key: string,
   from: Stop,
   stops: readonly Stop[],

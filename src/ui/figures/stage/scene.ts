@@ -7,8 +7,8 @@ import type {
   LinkPicture,
   NodePicture,
 } from '../../../kit/pictures/picture.ts'
-import { isSame, type Thing } from '../../base/selectable.ts'
-import { type Box, boxAt, grown, type Point } from '../shared/geometry.ts'
+import { isSameStageItem, type StageItem } from '../../base/selectable.ts'
+import { type Box, boxAt, inflateBox, type Point } from '../shared/geometry.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { arrowText, nameIn } from './ariaLabels.ts'
 import { type Callout, calloutsOf } from './callouts.ts'
@@ -54,7 +54,7 @@ export interface Scene {
 }
 
 export interface SceneOptions {
-  readonly selected?: Thing | null
+  readonly selected?: StageItem | null
   /** During playback, callouts stay in place instead of moving to avoid messages. */
   readonly isPlaying?: boolean
 }
@@ -141,7 +141,7 @@ function annotate(
 /** Returns each card's box, extended upward if it has tags on its top edge. */
 function listCardBoxes({ nodes }: ClusterPicture, { boxes, density }: StagePlan): Map<string, Box> {
   const boxOf = (node: NodePicture) => {
-    const box = grown(boxes.get(node.id)!, 2)
+    const box = inflateBox(boxes.get(node.id)!, 2)
     const { faults, discarded } = describeTags(node)
     if (density === 'tiny' || faults + discarded === '') return box
     return { ...box, y: box.y - TAG_OVERHANG_PX, h: box.h + TAG_OVERHANG_PX }
@@ -183,12 +183,12 @@ function findDrop(
  * Whether the link is selected or touches the selected node. Most idle links are hidden, so this keeps each one
  * reachable.
  */
-function isPicked({ a, b }: LinkPicture, selected: Thing | null): boolean {
+function isPicked({ a, b }: LinkPicture, selected: StageItem | null): boolean {
   if (selected?.kind === 'node') return selected.id === a || selected.id === b
-  return isSame({ kind: 'link', a, b }, selected)
+  return isSameStageItem({ kind: 'link', a, b }, selected)
 }
 
-function listLinks(cluster: ClusterPicture, plan: StagePlan, selected: Thing | null): LinkView[] {
+function listLinks(cluster: ClusterPicture, plan: StagePlan, selected: StageItem | null): LinkView[] {
   const links = cluster.links.filter(({ a, b }) => plan.boxes.has(a) && plan.boxes.has(b))
   const walled = { ...cluster, walls: plan.walls.map(({ picture }) => picture) }
   const pairs = cluster.hints?.pairs ?? links.map(({ a, b }) => [a, b] as const)

@@ -9,15 +9,15 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { MenuPlace, Thing } from '../../base/selectable.ts'
-import { afterArrow, isArrow, nearestNode, type Stop } from './roving.ts'
+import type { MenuPlace, StageItem } from '../../base/selectable.ts'
+import { stopAfterArrowKey, isArrow, nearestNode, type Stop } from './roving.ts'
 
 const LONG_PRESS_MS = 500
 const DRAG_THRESHOLD_PX = 8
 
 export interface GestureHandlers {
-  readonly onSelect?: ((thing: Thing | null) => void) | undefined
-  readonly onMenu?: ((thing: Thing, at: MenuPlace) => void) | undefined
+  readonly onSelect?: ((thing: StageItem | null) => void) | undefined
+  readonly onMenu?: ((thing: StageItem, at: MenuPlace) => void) | undefined
 }
 
 export interface ThingProps {
@@ -52,7 +52,7 @@ export function useStageGestures(
     if (press.current) clearTimeout(press.current.timer)
     press.current = null
   }
-  const openAt = (thing: Thing, element: Element, x: number, y: number) => {
+  const openAt = (thing: StageItem, element: Element, x: number, y: number) => {
     const rect = element.getBoundingClientRect()
     const isKey = x === 0 && y === 0
     handlers.onMenu?.(
@@ -128,7 +128,7 @@ export function useStageGestures(
         if (isMenu) openAt(stop.thing, event.currentTarget, 0, 0)
         else if (event.key === 'Enter') handlers.onSelect?.(stop.thing)
         else if (isArrow(event.key) && !isPointed(box.current))
-          focusStop(afterArrow(event.key, stop, stops, { all: event.shiftKey }))
+          focusStop(stopAfterArrowKey(event.key, stop, stops, { all: event.shiftKey }))
         else return
         event.preventDefault()
         event.stopPropagation()

@@ -2,7 +2,7 @@
 
 import { LANES, type LanesStill as Still } from '../../../catalog/thumbnail.ts'
 import { Hold } from '../timePane/Holds.tsx'
-import { LaneBeginning, LaneLine } from '../timePane/Lanes.tsx'
+import { StretchStart, LaneLine } from '../timePane/Lanes.tsx'
 import { Message } from './Message.tsx'
 import { Note } from './Note.tsx'
 
@@ -31,7 +31,7 @@ export function LanesStill({ still }: { readonly still: Still }) {
       {lanes
         .filter((lane) => lane.begins && lane.style === 'down')
         .map((lane) => (
-          <LaneBeginning key={lane.key} view={lane} />
+          <StretchStart key={lane.key} view={lane} />
         ))}
       {still.notes?.map((note) => (
         <Note key={note.y} {...note} />

@@ -5,7 +5,7 @@ import { useStipple } from '../glyphs/Hatch.tsx'
 import { Lock } from '../glyphs/Lock.tsx'
 import { px } from '../shared/geometry.ts'
 import type { HoldView, RecordView } from './holds.ts'
-import { OnGround } from './Lanes.tsx'
+import { TextWithBackground } from './Lanes.tsx'
 
 export function Hold({ view: { style, hue, x1, x2, y, h, hasLock, text } }: { readonly view: HoldView }) {
   const bar = { x: px(x1), y: px(y - h / 2), width: px(x2 - x1), height: px(h) }
@@ -22,7 +22,7 @@ export function Hold({ view: { style, hue, x1, x2, y, h, hasLock, text } }: { re
           <Lock size={5} />
         </g>
       )}
-      {text && <OnGround text={text.text} x={text.x} y={y} classes="" />}
+      {text && <TextWithBackground text={text.text} x={text.x} y={y} classes="" />}
     </g>
   )
 }

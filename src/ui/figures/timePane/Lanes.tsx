@@ -9,23 +9,23 @@ import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { ClockView } from './clocks.ts'
 import type { LaneFlightView } from './messages.ts'
 import type { OperationView } from './operations.ts'
-import type { LaneView, LaneWord, SpanView, TruthView } from './timePane.ts'
+import type { LaneView, FaultLabelView, SpanView, TruthView } from './timePane.ts'
 import type { TrailPaths } from './trailPaths.ts'
 
-export function Truth({ view, y }: { readonly view: TruthView; readonly y: number }) {
+export function TrueValueLine({ view, y }: { readonly view: TruthView; readonly y: number }) {
   return (
     <>
       <path d={`M${px(view.x1)} ${y}H${px(view.x2)}`} className={view.isNow ? 'truth now' : 'truth'} />
       {view.begins && <path d={`M${px(view.x1)} ${y - 5}v10`} className="op" />}
       {view.text && (
-        <OnGround text={view.text} x={view.textX} y={y} isData classes={view.isNow ? 'mono' : 'mono soft'} />
+        <TextWithBackground text={view.text} x={view.textX} y={y} isData classes={view.isNow ? 'mono' : 'mono soft'} />
       )}
     </>
   )
 }
 
 /** Text with a background that hides the lines behind it. */
-export function OnGround({
+export function TextWithBackground({
   text,
   x,
   y,
@@ -59,9 +59,9 @@ export function OperationBar({ view, truthY }: { readonly view: OperationView; r
       <path d={`M${px(x1)} ${y}H${px(x2)}`} className={style} />
       {view.begins && <path d={`M${px(x1)} ${y - 5}v10`} className={isBroken ? 'op bad' : 'op'} />}
       {view.ends && <path d={`M${px(x2)} ${y - 5}v10`} className={isBroken ? 'op bad' : 'op'} />}
-      {label && <OnGround text={label.text} x={label.x} y={y} isData classes="mono soft" />}
+      {label && <TextWithBackground text={label.text} x={label.x} y={y} isData classes="mono soft" />}
       {answer && (
-        <OnGround
+        <TextWithBackground
           text={answer.text}
           x={answer.x}
           y={y}
@@ -73,14 +73,14 @@ export function OperationBar({ view, truthY }: { readonly view: OperationView; r
   )
 }
 
-export function Word({ word }: { readonly word: LaneWord }) {
-  return <OnGround text={word.text} x={word.x} y={word.y} classes="soft" />
+export function FaultLabel({ word }: { readonly word: FaultLabelView }) {
+  return <TextWithBackground text={word.text} x={word.x} y={word.y} classes="soft" />
 }
 
 export function Clock({ view: { clock, at, textAt } }: { readonly view: ClockView }) {
   return (
     <>
-      <OnGround text={clock.text} {...textAt} isData classes={clock.isLocal ? 'mono' : 'mono soft'} />
+      <TextWithBackground text={clock.text} {...textAt} isData classes={clock.isLocal ? 'mono' : 'mono soft'} />
       {clock.isLocal && <circle cx={px(at.x)} cy={px(at.y)} r={3.5} className="m-solid" />}
     </>
   )
@@ -93,7 +93,7 @@ export function Span({ view }: { readonly view: SpanView }) {
       <g transform={`translate(${px(view.x1)} ${view.y})`}>
         <Wall length={view.x2 - view.x1} thickness={6} />
       </g>
-      {view.textX !== null && <OnGround text={view.title} x={view.textX} y={view.y} classes="soft" />}
+      {view.textX !== null && <TextWithBackground text={view.title} x={view.textX} y={view.y} classes="soft" />}
     </>
   )
 }
@@ -130,7 +130,7 @@ function Line({ view: { style, x1, x2 } }: { readonly view: LaneView }) {
 }
 
 /** Marks the event that starts a stretch: a crash, a pause or a candidacy. */
-export function LaneBeginning({ view: { style, hue, x1, y } }: { readonly view: LaneView }) {
+export function StretchStart({ view: { style, hue, x1, y } }: { readonly view: LaneView }) {
   const at = `translate(${px(x1)} ${y})`
   if (style === 'down') {
     return (

@@ -5,24 +5,24 @@ import { Hatched } from '../glyphs/Hatch.tsx'
 import { Axis } from '../shared/Axis.tsx'
 import { Needle } from '../shared/Needle.tsx'
 import { useSizes } from '../shared/sizes.ts'
-import { ROW_NAME_LETTERS, shortened } from '../shared/textWidth.ts'
+import { MAX_ROW_NAME_CHARS, truncateName } from '../shared/textWidth.ts'
 import { milliseconds } from '../shared/time.ts'
 import { useBox } from '../shared/useBox.ts'
 import { Chain } from './Chain.tsx'
 import type { ChainMark } from './chain.ts'
-import { CLOCK_KEY } from './clocks.ts'
+import { CLOCK_LEGEND } from './clocks.ts'
 import { Hold, LogRecord } from './Holds.tsx'
 import {
   Clock,
-  LaneBeginning,
+  StretchStart,
   LaneFlight,
   LaneLine,
-  OnGround,
+  TextWithBackground,
   OperationBar,
   Span,
   Trail,
-  Truth,
-  Word,
+  TrueValueLine,
+  FaultLabel,
 } from './Lanes.tsx'
 import { fitRows, type TimePaneGeometry, type TimePaneInput, timePaneGeometry } from './timePane.ts'
 import { trailPaths } from './trailPaths.ts'
@@ -62,7 +62,7 @@ export function TimePane(props: TimePaneProps) {
           <Hatched>
             <Rows geometry={geometry} left={left} selected={selected} onSelect={props.onSelect} />
             <g transform={`translate(${left} 0)`}>
-              <Ahead geometry={geometry} isHidden={isFutureHidden} lineH={sizes.small * 1.35} />
+              <HiddenFuture geometry={geometry} isHidden={isFutureHidden} lineH={sizes.small * 1.35} />
               <Drawing geometry={geometry} onSeek={props.onSeek} fromUs={props.fromUs} toUs={props.toUs} />
               <Chain marks={props.chain ?? []} geometry={geometry} fromUs={props.fromUs} toUs={props.toUs} />
               {geometry.hasNeedle && (
@@ -73,7 +73,7 @@ export function TimePane(props: TimePaneProps) {
           </Hatched>
         </svg>
       )}
-      <Twin {...props} />
+      <ScreenReaderSummary {...props} />
     </div>
   )
 }
@@ -100,7 +100,7 @@ function Rows({
         dy=".35em"
         className={row.kind === 'node' ? 'f2 strong end' : 'f2 soft end'}
       >
-        {shortened(row.id, ROW_NAME_LETTERS)}
+        {truncateName(row.id, MAX_ROW_NAME_CHARS)}
       </text>
       {row.kind !== 'truth' && onSelect && (
         // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the hand; by key, nodes are selected on the stage
@@ -135,7 +135,7 @@ function Drawing({
   return (
     <>
       {g.truth.map((view) => (
-        <Truth key={view.x1} view={view} y={g.truthY} />
+        <TrueValueLine key={view.x1} view={view} y={g.truthY} />
       ))}
       {g.operations.map((view) => (
         <OperationBar key={view.id} view={view} truthY={g.truthY} />
@@ -161,10 +161,10 @@ function Drawing({
       {g.lanes
         .filter((view) => view.begins)
         .map((view) => (
-          <LaneBeginning key={view.key} view={view} />
+          <StretchStart key={view.key} view={view} />
         ))}
       {g.words.map((word) => (
-        <Word key={word.key} word={word} />
+        <FaultLabel key={word.key} word={word} />
       ))}
       <Axis width={g.width} y={g.axisY} ticks={g.ticks} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the hand; by key, the scrub bar seeks */}
@@ -177,7 +177,7 @@ function Drawing({
 function Clocks({ geometry }: { readonly geometry: TimePaneGeometry }) {
   return (
     <g pointerEvents="none">
-      <OnGround text={CLOCK_KEY} x={4} y={geometry.truthY} classes="soft" />
+      <TextWithBackground text={CLOCK_LEGEND} x={4} y={geometry.truthY} classes="soft" />
       {geometry.clocks.map((view) => (
         <Clock key={view.clock.row} view={view} />
       ))}
@@ -185,7 +185,7 @@ function Clocks({ geometry }: { readonly geometry: TimePaneGeometry }) {
   )
 }
 
-function Ahead({
+function HiddenFuture({
   geometry: g,
   isHidden,
   lineH,
@@ -210,7 +210,7 @@ function Ahead({
 }
 
 /** The pane's content as text, for screen readers. */
-function Twin({ operations, holds, clocks = [], atUs }: TimePaneProps) {
+function ScreenReaderSummary({ operations, holds, clocks = [], atUs }: TimePaneProps) {
   const told = operations.filter((op) => op.invokedUs <= atUs).slice(-20)
   const held = holds.filter(({ fromUs, untilUs }) => fromUs <= atUs && (untilUs ?? atUs) >= atUs)
   return (

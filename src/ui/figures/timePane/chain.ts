@@ -36,14 +36,14 @@ export function chainGeometry(
     dots: points.filter((point): point is Point => point !== null && isIn(point)),
     lines: points.flatMap((effect, i) => {
       const cause = points[i + 1] ?? null
-      const line = effect === null || cause === null ? null : within(cause, effect, width)
+      const line = effect === null || cause === null ? null : clipLine(cause, effect, width)
       return line === null ? [] : [line]
     }),
   }
 }
 
 /** Clips a left-to-right line to the pane. Returns null if it is entirely outside. */
-function within(from: Point, to: Point, width: number): readonly [Point, Point] | null {
+function clipLine(from: Point, to: Point, width: number): readonly [Point, Point] | null {
   if (to.x < 0 || from.x > width) return null
   const at = (x: number): Point => ({ x, y: from.y + ((x - from.x) / (to.x - from.x)) * (to.y - from.y) })
   return [from.x < 0 ? at(0) : from, to.x > width ? at(width) : to]

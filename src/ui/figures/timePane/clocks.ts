@@ -5,7 +5,7 @@ import { type Box, boxAt, overlap, type Point } from '../shared/geometry.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 
-export const CLOCK_KEY = 'L: Lamport clock, [ ]: vector clock'
+export const CLOCK_LEGEND = 'L: Lamport clock, [ ]: vector clock'
 
 export interface ClockView {
   readonly clock: ClockPicture

@@ -1,7 +1,7 @@
 // Geometry of messages between lanes: in-flight ones up to their current position, and past ones.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
-import { along, direction, moved, type Point } from '../shared/geometry.ts'
+import { lerpPoint, direction, translatePoint, type Point } from '../shared/geometry.ts'
 import type { TimePaneInput } from './timePane.ts'
 import { DOT } from './trailPaths.ts'
 
@@ -40,7 +40,7 @@ export function placeFlights(input: TimePaneInput, x: Scale, middle: Middles): r
     const nowUs = Math.min(input.atUs, flight.lost?.atUs ?? flight.arrivesUs, flight.arrivesUs)
     const share = Math.max(0, (nowUs - flight.sentUs) / (flight.arrivesUs - flight.sentUs))
     const isLost = flight.lost !== null && flight.lost.atUs <= input.atUs
-    const seen = inWindow(from, along(from, to, share))
+    const seen = inWindow(from, lerpPoint(from, to, share))
     return seen === null ? [] : [{ id: flight.id, hue: flight.hue, mark, ...seen, isLost }]
   })
 }
@@ -62,12 +62,12 @@ export function placeTrails(
     const isFence = isQuiet && end.x - from.x < MIN_SLANT * (trail.lost?.share ?? 1)
     const back = trail.lost ? 0 : isQuiet ? DOT : MARK
     if (trail.isOpen && !isQuiet && from.x >= 0 && from.x <= width) {
-      const at = along(from, end, OPEN_SHARE)
+      const at = lerpPoint(from, end, OPEN_SHARE)
       return [
         { id: trail.id, hue: trail.hue, mark: trail.mark, from, at, isLost: false, isOpen: true as const },
       ]
     }
-    const seen = inWindow(from, moved(end, direction(end, from), back))
+    const seen = inWindow(from, translatePoint(end, direction(end, from), back))
     if (seen === null || from.x > width || isFence) return []
     return [{ id: trail.id, hue: trail.hue, mark: trail.mark, ...seen, isLost: trail.lost !== null }]
   })
@@ -76,5 +76,5 @@ export function placeTrails(
 /** Clips a line at the window's left edge. Returns null if it ends before that. */
 function inWindow(from: Point, at: Point): { readonly from: Point; readonly at: Point } | null {
   if (at.x < 0) return null
-  return { from: from.x >= 0 ? from : along(from, at, -from.x / (at.x - from.x)), at }
+  return { from: from.x >= 0 ? from : lerpPoint(from, at, -from.x / (at.x - from.x)), at }
 }

@@ -70,7 +70,7 @@ export interface SpanView {
 }
 
 /** A fault label beside a node's lane. */
-export interface LaneWord {
+export interface FaultLabelView {
   readonly key: string
   readonly text: string
   readonly x: number
@@ -99,7 +99,7 @@ export interface TimePaneGeometry {
   readonly trails: readonly LaneFlightView[]
   readonly flights: readonly LaneFlightView[]
   readonly spans: readonly SpanView[]
-  readonly words: readonly LaneWord[]
+  readonly words: readonly FaultLabelView[]
   readonly clocks: readonly ClockView[]
   readonly ticks: readonly (Tick & { readonly x: number })[]
 }
@@ -117,7 +117,7 @@ function spanPitch(sizes: FigureSizes): number {
 
 /** Returns the distance from the top of the pane to the first node row, for aligning an adjacent log table. */
 export function timePaneHead(clients: number, faultSpans: RunInfo['faultSpans'], sizes: FigureSizes): number {
-  const room = Math.max(sizes.clientRow, spanRows(barred(faultSpans)).count * spanPitch(sizes) + 10)
+  const room = Math.max(sizes.clientRow, spanRows(spansWithOwnBar(faultSpans)).count * spanPitch(sizes) + 10)
   return sizes.clientRow * (1 + clients) + room
 }
 
@@ -169,7 +169,7 @@ export function timePaneGeometry(input: TimePaneInput, width: number, sizes: Fig
     trails: placeTrails(input, x, middle, width),
     flights: placeFlights(input, x, middle),
     spans: placeSpans(input, x, width, sizes),
-    words: placeWords(input, x, middle, width, sizes),
+    words: placeFaultLabels(input, x, middle, width, sizes),
     clocks: placeClocks(
       input.clocks ?? [],
       { right: Math.min(width, needleX), middleY: (head + lanesEndY) / 2, locate },
@@ -225,7 +225,7 @@ function placeTruth(input: TimePaneInput, x: Scale, width: number, sizes: Figure
 }
 
 /** Returns the faults that need their own bar. A single node's fault is already shown on its lane. */
-function barred(spans: RunInfo['faultSpans']): RunInfo['faultSpans'] {
+function spansWithOwnBar(spans: RunInfo['faultSpans']): RunInfo['faultSpans'] {
   return spans.filter(({ node }) => node === null)
 }
 
@@ -247,7 +247,7 @@ function spanRows(spans: RunInfo['faultSpans']): {
 }
 
 function placeSpans(input: TimePaneInput, x: Scale, width: number, sizes: FigureSizes): readonly SpanView[] {
-  const spans = barred(input.faultSpans)
+  const spans = spansWithOwnBar(input.faultSpans)
   const { rows } = spanRows(spans)
   const top = sizes.clientRow * (1 + input.clients.length) + sizes.small * 0.85
   return spans.flatMap((span, i) => {
@@ -270,9 +270,9 @@ function placeSpans(input: TimePaneInput, x: Scale, width: number, sizes: Figure
 }
 
 /** Places each node fault's label just above the lane at its start. Labels that do not fit are omitted. */
-function placeWords(input: TimePaneInput, x: Scale, middle: Middles, width: number, sizes: FigureSizes) {
+function placeFaultLabels(input: TimePaneInput, x: Scale, middle: Middles, width: number, sizes: FigureSizes) {
   const taken = new Map<number, number>()
-  return input.faultSpans.flatMap((span): LaneWord[] => {
+  return input.faultSpans.flatMap((span): FaultLabelView[] => {
     const y = span.node === null ? undefined : middle.get(span.node)
     const at = x(span.fromUs)
     const needs = textWidth(span.title, sizes.small)

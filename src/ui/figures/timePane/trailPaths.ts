@@ -66,18 +66,18 @@ function markOf({ mark, at: p, from, isLost }: LaneFlightView): readonly [Kind, 
         `M${px(p.x - DOT)} ${px(p.y)}a${DOT} ${DOT} 0 1 0 ${DOT * 2} 0a${DOT} ${DOT} 0 1 0 ${-DOT * 2} 0`,
       ]
     case 'vote':
-      return ['solid', closed(p, UPRIGHT, DIAMOND)]
+      return ['solid', polygonPath(p, UPRIGHT, DIAMOND)]
     case 'granted':
-      return ['hollow', closed(p, UPRIGHT, DIAMOND)]
+      return ['hollow', polygonPath(p, UPRIGHT, DIAMOND)]
     case 'request':
-      return ['solid', closed(p, d, ARROW)]
+      return ['solid', polygonPath(p, d, ARROW)]
     case 'snapshot':
     case 'handover':
-      return ['solid', closed(p, d, CORNERS[mark])]
+      return ['solid', polygonPath(p, d, CORNERS[mark])]
     case 'reply':
-      return ['hollow', closed(p, d, ARROW)]
+      return ['hollow', polygonPath(p, d, ARROW)]
     case 'refusal':
-      return ['bars', pathOf(turned(p, d, 0.6, -1), turned(p, d, 0.6, 1))]
+      return ['bars', pathOf(rotateCorner(p, d, 0.6, -1), rotateCorner(p, d, 0.6, 1))]
   }
 }
 
@@ -94,12 +94,12 @@ const ARROW = [
   [-1, 0.72],
 ] as const
 
-function closed(p: Point, d: Point, corners: readonly (readonly [number, number])[]): string {
-  return `${pathOf(...corners.map(([x, y]) => turned(p, d, x, y)))}Z`
+function polygonPath(p: Point, d: Point, corners: readonly (readonly [number, number])[]): string {
+  return `${pathOf(...corners.map(([x, y]) => rotateCorner(p, d, x, y)))}Z`
 }
 
 /** Converts a mark's corner (x, y), given in radii, to pixels for a mark at `p` that points along `d`. */
-function turned(p: Point, d: Point, x: number, y: number): Point {
+function rotateCorner(p: Point, d: Point, x: number, y: number): Point {
   return { x: p.x + RADIUS * (x * d.x - y * d.y), y: p.y + RADIUS * (x * d.y + y * d.x) }
 }
 

@@ -4,7 +4,7 @@ import { useRef } from 'react'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'
 import { angleDeg, pathOf, px } from '../shared/geometry.ts'
 import { useBox } from '../shared/useBox.ts'
-import { roundOf, waitGraphGeometry } from './waitGraph.ts'
+import { waitCycleOf, waitGraphGeometry } from './waitGraph.ts'
 
 const HEAD = 'M0 0L-8 3.6V-3.6Z'
 
@@ -19,7 +19,7 @@ export function WaitGraph({ waits }: { readonly waits: readonly WaitPicture[] })
         <h3>Wait-for graph</h3>
         <p className={isStuck ? 'broken' : 'soft'}>
           {isStuck
-            ? `Deadlock: ${roundOf(waits).join(' waits for ')}.`
+            ? `Deadlock: ${waitCycleOf(waits).join(' waits for ')}.`
             : waits.length === 0
               ? 'No transaction waits for a lock.'
               : 'Every wait ends when the last in line is done.'}

@@ -3,7 +3,7 @@
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'
-import { direction, moved, type Point, type Size } from '../shared/geometry.ts'
+import { direction, translatePoint, type Point, type Size } from '../shared/geometry.ts'
 
 export interface WaitGraphGeometry {
   readonly nodes: readonly {
@@ -45,7 +45,7 @@ export function waitGraphGeometry(waits: readonly WaitPicture[], { width, height
       const [a, b] = [at.get(from)!, at.get(to)!]
       const way = direction(a, b)
       const key = `${from} ${to} ${node} ${what}`
-      return { key, from: moved(a, way, radius), to: moved(b, way, -radius - 3), isInCycle }
+      return { key, from: translatePoint(a, way, radius), to: translatePoint(b, way, -radius - 3), isInCycle }
     }),
   }
 }
@@ -64,7 +64,7 @@ function byName(a: string, b: string): number {
 /**
  * Returns the transactions of one cycle in wait order, with the first repeated at the end. Empty if there is no cycle.
  */
-export function roundOf(waits: readonly WaitPicture[]): readonly string[] {
+export function waitCycleOf(waits: readonly WaitPicture[]): readonly string[] {
   const next = new Map(waits.filter(({ isInCycle }) => isInCycle).map(({ from, to }) => [from, to]))
   const [first] = next.keys()
   if (first === undefined) return []

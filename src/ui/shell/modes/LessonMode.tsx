@@ -18,12 +18,12 @@ import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport } from '../../features/transport/Transport.tsx'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
-import { isAsked, isCurtained } from '../../state/player.ts'
+import { isQuestionOpen, isAwaitingCandidateAnswer } from '../../state/player.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/lesson/lesson.css'
 
-const Practising = lazyView(async () => (await import('../../features/practice/Practising.tsx')).Practising)
+const Practising = lazyView(async () => (await import('../../features/practice/Practising.tsx')).PracticePanel)
 const ChartsView = lazyView(async () => (await import('../../features/figures/ChartsView.tsx')).ChartsView)
 const LogView = lazyView(async () => (await import('../../features/figures/LogView.tsx')).LogView)
 const TimeView = lazyView(async () => (await import('../../features/figures/TimeView.tsx')).TimeView)
@@ -42,7 +42,7 @@ export function LessonMode() {
   const id = useLabPart(({ scenario }) => scenario.id)
   const isPractice = useLabPart(({ task }) => task !== null)
   const phase = useLabPart((state) => (isPractice ? 'practice' : findLessonPosition(state, summedUp).phase))
-  const isQuestion = useLabPart(isAsked)
+  const isQuestion = useLabPart(isQuestionOpen)
   const figure = useLabPart(({ run, beat }) => run.beats[beat - 1]?.show)
   const [isWhyOpen, toggleWhy] = useWhy(`${id} ${phase}`)
   const next = useRef<HTMLButtonElement>(null)
@@ -104,7 +104,7 @@ const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: Heade
     const step = isSummary ? total : countStepsReached(state)
     const variant = isSummary ? 'Comparison' : (state.scenario.sides?.[1] ?? 'Variant')
     // The steps after a candidate's open question are not known yet.
-    const place = isCurtained(state) ? `Step ${step}` : `${step} of ${total}`
+    const place = isAwaitingCandidateAnswer(state) ? `Step ${step}` : `${step} of ${total}`
     return `${state.isContrast ? `${variant}, ` : ''}${step === 0 ? 'Start' : place}`
   })
   return (
@@ -157,7 +157,7 @@ function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
 
 /** Moves focus to the Next button when the focused control disappears at the end of a question, task or lesson. */
 function useFocusReturn(next: RefObject<HTMLButtonElement | null>): void {
-  const screen = useLabPart((state) => `${state.scenario.id} ${state.task} ${isAsked(state)}`)
+  const screen = useLabPart((state) => `${state.scenario.id} ${state.task} ${isQuestionOpen(state)}`)
   const previous = useRef(screen)
   useEffect(() => {
     const isLost = document.hasFocus() && document.activeElement === document.body

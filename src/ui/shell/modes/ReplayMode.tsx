@@ -7,7 +7,7 @@ import { ThingMenu } from '../../actions/Menus.tsx'
 import { useModeCommands } from '../../actions/modeCommands.ts'
 import { Notice, useFadingNotice } from '../../actions/Notice.tsx'
 import { useKeys } from '../../actions/useKeys.ts'
-import { useOffersKept } from '../../actions/usePrefetchedOffers.ts'
+import { usePrefetchedOffers } from '../../actions/usePrefetchedOffers.ts'
 import { Dialogs } from '../../features/dialogs/Dialogs.tsx'
 import { Header } from '../../features/header/Header.tsx'
 import { LessonWhy } from '../../features/lesson/LessonWhy.tsx'
@@ -172,6 +172,6 @@ function useReplayCommands(move: (direction: 1 | -1) => void): void {
     ),
   ])
   useKeys(useWorkspace())
-  useOffersKept()
+  usePrefetchedOffers()
   useFadingNotice()
 }

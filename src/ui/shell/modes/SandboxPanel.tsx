@@ -1,7 +1,7 @@
 // The sandbox's side panel: what the system guarantees, what clients see, the settings, and what each action caused.
 
 import type { Account } from '../../../lab/explain/account/picture.ts'
-import { findDoer } from '../../../lab/run/words/doer.ts'
+import { findActor } from '../../../lab/run/words/doer.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { DrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
@@ -19,7 +19,7 @@ interface Props {
 
 export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
   const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
-  const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
+  const isMine = account.actions.every(({ id }) => findActor(id) === 'you')
   const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
   return (
     <>

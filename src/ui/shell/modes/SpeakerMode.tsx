@@ -5,7 +5,7 @@ import { useStore } from '../../base/store.ts'
 import { Header } from '../../features/header/Header.tsx'
 import { LessonResults } from '../../features/lesson/LessonResults.tsx'
 import { InterviewClock } from '../../features/present/InterviewClock.tsx'
-import { lead } from '../../features/present/lead.ts'
+import { startSendingCues } from '../../features/present/lead.ts'
 import type { Move } from '../../features/present/messages.ts'
 import { move, nextLabel } from '../../features/present/moves.ts'
 import { Prompter } from '../../features/present/Prompter.tsx'
@@ -13,8 +13,8 @@ import { PAGE_KEYS, useClicker } from '../../features/present/useClicker.ts'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
 import { useCaption } from '../../state/hooks/useCaption.ts'
-import { endTalk, openAudience, speaking, type Talk } from '../../state/presentation/talk.ts'
-import { running } from '../../state/setList/position.ts'
+import { endTalk, openAudience, presentationStore, type Talk } from '../../state/presentation/talk.ts'
+import { setListPosition } from '../../state/setList/position.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/present/present.css'
@@ -40,7 +40,7 @@ export function SpeakerMode() {
 /** The bar above the workspace in every mode while presenting. It keeps the audience's window in sync. */
 export function SpeakerBar({ talk }: { talk: Talk }) {
   const workspace = useWorkspace()
-  useEffect(() => lead(workspace, talk.id), [workspace, talk.id])
+  useEffect(() => startSendingCues(workspace, talk.id), [workspace, talk.id])
   return (
     <section className="speaker-bar" aria-label="Speaker’s window">
       <AudienceLine />
@@ -53,7 +53,7 @@ export function SpeakerBar({ talk }: { talk: Talk }) {
 }
 
 function AudienceLine() {
-  const { audience, isBlocked } = useStore(speaking)
+  const { audience, isBlocked } = useStore(presentationStore)
   if (audience !== null)
     return (
       <p className="speaker-line quiet">
@@ -75,7 +75,7 @@ function AudienceLine() {
 function Clicker({ onMove }: { onMove: (move: Move) => void }) {
   useLab()
   useView()
-  useStore(running)
+  useStore(setListPosition)
   const label = nextLabel(useWorkspace())
   const caption = useCaption()
   const button = useRef<HTMLButtonElement>(null)

@@ -8,10 +8,10 @@ import { useStore } from '../../base/store.ts'
 import { SetListLinks } from '../../features/setList/SetListLinks.tsx'
 import { editList } from '../../features/setList/shelving.ts'
 import { createTour, type Tour } from '../../features/setList/tour.ts'
-import { goTo, keptHere, useAddress } from '../../state/hooks/useRoute.ts'
-import { type Place, placeText, running, turnTo } from '../../state/setList/position.ts'
+import { goTo, readHistorySession, useAddress } from '../../state/hooks/useRoute.ts'
+import { type Place, placeText, setListPosition, goToAdjacentStory } from '../../state/setList/position.ts'
 import { readSetList, type SetList } from '../../state/setList/setList.ts'
-import { isSummedUp } from '../../state/storyEnd.ts'
+import { isTakeawayShown } from '../../state/storyEnd.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 import { LabPage } from '../LabPage.tsx'
 import { Loading } from '../Loading.tsx'
@@ -21,10 +21,10 @@ import '../../features/setList/setList.css'
 export function SetListPage({ route }: { route: { readonly link: string } }) {
   const workspace = useWorkspace()
   const [read, setRead] = useState<Result<{ tour: Tour; title: string }> | null>(null)
-  const { place } = useStore(running)
+  const { place } = useStore(setListPosition)
   useEffect(() => {
     const leaving = new AbortController()
-    const kept = keptHere()
+    const kept = readHistorySession()
     void readSetList(route.link).then((found) => {
       if (leaving.signal.aborted) return
       if (!found.ok) return setRead(found)
@@ -34,7 +34,7 @@ export function SetListPage({ route }: { route: { readonly link: string } }) {
     })
     return () => {
       leaving.abort()
-      running.set({ place: null, isTurning: false })
+      setListPosition.set({ place: null, isTurning: false })
     }
   }, [workspace, route])
   if (read?.ok === false)
@@ -58,8 +58,8 @@ function Strip({ tour, title, place }: { tour: Tour; title: string; place: Place
   const state = useLab()
   const view = useView()
   const [list, setList] = useState<SetList | null>(null)
-  useAddress(workspace, !useStore(running).isTurning, tour.address)
-  const isEnd = isSummedUp(state, view)
+  useAddress(workspace, !useStore(setListPosition).isTurning, tour.address)
+  const isEnd = isTakeawayShown(state, view)
   const isLast = place.nextTitle === null
   const open = () => {
     workspace.player.pause()
@@ -73,7 +73,7 @@ function Strip({ tour, title, place }: { tour: Tour; title: string; place: Place
         className="btn"
         aria-label="Previous story"
         aria-disabled={place.at === 0}
-        onClick={() => turnTo(-1)}
+        onClick={() => goToAdjacentStory(-1)}
       >
         <ChevronLeft size={16} aria-hidden />
       </button>
@@ -82,7 +82,7 @@ function Strip({ tour, title, place }: { tour: Tour; title: string; place: Place
         type="button"
         className={isEnd && !isLast ? 'primary' : 'btn'}
         aria-disabled={isLast}
-        onClick={() => turnTo(1)}
+        onClick={() => goToAdjacentStory(1)}
       >
         Next story <ChevronRight size={16} aria-hidden />
       </button>

@@ -1,10 +1,10 @@
 // The caption of a story that is being presented.
 
 import { findCaption } from '../lesson.ts'
-import { isSummedUp } from '../storyEnd.ts'
+import { isTakeawayShown } from '../storyEnd.ts'
 import { useLabPart, useViewPart } from '../workspace.ts'
 
 export function useCaption(): string {
   const summedUp = useViewPart((view) => view.summedUp)
-  return useLabPart((state) => (isSummedUp(state, { summedUp }) && state.run.learnt) || findCaption(state))
+  return useLabPart((state) => (isTakeawayShown(state, { summedUp }) && state.run.learnt) || findCaption(state))
 }

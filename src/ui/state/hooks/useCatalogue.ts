@@ -6,15 +6,15 @@ import type { GallerySection } from '../../../lab/session/state.ts'
 import { useStore } from '../../base/store.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 
-const asked = new WeakSet<Lab>()
+const requestedLabs = new WeakSet<Lab>()
 
 /** Fetches the catalogue once per lab. The lab reports a failure itself, and the next call retries. */
 export function fetchCatalogue({ lab, catalogue }: Workspace): void {
-  if (asked.has(lab)) return
-  asked.add(lab)
+  if (requestedLabs.has(lab)) return
+  requestedLabs.add(lab)
   lab.gallery().then(
     (list) => catalogue.set({ list }),
-    () => asked.delete(lab),
+    () => requestedLabs.delete(lab),
   )
 }
 

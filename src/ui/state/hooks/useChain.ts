@@ -5,18 +5,18 @@ import { useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { usePlaying } from '../player.ts'
-import type { AskedChain } from '../view.ts'
+import type { RequestedChain } from '../view.ts'
 import { useLab, useLabPart, useViewPart, useWorkspace } from '../workspace.ts'
 
 export interface ShownChain {
   readonly lines: readonly FeedLine[]
   /** The chain the user requested, or null if the current event's chain is shown. */
-  readonly asked: AskedChain | null
+  readonly asked: RequestedChain | null
 }
 
 export function useChain(): ShownChain {
   const { lab, player } = useWorkspace()
-  const asked = useAskedChain()
+  const asked = useRequestedChain()
   const { isPlaying } = usePlaying(player)
   const { now, fingerprint } = useLab().frame
   const [chain, setChain] = useState<readonly FeedLine[]>([])
@@ -39,21 +39,21 @@ export function useChain(): ShownChain {
 }
 
 /** The chain the user requested, or null once the playhead has left it. Makes no request to the lab. */
-export function useAskedChain(): AskedChain | null {
+export function useRequestedChain(): RequestedChain | null {
   const asked = useViewPart((view) => view.asked)
-  return useLabPart((state) => (asked !== null && isAlong(asked, state) ? asked : null))
+  return useLabPart((state) => (asked !== null && isPlayheadOnChain(asked, state) ? asked : null))
 }
 
 /**
  * Whether the playhead is at the row where the chain was requested or on the chain, and the interventions are
  * unchanged.
  */
-export function isAlong(asked: AskedChain, { frame, run }: LabState): boolean {
+export function isPlayheadOnChain(asked: RequestedChain, { frame, run }: LabState): boolean {
   const isOnIt = frame.row === asked.fromRow || asked.lines.some(({ row }) => row === frame.row)
-  return isOnIt && asked.past === pastOf(run)
+  return isOnIt && asked.past === interventionsKeyOf(run)
 }
 
 /** A string that identifies a run's interventions, for equality checks. */
-export function pastOf({ interventions }: LabState['run']): string {
+export function interventionsKeyOf({ interventions }: LabState['run']): string {
   return interventions.map(({ id, atUs, isDisabled }) => `${id} ${atUs} ${isDisabled}`).join()
 }

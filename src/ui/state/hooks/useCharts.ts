@@ -9,7 +9,7 @@ import { useLabPart, useWorkspace } from '../workspace.ts'
  * The time up to which results may be shown. An unanswered question hides everything after it, unless the playhead has
  * already moved further.
  */
-function knownUntil({ run: { predict }, prediction, frame }: LabState): number {
+function revealedUntilUs({ run: { predict }, prediction, frame }: LabState): number {
   const isAnswered = prediction === null || prediction.chosen !== null || prediction.skipped
   return isAnswered || predict === null ? Number.POSITIVE_INFINITY : Math.max(predict.atUs, frame.atUs)
 }
@@ -17,7 +17,7 @@ function knownUntil({ run: { predict }, prediction, frame }: LabState): number {
 export function useCharts(): ChartsPicture | null {
   const { lab } = useWorkspace()
   const run = useLabPart((state) => state.run)
-  const knownUs = useLabPart(knownUntil)
+  const knownUs = useLabPart(revealedUntilUs)
   const beside = useLabPart(
     ({ compare }) => compare && JSON.stringify([compare.against, compare.parting?.atUs]),
   )

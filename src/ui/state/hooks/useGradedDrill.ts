@@ -3,10 +3,10 @@
 import type { LabState } from '../../../lab/session/state.ts'
 import type { WatchedDrill } from '../view.ts'
 import { useLabPart, useViewPart } from '../workspace.ts'
-import { pastOf } from './useChain.ts'
+import { interventionsKeyOf } from './useChain.ts'
 
 export function identifyRun({ seed, line, frame, run }: LabState): string {
-  return JSON.stringify([seed, line?.text, frame.settings, pastOf(run)])
+  return JSON.stringify([seed, line?.text, frame.settings, interventionsKeyOf(run)])
 }
 
 export function findGradedDrill(watched: WatchedDrill | null, state: LabState): WatchedDrill | null {

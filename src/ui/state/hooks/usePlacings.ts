@@ -3,13 +3,13 @@
 
 import { useEffect, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
-import type { PlacingAsk, PlacingPicture } from '../../../kit/pictures/placement.ts'
-import { unlessStopped } from '../../../lab/remote/unlessStopped.ts'
+import type { PlacementQuery, PlacingPicture } from '../../../kit/pictures/placement.ts'
+import { rejectIfStopped } from '../../../lab/remote/unlessStopped.ts'
 import { type SpareLab, useWorkspace } from '../workspace.ts'
 
 /** If `change` is null, the run's latest node change is used, or a node join if the run has none. */
-export type PlacingChoice = Omit<PlacingAsk, 'scheme' | 'change'> & {
-  readonly change: PlacingAsk['change'] | null
+export type PlacingChoice = Omit<PlacementQuery, 'scheme' | 'change'> & {
+  readonly change: PlacementQuery['change'] | null
 }
 
 export interface Placings {
@@ -18,7 +18,7 @@ export interface Placings {
   readonly isDone: boolean
   /** The total time for all schemes, or null until all have finished. */
   readonly tookMs: number | null
-  readonly change: PlacingAsk['change']
+  readonly change: PlacementQuery['change']
   /** True if the requested change does not apply to this run. */
   readonly isImpossible: boolean
 }
@@ -35,7 +35,7 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
   const { lab, startSpare } = useWorkspace()
   const [placings, setPlacings] = useState(NONE)
   const [problem, setProblem] = useState<unknown>(null)
-  const asked = JSON.stringify([choice, placedLike(ring)])
+  const asked = JSON.stringify([choice, placementKeyOf(ring)])
 
   // Deliberate extra dependency: recompute when the choice or the run's layout changes
   useEffect(() => {
@@ -46,12 +46,12 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
       if (isStale) return
       spare = startSpare()
       const { lab: other } = spare
-      const place = (scheme: string) => unlessStopped(other, other.placing({ ...choice, change, scheme }))
+      const place = (scheme: string) => rejectIfStopped(other, other.placing({ ...choice, change, scheme }))
       let change = choice.change ?? 'latest'
-      await unlessStopped(other, other.open(JSON.stringify(document)))
+      await rejectIfStopped(other, other.open(JSON.stringify(document)))
       const begin = performance.now()
       const found = new Map<string, PlacingPicture>()
-      for (const { id } of schemesFirst(ring)) {
+      for (const { id } of sortChosenSchemeFirst(ring)) {
         let placing = await place(id)
         if (placing === null && choice.change === null) {
           change = 'join'
@@ -77,12 +77,12 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
 }
 
 /** Sorts the run's own scheme first, because the user looks at that one first. */
-function schemesFirst({ schemes }: RingPicture): RingPicture['schemes'] {
+function sortChosenSchemeFirst({ schemes }: RingPicture): RingPicture['schemes'] {
   return [...schemes].sort((a, b) => Number(b.isChosen) - Number(a.isChosen))
 }
 
 /** The parts of the run's placement that the results depend on. */
-function placedLike({ scheme, schemeBefore, change, nodes, arcs }: RingPicture): unknown {
+function placementKeyOf({ scheme, schemeBefore, change, nodes, arcs }: RingPicture): unknown {
   const members = nodes.map(({ id, weight, isMember }) => [id, weight, isMember])
   return [scheme, schemeBefore, change, members, arcs?.until.length]
 }

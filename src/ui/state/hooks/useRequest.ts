@@ -2,18 +2,18 @@
 // at an interval, because each report takes the lab a few milliseconds.
 
 import { useEffect, useState } from 'react'
-import type { RequestReport, WhichRequest } from '../../../kit/pictures/requestPicture.ts'
+import type { RequestReport, RequestSelector } from '../../../kit/pictures/requestPicture.ts'
 import { usePlaying } from '../player.ts'
 import { useLab, useWorkspace } from '../workspace.ts'
 
-const EVERY_MS = 500
+const POLL_INTERVAL_MS = 500
 
 export interface ReportedRequest extends RequestReport {
   /** The simulated time of the report. */
   readonly atUs: number
 }
 
-export function useRequest(which: WhichRequest): ReportedRequest | null {
+export function useRequest(which: RequestSelector): ReportedRequest | null {
   const { lab, player } = useWorkspace()
   const { frame } = useLab()
   const { isPlaying } = usePlaying(player)
@@ -28,7 +28,7 @@ export function useRequest(which: WhichRequest): ReportedRequest | null {
       if (!isStale) setReport(found && { ...found, atUs: lab.getState().frame.atUs })
     }
     void ask()
-    const timer = isPlaying ? setInterval(ask, EVERY_MS) : undefined
+    const timer = isPlaying ? setInterval(ask, POLL_INTERVAL_MS) : undefined
     return () => {
       isStale = true
       clearInterval(timer)

@@ -4,7 +4,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
-import { type Kept, keptOf } from '../../../lab/session/kept.ts'
+import { type StoredSession, toStoredSession } from '../../../lab/session/kept.ts'
 import { homePage, linkHere, openHome, openLink } from '../openLink.ts'
 import { usePlaying } from '../player.ts'
 import { writeView } from '../viewParts.ts'
@@ -36,17 +36,17 @@ export function routeOf(hash: string): Route {
 }
 
 /** The URL hash that this page last wrote. Navigating back to it does not reopen the run. */
-let written = ''
+let lastWrittenHash = ''
 /**
  * The URL hash that the page last handled. Any other value means a navigation is in progress, and must not be
  * overwritten.
  */
-let handled = ''
+let lastHandledHash = ''
 let isReturningToLab = false
 
 /** Shows the lab page with its current run. `link` must be the link to that run. */
 export function goToLab(link: string): void {
-  written = link
+  lastWrittenHash = link
   isReturningToLab = true
   homePage.set({ isShown: false })
   goTo(link)
@@ -82,14 +82,14 @@ export function useRoute(workspace: Workspace, home: string): Route {
       const text = next.page === 'lab' ? next.text : null
       // A link may match the last written URL although the run has changed since. Unlike Back, following a link carries
       // no history state.
-      const isOpen = text === written && (isReturningToLab || keptHere() !== null)
+      const isOpen = text === lastWrittenHash && (isReturningToLab || readHistorySession() !== null)
       isReturningToLab = false
       if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
       // Keep the previous page visible until the run has opened, so that the old run does not flash up.
-      written = text
+      lastWrittenHash = text
       const here = location.hash
       const show = () => location.hash === here && setRoute(next)
-      void Promise.race([openLink(workspace, text, keptHere()), after(LONGEST_WAIT_MS)]).finally(show)
+      void Promise.race([openLink(workspace, text, readHistorySession()), sleep(MAX_OPEN_WAIT_MS)]).finally(show)
     }
     addEventListener('hashchange', onHash)
     if (window.origin === 'null') addEventListener('click', followLink)
@@ -100,17 +100,17 @@ export function useRoute(workspace: Workspace, home: string): Route {
   }, [workspace, page])
   useLayoutEffect(() => {
     if (route.page !== 'lab' || route.text !== null) return
-    written = ''
+    lastWrittenHash = ''
     void openHome(workspace, home)
   }, [workspace, home, route])
   // The page rewrites the address without a new route, so two routes in a row can have the same text.
   useEffect(() => {
-    if (route.page !== 'lab' || route.text === null || route.text === written) return
-    void openLink(workspace, route.text, keptHere())
+    if (route.page !== 'lab' || route.text === null || route.text === lastWrittenHash) return
+    void openLink(workspace, route.text, readHistorySession())
   }, [workspace, route])
   // Deliberate extra dependency: the effects above have handled this route.
   useEffect(() => {
-    handled = location.hash
+    lastHandledHash = location.hash
   }, [route])
   useEffect(() => {
     if (page === 'gallery' || page === 'glossary') fetchCatalogue(workspace)
@@ -118,19 +118,19 @@ export function useRoute(workspace: Workspace, home: string): Route {
   return route
 }
 
-const LONGEST_WAIT_MS = 1000
+const MAX_OPEN_WAIT_MS = 1000
 
-function after(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((over) => setTimeout(over, ms))
 }
 
 /** The session stored in the current browser history entry, or null. */
-export function keptHere(): Kept | null {
-  return (history.state as { readonly kept?: Kept } | null)?.kept ?? null
+export function readHistorySession(): StoredSession | null {
+  return (history.state as { readonly kept?: StoredSession } | null)?.kept ?? null
 }
 
 /** Safari allows only 100 URL changes per 30 seconds. */
-const MIN_APART_MS = 500
+const MIN_WRITE_INTERVAL_MS = 500
 let writtenMs = Number.NEGATIVE_INFINITY
 
 /** Writes the URL and stores the session in its history entry, so that it survives a reload or navigating away. */
@@ -139,10 +139,10 @@ function write(lab: Lab, address: string, isNew = false): void {
     isNew ? history.pushState(state, '', address) : history.replaceState(state, '', address)
   writtenMs = performance.now()
   // Fall back to null if the session exceeds the browser's size limit. The link still contains the run and its origin.
-  for (const state of [{ kept: keptOf(lab.getState()) }, null]) {
+  for (const state of [{ kept: toStoredSession(lab.getState()) }, null]) {
     try {
       to(state)
-      handled = location.hash
+      lastHandledHash = location.hash
       return
     } catch {
       // If both attempts fail, leave the URL unchanged: some browsers do not let a framed page write it.
@@ -151,7 +151,7 @@ function write(lab: Lab, address: string, isNew = false): void {
 }
 
 export function writeAddress(lab: Lab, address: string): void {
-  written = address
+  lastWrittenHash = address
   const isSamePlace = location.hash.split('?')[0] === address.split('?')[0] || location.hash.length < 3
   write(lab, address, !isSamePlace)
 }
@@ -162,13 +162,13 @@ export async function addHistoryEntry(workspace: Workspace): Promise<void> {
   const address = link.slice(link.indexOf('#'))
   writeAddress(workspace.lab, address)
   // The URLs must differ, or going back would not fire hashchange.
-  written = `${address}&`
-  write(workspace.lab, written, true)
+  lastWrittenHash = `${address}&`
+  write(workspace.lab, lastWrittenHash, true)
 }
 
-const APART_MS = 1000
+const URL_DEBOUNCE_MS = 1000
 /** On a reload `pagehide` fires too late, but it is the only one of the two that phones fire. */
-const LEAVING = ['beforeunload', 'pagehide']
+const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
 /** Keeps the URL in sync with the run, so that a copied URL reproduces what is on screen. */
 export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHere): void {
@@ -194,13 +194,13 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {
-      if (location.hash === handled) write(workspace.lab, location.hash)
+      if (location.hash === lastHandledHash) write(workspace.lab, location.hash)
     }
-    const timer = setTimeout(keep, writtenMs + MIN_APART_MS - performance.now())
-    for (const leaving of LEAVING) addEventListener(leaving, keep)
+    const timer = setTimeout(keep, writtenMs + MIN_WRITE_INTERVAL_MS - performance.now())
+    for (const leaving of UNLOAD_EVENTS) addEventListener(leaving, keep)
     return () => {
       clearTimeout(timer)
-      for (const leaving of LEAVING) removeEventListener(leaving, keep)
+      for (const leaving of UNLOAD_EVENTS) removeEventListener(leaving, keep)
     }
   }, [workspace, isLab, tree, restingRow, beside])
   // Deliberate extra dependency: the link changes with the moment, the run and the view
@@ -212,11 +212,11 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
         void linkOf(workspace).then((link) => {
           const at = link.indexOf('#')
           // If the URL changed in the meantime, a navigation is in progress and must not be overwritten.
-          if (isStale || at < 0 || location.hash !== handled) return
+          if (isStale || at < 0 || location.hash !== lastHandledHash) return
           writeAddress(workspace.lab, link.slice(at))
         })
       },
-      isPlaying ? writtenMs + MIN_APART_MS - performance.now() : APART_MS,
+      isPlaying ? writtenMs + MIN_WRITE_INTERVAL_MS - performance.now() : URL_DEBOUNCE_MS,
     )
     return () => {
       isStale = true

@@ -4,7 +4,7 @@
 import { useEffect, useReducer, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
-import { fillColumns, keptColumns } from '../runColumns.ts'
+import { fillColumns, getCachedColumns } from '../runColumns.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
 export interface ShownColumns {
@@ -16,7 +16,7 @@ export interface ShownColumns {
 export function useRunColumns(): ShownColumns {
   const { lab } = useWorkspace()
   const run = useLabPart((state) => state.run)
-  const columns = keptColumns(useLabPart((state) => state.scenario))
+  const columns = getCachedColumns(useLabPart((state) => state.scenario))
   const [, rerender] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<unknown>(null)
   // Answering the prediction reveals more of the run without changing it.

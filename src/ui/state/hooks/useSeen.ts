@@ -3,14 +3,14 @@
 
 import { useRef } from 'react'
 import { useLab, useViewPart } from '../workspace.ts'
-import { pastOf } from './useChain.ts'
+import { interventionsKeyOf } from './useChain.ts'
 
-export function useSeen(): number {
+export function useFurthestSeenUs(): number {
   const { frame, run } = useLab()
   const begun = useViewPart((view) => view.begun)
   const seen = useRef({ past: '', us: 0 })
   // Reset when the interventions change. Playing on only extends the same run.
-  const past = `${begun} ${pastOf(run)}`
+  const past = `${begun} ${interventionsKeyOf(run)}`
   const before = seen.current.past === past ? seen.current.us : 0
   seen.current = { past, us: Math.max(before, frame.atUs) }
   return seen.current.us

@@ -3,7 +3,7 @@
 import { useEffect } from 'react'
 
 /** Scrolls to and focuses the heading with this `id` once `isThere` is true. Does nothing if `id` is null. */
-export function useShownAt(id: string | null, isThere = true): void {
+export function useScrollToHeading(id: string | null, isThere = true): void {
   useEffect(() => {
     if (!isThere || id === null) return
     const heading = document.getElementById(id)

@@ -14,21 +14,21 @@ export interface Talk {
 
 const KEY = 'netsplit.talk'
 
-export const speaking = createStore({
-  talk: stored(),
+export const presentationStore = createStore({
+  talk: loadTalk(),
   audience: null as Window | null,
   isBlocked: false,
 })
 
-speaking.subscribe(() => {
+presentationStore.subscribe(() => {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(speaking.get().talk))
+    sessionStorage.setItem(KEY, JSON.stringify(presentationStore.get().talk))
   } catch {
     // Without session storage, the presentation does not survive a reload.
   }
 })
 
-function stored(): Talk | null {
+function loadTalk(): Talk | null {
   try {
     return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Talk | null
   } catch {
@@ -49,18 +49,18 @@ export function present({ lab, player, view }: Workspace): void {
 export function beginTalk(): void {
   const id = crypto.getRandomValues(new Uint32Array(3)).join('')
   const timer: Timer = { minutes: 45, beforeMs: 0, sinceMs: Date.now() }
-  speaking.set({ talk: speaking.get().talk ?? { id, timer } })
+  presentationStore.set({ talk: presentationStore.get().talk ?? { id, timer } })
   openAudience()
 }
 
 export function openAudience(): void {
-  const id = speaking.get().talk?.id
+  const id = presentationStore.get().talk?.id
   const address = `${location.href.split(/[?#]/)[0]}#/audience/${id}`
   const audience = window.open(address, `audience${id}`, 'popup,width=1280,height=720')
-  speaking.set({ audience, isBlocked: audience === null })
+  presentationStore.set({ audience, isBlocked: audience === null })
 }
 
 export function endTalk(): void {
-  speaking.get().audience?.close()
-  speaking.set({ talk: null, audience: null, isBlocked: false })
+  presentationStore.get().audience?.close()
+  presentationStore.set({ talk: null, audience: null, isBlocked: false })
 }

@@ -24,7 +24,7 @@ export function elapsedMs({ beforeMs, sinceMs }: Timer, nowMs: number): number {
   return beforeMs + (sinceMs === null ? 0 : Math.max(0, nowMs - sinceMs))
 }
 
-export function toggled(timer: Timer, nowMs: number): Timer {
+export function toggleTimer(timer: Timer, nowMs: number): Timer {
   return { ...timer, beforeMs: elapsedMs(timer, nowMs), sinceMs: timer.sinceMs === null ? nowMs : null }
 }
 

@@ -11,7 +11,7 @@ export interface Progress {
   readonly stories: Readonly<Record<string, Outcome>>
 }
 
-export const NOTHING_PLAYED: Progress = { course: null, stories: {} }
+export const EMPTY_PROGRESS: Progress = { course: null, stories: {} }
 
 const VERSION = 1
 const OUTCOMES: readonly unknown[] = ['right', 'wrong', 'played'] satisfies readonly Outcome[]
@@ -24,7 +24,7 @@ export function merge(older: Progress, newer: Progress): Progress {
   return { course: newer.course ?? older.course, stories }
 }
 
-export function played(progress: Progress, id: string, outcome: Outcome): Progress {
+export function recordOutcome(progress: Progress, id: string, outcome: Outcome): Progress {
   return merge(progress, { course: null, stories: { [id]: outcome } })
 }
 

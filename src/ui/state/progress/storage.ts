@@ -1,7 +1,7 @@
 // Persists progress in localStorage, shared by all tabs. If storage is blocked, progress lasts until the page closes.
 
 import { createStore } from '../../base/store.ts'
-import { merge, NOTHING_PLAYED, type Progress, parse, serialize } from './progress.ts'
+import { merge, EMPTY_PROGRESS, type Progress, parse, serialize } from './progress.ts'
 
 const KEY = 'netsplit.progress'
 
@@ -13,14 +13,14 @@ export interface StoredProgress {
   readonly erased: Progress | null
 }
 
-export const progressStore = createStore<StoredProgress>({ ...load(NOTHING_PLAYED), erased: null })
+export const progressStore = createStore<StoredProgress>({ ...load(EMPTY_PROGRESS), erased: null })
 
 window.addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) progressStore.set(load(progressStore.get().progress))
 })
 
 /** Applies `how` to the progress and saves it. Reloads first, because another tab may have changed it. */
-export function change(how: (progress: Progress) => Progress): void {
+export function updateProgress(how: (progress: Progress) => Progress): void {
   const before = progressStore.get()
   const progress = how(before.isKept ? load(before.progress).progress : before.progress)
   progressStore.set({ progress, isKept: store(progress) })
@@ -28,19 +28,19 @@ export function change(how: (progress: Progress) => Progress): void {
 
 export function erase(): void {
   progressStore.set({ erased: progressStore.get().progress })
-  change(() => NOTHING_PLAYED)
+  updateProgress(() => EMPTY_PROGRESS)
 }
 
 export function undoErase(): void {
   const { erased } = progressStore.get()
-  if (erased !== null) change((since) => merge(erased, since))
+  if (erased !== null) updateProgress((since) => merge(erased, since))
   progressStore.set({ erased: null })
 }
 
 /** `unkept` is the fallback if storage cannot be read. */
 function load(unkept: Progress): Pick<StoredProgress, 'progress' | 'isKept'> {
   try {
-    return { progress: parse(localStorage.getItem(KEY) ?? '') ?? NOTHING_PLAYED, isKept: true }
+    return { progress: parse(localStorage.getItem(KEY) ?? '') ?? EMPTY_PROGRESS, isKept: true }
   } catch {
     return { progress: unkept, isKept: false }
   }
@@ -58,6 +58,6 @@ function store(progress: Progress): boolean {
 /** Merges the progress from an exported file. Returns false if the text is not a progress file. */
 export function importProgress(text: string): boolean {
   const found = parse(text)
-  if (found !== null) change((progress) => merge(progress, found))
+  if (found !== null) updateProgress((progress) => merge(progress, found))
   return found !== null
 }

@@ -12,11 +12,11 @@ export interface Place {
 }
 
 /** `place` is null outside a set list. `isTurning` is true while another story of the list is being opened. */
-export const running = createStore({ place: null as Place | null, isTurning: false })
+export const setListPosition = createStore({ place: null as Place | null, isTurning: false })
 
 /** Goes to the next or previous story. Returns null if there is none. */
-export function turnTo(step: 1 | -1): Promise<void> | null {
-  const { place } = running.get()
+export function goToAdjacentStory(step: 1 | -1): Promise<void> | null {
+  const { place } = setListPosition.get()
   if (place === null) return null
   const at = place.at + step
   return at < 0 || at >= place.count ? null : place.go(at)

@@ -9,7 +9,7 @@ import {
   toBase64Url,
   unpack,
 } from '../../../document/links/codec.ts'
-import { asWritten } from '../../../document/links/pasted.ts'
+import { normalizePastedText } from '../../../document/links/pasted.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import type { Lab } from '../../../lab/remote/lab.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -37,23 +37,23 @@ export async function writeSetList(list: SetList, at = 0): Promise<string> {
 }
 
 export async function readSetList(link: string): Promise<Result<{ list: SetList; at: number }>> {
-  const query = new URLSearchParams(asWritten(link).split('?').at(-1))
+  const query = new URLSearchParams(normalizePastedText(link).split('?').at(-1))
   const version = query.get('v') || VERSION
   if (version !== VERSION)
-    return refused(`it has version ${quoted(version)}, and this page knows version ${VERSION}`)
-  const read = v.safeParse(Schema, await unpacked(query.get('x') ?? ''))
-  if (!read.success) return refused('its link is cut short or damaged. Ask for the whole link')
+    return setListError(`it has version ${quoted(version)}, and this page knows version ${VERSION}`)
+  const read = v.safeParse(Schema, await unpackPayload(query.get('x') ?? ''))
+  if (!read.success) return setListError('its link is cut short or damaged. Ask for the whole link')
   const list = read.output
   const at = Number(query.get('at') ?? 1) - 1
   if (list.items[at] !== undefined) return { ok: true, value: { list, at } }
-  return refused(`“at” in its link is ${quoted(query.get('at'))}, and must be 1 to ${list.items.length}`)
+  return setListError(`“at” in its link is ${quoted(query.get('at'))}, and must be 1 to ${list.items.length}`)
 }
 
-function refused(why: string): Result<never> {
+function setListError(why: string): Result<never> {
   return { ok: false, error: `This set list cannot be opened: ${why}.` }
 }
 
-async function unpacked(text: string): Promise<unknown> {
+async function unpackPayload(text: string): Promise<unknown> {
   const bytes = fromBase64Url(text.slice(1))
   const plain = bytes && (await unpack(bytes))
   try {
@@ -80,7 +80,7 @@ export async function forAudience(lab: Lab, list: SetList): Promise<Result<SetLi
   return { ok: true, value: { title: list.title, items } }
 }
 
-export function answerIn({ run: { predict }, prediction }: LabState): string {
+export function answerStatusText({ run: { predict }, prediction }: LabState): string {
   if (predict === null || prediction === null) return 'No question'
   if (prediction.chosen !== null) return `Answered: ${predict.options[prediction.chosen]}`
   if (!prediction.skipped) return 'Not answered yet'

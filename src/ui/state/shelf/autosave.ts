@@ -3,19 +3,19 @@
 
 import { useEffect } from 'react'
 import { isSandboxId } from '../../../document/links/stockLink.ts'
-import { counted } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { useStore } from '../../base/store.ts'
 import { opened } from '../openLink.ts'
-import { speaking } from '../presentation/talk.ts'
+import { presentationStore } from '../presentation/talk.ts'
 import { isChallenge } from '../view.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 import { contentOf, documentOf } from './content.ts'
 import { newId } from './shelf.ts'
-import { idOf, keep, saveEdit, shelved } from './storage.ts'
+import { idOf, saveShelfEntry, saveEdit, shelfStore } from './storage.ts'
 
 /** The autosave state of one run, since it was opened. */
-interface Work {
+interface AutosaveState {
   /** The run's entry in My runs, as this tab last read or wrote it. Null until the run has one. */
   entry: { id: string; content: string } | null
   content: string
@@ -23,21 +23,21 @@ interface Work {
   firstVersion: number
 }
 
-const works = new WeakMap<LabState, Work>()
+const autosaveStates = new WeakMap<LabState, AutosaveState>()
 
-function entryWith(content: string): Work['entry'] {
+function entryWith(content: string): AutosaveState['entry'] {
   const id = idOf(content)
   return id === null ? null : { id, content }
 }
 
-function workNow(): Work | null {
+function getAutosaveState(): AutosaveState | null {
   const { state } = opened.get()
   if (state === null) return null
-  if (!works.has(state)) {
+  if (!autosaveStates.has(state)) {
     const content = contentOf(state)
-    works.set(state, { entry: entryWith(content), content, firstVersion: state.tree?.at ?? 0 })
+    autosaveStates.set(state, { entry: entryWith(content), content, firstVersion: state.tree?.at ?? 0 })
   }
-  return works.get(state)!
+  return autosaveStates.get(state)!
 }
 
 /** A few faults in a stock sandbox are not work that belongs in My runs. An edited cluster or a story is. */
@@ -48,24 +48,24 @@ export function isWorthSaving(state: LabState): boolean {
 }
 
 /** Autosaves every edit. Mounted while the open run is a custom cluster or story. */
-export function Keeper(): null {
+export function Autosaver(): null {
   const workspace = useWorkspace()
   const tree = useLabPart((state) => state.tree)
   const { state: asOpened } = useStore(opened)
   // Deliberate extra dependencies: every edit creates a new tree, and a run must be matched to its entry as soon as it
   // opens
-  useEffect(() => void keepEdits(workspace), [workspace, tree, asOpened])
+  useEffect(() => void autosaveEdits(workspace), [workspace, tree, asOpened])
   return null
 }
 
-export async function keepEdits({ lab, view }: Workspace): Promise<void> {
+export async function autosaveEdits({ lab, view }: Workspace): Promise<void> {
   const state = lab.getState()
   const content = contentOf(state)
-  const work = workNow()
+  const work = getAutosaveState()
   if (work === null || state.tree === null || content === work.content) return
   work.content = content
   // Faults injected during a presentation are not edits of the story. A challenge solved during one is still saved.
-  if (speaking.get().talk !== null && !isChallenge(state)) return
+  if (presentationStore.get().talk !== null && !isChallenge(state)) return
   if (state.tree.at < work.firstVersion) work.entry = null
   if (work.entry === null && (await isStockSandbox(lab, state))) return
   if (work.entry === null && idOf(content) !== null) return
@@ -74,9 +74,9 @@ export async function keepEdits({ lab, view }: Workspace): Promise<void> {
   work.entry ??= { id: newId(), content }
   const { entry } = work
   const link = await lab.link({ at: state.isOwnStory ? 'start' : 'playhead' })
-  const before = shelved.get().problem
-  const { id, notice } = saveEdit({ ...described(state), id: entry.id, link, content }, entry.content)
-  if (isNew || id !== entry.id || shelved.get().problem !== before) view.set({ notice })
+  const before = shelfStore.get().problem
+  const { id, notice } = saveEdit({ ...describeEntry(state), id: entry.id, link, content }, entry.content)
+  if (isNew || id !== entry.id || shelfStore.get().problem !== before) view.set({ notice })
   Object.assign(entry, { id, content })
 }
 
@@ -85,22 +85,22 @@ async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: L
   return !isOwnStory && isSandboxId(scenario.id) && !(await lab.sandbox()).isLineEdited
 }
 
-export async function keepRun({ lab, view }: Workspace): Promise<void> {
+export async function saveRunToShelf({ lab, view }: Workspace): Promise<void> {
   const link = await lab.link()
   const state = lab.getState()
   // Two candidates' runs may differ only in the answer, which only the link contains.
   const content = state.isHanded ? link : contentOf(state)
-  view.set({ notice: keep({ ...described(state), link, content }) })
-  const work = workNow()
+  view.set({ notice: saveShelfEntry({ ...describeEntry(state), link, content }) })
+  const work = getAutosaveState()
   if (work !== null) work.entry ??= entryWith(content)
 }
 
-function described({ scenario, sim, frame, story, isHanded }: LabState): { title: string; about: string } {
+function describeEntry({ scenario, sim, frame, story, isHanded }: LabState): { title: string; about: string } {
   const nodes = frame.cluster.nodes.filter(({ glyph }) => glyph !== 'client')
   const parts = [
     sim.title.replace(/ \(.*/, ''),
-    counted(nodes.length, 'node'),
-    story && counted(story.steps.length, 'step'),
+    pluralize(nodes.length, 'node'),
+    story && pluralize(story.steps.length, 'step'),
     story?.question && 'a question',
     isHanded && 'candidate’s version',
   ]

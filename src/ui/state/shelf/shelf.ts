@@ -69,7 +69,7 @@ export function withoutEntry(shelf: Shelf, id: string): Shelf {
  * Merges two shelves without overwriting anything. Conflicting versions of a run are both retained, and so is a
  * non-empty draft set list in `shelf`.
  */
-export function joined(shelf: Shelf, other: Shelf): Shelf {
+export function mergeShelves(shelf: Shelf, other: Shelf): Shelf {
   let all = shelf.draft.picks.length === 0 ? { ...shelf, draft: other.draft } : shelf
   for (const entry of other.entries) {
     if (all.entries.some(({ link }) => link === entry.link)) continue
@@ -78,7 +78,7 @@ export function joined(shelf: Shelf, other: Shelf): Shelf {
   return all
 }
 
-export function moved<T>(list: readonly T[], from: number, to: number): T[] {
+export function withItemMoved<T>(list: readonly T[], from: number, to: number): T[] {
   const rest = list.filter((_, at) => at !== from)
   rest.splice(Math.max(0, to), 0, ...list.slice(from, from + 1))
   return rest

@@ -6,7 +6,7 @@ import { between } from '../../../../src/kit/chaos/partitions.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 
 export interface Setup {
   readonly line?: string
@@ -19,7 +19,7 @@ export interface Setup {
 export function open(name: string, { line, seed, settings, sims = SIMS }: Setup = {}): Session {
   const sim = sims.find(({ id }) => id === name.split('/')[0])!
   const scenario = sim.scenarios.find(({ id }) => id === name || id === `${name}/own`)!
-  const session = sessionWith(sims, { sim, scenario })
+  const session = createDefaultSession(sims, { sim, scenario })
   if (line !== undefined) session.setLine(line)
   if (seed !== undefined) session.setSeed(seed)
   if (settings !== undefined) session.setAtStart({ settings })

@@ -8,9 +8,9 @@ import { MODELS } from '../../../../src/check/models/models.ts'
 import { readHistory as readFor } from '../../../../src/check/read/readHistory.ts'
 import type { Operation } from '../../../../src/kit/engineTypes.ts'
 import { exportRun } from '../../../../src/lab/explain/export/exportRun.ts'
-import { meantFor } from '../../../../src/lab/explain/verdicts/beginning.ts'
+import { checkableHistoryOf } from '../../../../src/lab/explain/verdicts/beginning.ts'
 import { historyOf } from '../../../../src/lab/explain/verdicts/verdicts.ts'
-import type { Recorded } from '../../../../src/lab/run/recording/recorded.ts'
+import type { ExportSource } from '../../../../src/lab/run/recording/recorded.ts'
 import { type Edn, readEdn } from './ednReader.ts'
 import { stockRun, testRuns } from './runs.ts'
 
@@ -24,7 +24,7 @@ interface Op {
   readonly client: string
 }
 
-function readHistory(run: Recorded): Op[] {
+function readHistory(run: ExportSource): Op[] {
   const { text } = exportRun(run, 'edn')
   expect(text.endsWith('\n') || text === '').toBe(true)
   return text
@@ -114,7 +114,7 @@ const isKnown = ({ f }: Judged) => MODELS.kv.operations.includes(f)
 describe('read back by the checkers', () => {
   test.each(testRuns())('%s is judged by what the page judges it by', (_name, make) => {
     const { recorded, world } = make()
-    const here = historyOf(meantFor(recorded.narrated.sim, world.history)).filter(isKnown).map(judged)
+    const here = historyOf(checkableHistoryOf(recorded.narrated.sim, world.history)).filter(isKnown).map(judged)
     if (here.length === 0) return
     const isSame = (format: 'edn' | 'history') => {
       const { text } = exportRun(recorded, format)

@@ -7,8 +7,8 @@ import { Trace } from '../../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../../src/engine/world.ts'
 import type { Scenario } from '../../../../src/kit/story/scenario.ts'
 import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
-import type { Recorded } from '../../../../src/lab/run/recording/recorded.ts'
-import { doersOf } from '../../../../src/lab/run/words/narrate.ts'
+import type { ExportSource } from '../../../../src/lab/run/recording/recorded.ts'
+import { createInterventionLookup } from '../../../../src/lab/run/words/narrate.ts'
 import { trialSpec } from '../../../../src/lab/tools/batch/trial.ts'
 import { someStories } from '../../../effort.ts'
 import { isStory } from '../../../isStory.ts'
@@ -17,7 +17,7 @@ export interface TestRun {
   readonly name: string
   readonly world: World
   readonly trace: Trace
-  readonly recorded: Recorded
+  readonly recorded: ExportSource
 }
 
 const CHAOS_US = 1_500_000
@@ -62,7 +62,7 @@ function runOf(place: Place, name: string, spec: World['spec'], endUs: number): 
   const world = createWorld(spec, { trace })
   world.advanceTo(endUs)
   const { interventions } = spec
-  const interventionOf = doersOf(interventions, scenario.interventions)
+  const interventionOf = createInterventionLookup(interventions, scenario.interventions)
   const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
   const document = stockDocument(place)
   return {

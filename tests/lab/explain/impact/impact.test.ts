@@ -10,11 +10,11 @@ import { createWorld } from '../../../../src/engine/world.ts'
 import { chaos } from '../../../../src/kit/chaos/chaos.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
 import type { ImpactPicture } from '../../../../src/lab/explain/impact/picture.ts'
-import { Serving } from '../../../../src/lab/explain/impact/serving.ts'
+import { OperationAttribution } from '../../../../src/lab/explain/impact/serving.ts'
 import { Origins } from '../../../../src/lab/run/timeline/origins.ts'
-import { touchedTitle } from '../../../../src/lab/run/words/titles.ts'
+import { impactCountText } from '../../../../src/lab/run/words/titles.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { trialSpec } from '../../../../src/lab/tools/batch/trial.ts'
 import { IS_LONG } from '../../../effort.ts'
 import { specOf } from '../../../sims/running.ts'
@@ -22,7 +22,7 @@ import { specOf } from '../../../sims/running.ts'
 const ALL = [...SIMS, skeleton]
 
 function opened(scenario: string): Session {
-  const session = sessionWith(ALL, findPlace(ALL, scenario)!)
+  const session = createDefaultSession(ALL, findPlace(ALL, scenario)!)
   session.predict('skip')
   return session
 }
@@ -69,7 +69,7 @@ describe.each(SAMPLED.map((sim) => [sim.id, { sim, scenario: sim.scenarios[0]! }
           const counted = world.faultImpacts[id]
           if (impact === null || counted === undefined) continue
           for (const what of ['messages', 'timers', 'writes'] as const) {
-            const group = groupOf(impact, touchedTitle(command, what, counted[what]))
+            const group = groupOf(impact, impactCountText(command, what, counted[what]))
             if (counted[what] > 0) expect(group?.count).toBe(counted[what])
             expect(groupOf(impact, what.slice(0, -1)) === undefined).toBe(counted[what] === 0)
             lines += group?.lines.length ?? 0
@@ -119,7 +119,7 @@ describe('on a run that is known by heart', () => {
   })
 
   test('nothing is told from behind an open question', async () => {
-    const session = sessionWith(ALL, findPlace(ALL, 'raft/two-leaders')!)
+    const session = createDefaultSession(ALL, findPlace(ALL, 'raft/two-leaders')!)
     const { predict } = session.state.run
     const before = (await session.receipt('cut'))!
     expect(before.groups.flatMap(({ lines }) => lines).every(({ row }) => row <= predict!.row)).toBe(true)
@@ -222,7 +222,7 @@ test('messages between clients and servers serve the operation whose number they
     const isServer = world.nodes.map((node) => sim.servers.includes(node.process))
     const origins = new Origins(sim, isServer, trace)
     origins.read(world.history, trace.rows)
-    const serving = new Serving(trace, world.history, isServer, origins)
+    const serving = new OperationAttribution(trace, world.history, isServer, origins)
     const numbered = (client: string, nth: number) =>
       world.history.filter((one) => one.client === client)[nth - 1]
     for (let id = 0; id < trace.messages; id++) {

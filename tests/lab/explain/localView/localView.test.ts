@@ -10,12 +10,12 @@ import { Trace } from '../../../../src/engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../../src/engine/world.ts'
 import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
-import { interpreterOf, knownBy } from '../../../../src/lab/explain/localView/knownBy.ts'
-import { ownPast } from '../../../../src/lab/explain/localView/ownPast.ts'
-import { OwnRows } from '../../../../src/lab/explain/localView/ownRows.ts'
+import { interpreterOf, buildLocalView } from '../../../../src/lab/explain/localView/knownBy.ts'
+import { extractNodeHistory } from '../../../../src/lab/explain/localView/ownPast.ts'
+import { NodeRowIndex } from '../../../../src/lab/explain/localView/ownRows.ts'
 import type { SeenPicture } from '../../../../src/lab/explain/localView/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { trialSpec } from '../../../../src/lab/tools/batch/trial.ts'
 
 const ALL: readonly Sim[] = [...SIMS, skeleton]
@@ -37,10 +37,10 @@ function run(spec: WorldSpec, untilUs: number): Run {
 
 /** The view of a node that never went down. */
 function viewOf(sim: Sim, { world, trace }: Run, node: number): SeenPicture {
-  const own = new OwnRows(trace, node)
+  const own = new NodeRowIndex(trace, node)
   own.catchUp()
-  return knownBy(
-    ownPast(world, trace, own, { row: trace.rows - 1, startedRow: 0, startedUs: 0 }),
+  return buildLocalView(
+    extractNodeHistory(world, trace, own, { row: trace.rows - 1, startedRow: 0, startedUs: 0 }),
     INTERPRETERS.get(sim.id)!,
   )
 }
@@ -245,12 +245,12 @@ test.each(ALL.map((sim) => [sim.id, sim] as const))(
       for (const node of ids.keys()) {
         const { world, trace } = run(spec(sim, '3'), untilUs)
         const lookout = { row: trace.rows - 1, startedRow: 0, startedUs: 0 }
-        const own = new OwnRows(guardedTrace(trace, node), node)
+        const own = new NodeRowIndex(guardedTrace(trace, node), node)
         own.catchUp()
-        const past = ownPast(guardedWorld(world, node), guardedTrace(trace, node), own, lookout)
+        const past = extractNodeHistory(guardedWorld(world, node), guardedTrace(trace, node), own, lookout)
         // What is handed on is plain data, and the system's words are all that is asked of it.
         const plain = JSON.parse(JSON.stringify(past)) as typeof past
-        expect(knownBy(plain, only(INTERPRETERS.get(sim.id)!, WORDS, sim.id))).toEqual(
+        expect(buildLocalView(plain, only(INTERPRETERS.get(sim.id)!, WORDS, sim.id))).toEqual(
           viewOf(sim, { world, trace }, node),
         )
       }
@@ -266,7 +266,7 @@ function seen(session: Session): SeenPicture {
 }
 
 async function seenAs(scenario: string, node: string): Promise<Session> {
-  const session = sessionWith(ALL, findPlace(ALL, scenario)!)
+  const session = createDefaultSession(ALL, findPlace(ALL, scenario)!)
   session.predict('skip')
   await session.seeAs(node)
   return session

@@ -6,11 +6,11 @@ import { findPlace } from '../../../../src/document/document.ts'
 import type { Operation } from '../../../../src/kit/engineTypes.ts'
 import { findSiblingReads } from '../../../../src/lab/explain/verdicts/siblings.ts'
 import { historyOf } from '../../../../src/lab/explain/verdicts/verdicts.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { open, play } from '../account/runs.ts'
 
 async function judged(id: string, settings: Readonly<Record<string, boolean | string>> = {}) {
-  const session = sessionWith(SIMS, findPlace(SIMS, id)!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, id)!)
   if (Object.keys(settings).length > 0) session.setAtStart({ settings })
   session.seek({ to: 'end' })
   return session.judge()

@@ -8,7 +8,7 @@ import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.t
 import { type Field, lastChange } from '../../../../src/lab/explain/why/lastChange.ts'
 import { statusOf } from '../../../../src/lab/run/frame/clusterOf.ts'
 import { Timeline } from '../../../../src/lab/run/timeline/timeline.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { busy, ping, pingSim } from '../../pingSim.ts'
 
 const place = { sim: pingSim, scenario: ping }
@@ -27,7 +27,7 @@ const FIELDS: readonly (readonly [string, readonly (string | number)[]])[] = [
 ]
 
 function openBroken() {
-  const session = sessionWith([pingSim], place)
+  const session = createDefaultSession([pingSim], place)
   session.seek({ us: 200_000 })
   session.inject({ kind: 'crash', node: 'n3' })
   session.seek({ us: 400_000 })

@@ -19,12 +19,12 @@ import { Editions } from '../../../../src/lab/run/diagram/editions.ts'
 import {
   DELIVERED,
   FLYING,
-  LOST_ON_THE_WAY,
+  LOST_IN_TRANSIT,
   MARKS,
   NO_LANE,
   STYLES,
 } from '../../../../src/lab/run/diagram/part.ts'
-import { isQuietMessage } from '../../../../src/lab/run/frame/trails.ts'
+import { isHeartbeatTraffic } from '../../../../src/lab/run/frame/trails.ts'
 import { Recording } from '../../../../src/lab/run/recording/recording.ts'
 import type { Wire } from '../../../../src/lab/tools/wire.ts'
 import { someStories } from '../../../effort.ts'
@@ -78,7 +78,7 @@ describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', 
     for (const id of sampled(trace.messages)) {
       const message = trace.messageAt(id)
       const { from, to, sentRow, endRow, fate, sentUs, arrivesUs } = message
-      const codes = { flying: FLYING, delivered: DELIVERED, lost: LOST_ON_THE_WAY }
+      const codes = { flying: FLYING, delivered: DELIVERED, lost: LOST_IN_TRANSIT }
       assert.deepEqual(
         [
           columns.nodes[messages.from[id]!]?.id,
@@ -91,7 +91,7 @@ describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', 
         [from, to, sentRow, endRow, codes[fate], arrivesUs - sentUs],
       )
       const look = place.sim.look(message.message)
-      const mark = isQuietMessage(place.sim, trace, message) ? 'heartbeat' : look.mark
+      const mark = isHeartbeatTraffic(place.sim, trace, message) ? 'heartbeat' : look.mark
       assert.deepEqual([MARKS[messages.mark[id]!], messages.hue[id]], [mark, look.hue ?? 0])
     }
   })

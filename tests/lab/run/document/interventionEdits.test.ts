@@ -10,7 +10,7 @@ import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
 import type { InterventionEdit } from '../../../../src/lab/run/document/interventionEdits.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { ping, pingSim } from '../../pingSim.ts'
 
 const PLACE = { sim: pingSim, scenario: ping }
@@ -21,7 +21,7 @@ const PAUSE: Intervention = { id: 'h2', atUs: 100_000, after: 1, do: { kind: 'pa
 const HEAL: Intervention = { id: 'h3', atUs: 200_000, do: { kind: 'heal', fault: 'h1' } }
 
 function sessionOf(list: readonly Intervention[] = [CRASH, PAUSE, HEAL]): Session {
-  const session = sessionWith([pingSim], PLACE)
+  const session = createDefaultSession([pingSim], PLACE)
   session.setInterventions([...ping.interventions, ...list])
   return session
 }
@@ -155,7 +155,7 @@ test('copies stand 10 ms behind, and heal the copies of what their originals hea
 })
 
 test('what comes of it is a branch, and further edits of the list go on in it', async () => {
-  const session = sessionWith([pingSim], PLACE)
+  const session = createDefaultSession([pingSim], PLACE)
   session.seek({ us: 60_000 })
   session.inject({ kind: 'crash', node: 'n2' })
   session.seek({ us: 500_000 })

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { metricText } from '../../../../src/kit/metrics/metric.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { ms, pageOf } from '../../../sims/byHand.ts'
 import { sim } from '../../../sims/raft/whole.ts'
 
 test.each([2_500_000, 5_000_000])('two leaders, at %d µs', (us) => {
   const scenario = sim.scenarios.find(({ id }) => id === 'raft/two-leaders')!
-  const session = sessionWith([sim], { sim, scenario })
+  const session = createDefaultSession([sim], { sim, scenario })
   session.predict('skip')
   session.seek({ us })
   const { metrics } = session.state.frame

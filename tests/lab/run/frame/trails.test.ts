@@ -2,13 +2,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { isStory } from '../../../isStory.ts'
 
 const places = SIMS.flatMap((sim) => sim.scenarios.filter(isStory).map((scenario) => ({ sim, scenario })))
 
 describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', (_, place) => {
-  const session = sessionWith(SIMS, place)
+  const session = createDefaultSession(SIMS, place)
   session.seek({ to: 'end' })
   const { frame } = session.state
 
@@ -30,7 +30,7 @@ describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', 
 })
 
 test('an answer to a heartbeat is as quiet as the heartbeat', () => {
-  const session = sessionWith(SIMS, places.find(({ scenario }) => scenario.id === 'raft/leader-dies')!)
+  const session = createDefaultSession(SIMS, places.find(({ scenario }) => scenario.id === 'raft/leader-dies')!)
   session.seek({ to: 'opening' })
   const answers = session.state.frame.trails.filter(({ to }) => to === 'n1')
   expect(new Set(answers.slice(0, 20).map(({ mark }) => mark))).toContain('heartbeat')
@@ -39,7 +39,7 @@ test('an answer to a heartbeat is as quiet as the heartbeat', () => {
 })
 
 test('the past of one moment is the past of a later one', () => {
-  const session = sessionWith(SIMS, places[0]!)
+  const session = createDefaultSession(SIMS, places[0]!)
   session.seek({ us: 500_000 })
   const before = session.state.frame.trails.filter(({ sentUs }) => sentUs > 420_000)
   session.seek({ us: 520_000 })

@@ -4,24 +4,24 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   MAX_CHECKPOINTS,
-  type Mark,
+  type CheckpointInfo,
   MIN_SPACING,
-  spacing,
-  thinned,
+  checkpointSpacing,
+  thinCheckpoints,
 } from '../../../../src/lab/run/timeline/checkpoints.ts'
 
 /** As they are left while a run is recorded, each thinning what was left before. */
-function recordedUntil(rows: number, sizeAt: (rows: number) => number): readonly Mark[] {
-  let marks: readonly Mark[] = [{ rows: 0, size: 0 }]
+function recordedUntil(rows: number, sizeAt: (rows: number) => number): readonly CheckpointInfo[] {
+  let marks: readonly CheckpointInfo[] = [{ rows: 0, size: 0 }]
   for (let at = MIN_SPACING; at <= rows; ) {
     const mark = { rows: at, size: sizeAt(at) }
-    marks = thinned([...marks, mark], at)
-    at += spacing(mark)
+    marks = thinCheckpoints([...marks, mark], at)
+    at += checkpointSpacing(mark)
   }
   return marks
 }
 
-const gaps = (marks: readonly Mark[]) => marks.slice(1).map((mark, i) => mark.rows - marks[i]!.rows)
+const gaps = (marks: readonly CheckpointInfo[]) => marks.slice(1).map((mark, i) => mark.rows - marks[i]!.rows)
 
 const someMarks = fc
   .array(fc.record({ gap: fc.integer({ min: 1, max: 5_000 }), size: fc.nat(5_000) }), {
@@ -29,7 +29,7 @@ const someMarks = fc
     maxLength: 600,
   })
   .map((list) => {
-    const marks: Mark[] = [{ rows: 0, size: 0 }]
+    const marks: CheckpointInfo[] = [{ rows: 0, size: 0 }]
     for (const { gap, size } of list) marks.push({ rows: marks.at(-1)!.rows + gap, size })
     return marks
   })
@@ -37,7 +37,7 @@ const someMarks = fc
 test('the first and the latest stay, the others in their order, and never more than the most', () => {
   fc.assert(
     fc.property(someMarks, fc.nat(100_000), (marks, more) => {
-      const kept = thinned(marks, marks.at(-1)!.rows + more)
+      const kept = thinCheckpoints(marks, marks.at(-1)!.rows + more)
       expect([kept[0], kept.at(-1)]).toEqual([marks[0], marks.at(-1)])
       expect(kept).toEqual(marks.filter((mark) => kept.includes(mark)))
       expect(kept.length).toBeLessThanOrEqual(MAX_CHECKPOINTS)
@@ -49,12 +49,12 @@ test('no stretch becomes longer than age and cost allow', () => {
   fc.assert(
     fc.property(someMarks, fc.nat(100_000), (marks, more) => {
       const rows = marks.at(-1)!.rows + more
-      const kept = thinned(marks, rows)
+      const kept = thinCheckpoints(marks, rows)
       for (let i = 1; kept.length < MAX_CHECKPOINTS / 2 && i < kept.length; i++) {
         const [from, to] = [kept[i - 1]!, kept[i]!]
         const gone = marks.filter((mark) => mark.rows > from.rows && mark.rows < to.rows)
         if (gone.length === 0) continue
-        const allowed = Math.max(...gone.map((mark) => spacing(mark, rows - mark.rows)))
+        const allowed = Math.max(...gone.map((mark) => checkpointSpacing(mark, rows - mark.rows)))
         expect(to.rows - from.rows).toBeLessThanOrEqual(allowed)
       }
     }),
@@ -64,8 +64,8 @@ test('no stretch becomes longer than age and cost allow', () => {
 test('thinned twice is thinned once', () => {
   fc.assert(
     fc.property(someMarks, (marks) => {
-      const once = thinned(marks, marks.at(-1)!.rows)
-      expect(thinned(once, marks.at(-1)!.rows)).toEqual(once)
+      const once = thinCheckpoints(marks, marks.at(-1)!.rows)
+      expect(thinCheckpoints(once, marks.at(-1)!.rows)).toEqual(once)
     }),
   )
 })

@@ -5,7 +5,7 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
 import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import { faultSpans } from '../../../../src/lab/run/timeline/faultSpans.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 
 const list = (...commands: readonly Command[]): readonly Intervention[] =>
   commands.map((command, i) => ({ id: `i${i}`, atUs: 100_000 * (i + 1), do: command }))
@@ -23,7 +23,7 @@ test.each([
   ['nor crash again', list({ kind: 'crash', ...n1 }, { kind: 'crash', ...n1 }, { kind: 'restart', ...n1 })],
   ['a heal ends all', list({ kind: 'pause', ...n1 }, { kind: 'heal' })],
 ])('%s, and then nothing is broken', (_, interventions) => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/first-election')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/first-election')!)
   session.setInterventions(interventions)
   session.seek({ us: 500_000 })
   expect(session.state.frame.faults).toEqual([])

@@ -6,10 +6,10 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
 import { metricText } from '../../../../src/kit/metrics/metric.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 
 function opened(scenario: string, without: readonly string[] = []): Session {
-  const session = sessionWith(SIMS, findPlace(SIMS, scenario)!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
   session.predict('skip')
   if (without.length > 0) session.setInterventions([], without)
   session.seek({ to: 'end' })

@@ -2,11 +2,11 @@
 // on is told why that is not possible.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { LONGEST_US } from '../../../../src/document/schema.ts'
+import { MAX_RUN_TIME_US } from '../../../../src/document/schema.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { Timeline } from '../../../../src/lab/run/timeline/timeline.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
 import { ping, pingSim } from '../../pingSim.ts'
 
 const FEW_ROWS = 3_000
@@ -31,8 +31,8 @@ async function fullLab() {
 }
 
 test('a full run that is changed settles, and its link gives all of it back', async () => {
-  const session = sessionWith([pingSim], { sim: pingSim, scenario: ping })
-  session.seek({ us: LONGEST_US })
+  const session = createDefaultSession([pingSim], { sim: pingSim, scenario: ping })
+  session.seek({ us: MAX_RUN_TIME_US })
   expect(session.state.run.rows).toBe(FEW_ROWS)
   session.seek({ us: 2_000_000 })
   session.inject(WRITE)

@@ -1,6 +1,6 @@
 // Every command in words: as a button, as a sentence in the feed, and as a chip while it is in force.
 import { expect, test } from 'vitest'
-import { alone, deaf, mute, shape } from '../../../../src/kit/chaos/partitions.ts'
+import { isolateFromServers, cutInboundLinks, cutOutboundLinks, shape } from '../../../../src/kit/chaos/partitions.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
 import {
   actionTitle,
@@ -159,9 +159,9 @@ test('a receipt in words', () => {
 test('generated cuts keep their names, which fingerprints include, and are shown in standard terms', () => {
   const servers = ['n1', 'n2', 'n3']
   const cuts = [
-    alone('n1', servers),
-    deaf('n1', servers),
-    mute('n1', servers),
+    isolateFromServers('n1', servers),
+    cutInboundLinks('n1', servers),
+    cutOutboundLinks('n1', servers),
     shape('halves', servers, 'n1'),
   ]
   expect(cuts.map((cut) => [cut.name, faultTitle({ kind: 'cut', ...cut })])).toEqual([

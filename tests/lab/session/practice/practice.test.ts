@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { keptOf } from '../../../../src/lab/session/kept.ts'
+import { toStoredSession } from '../../../../src/lab/session/kept.ts'
 import { progressAt } from '../../../../src/ui/features/practice/progress.ts'
 
 const STORY = 'raft/leader-dies'
@@ -44,7 +44,7 @@ test('whatever is done in the run of a task belongs to it, also in the past and 
   const { task, branches, tree } = await lab.inject({ kind: 'crash', node: 'n1' })
   expect([task, branches.length]).toEqual([TASK, 3])
   const next = createLocalLab(SIMS)
-  await next.open(STORY, structuredClone(keptOf(lab.getState())))
+  await next.open(STORY, structuredClone(toStoredSession(lab.getState())))
   expect(next.getState().tree).toEqual(tree)
   expect((await next.practice()).current?.parts[0]?.met).not.toBeNull()
 })

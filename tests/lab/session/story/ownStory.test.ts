@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import type { OwnQuestion, OwnStory, Probe } from '../../../../src/document/ownStory.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { keptOf } from '../../../../src/lab/session/kept.ts'
-import { rightOption } from '../../../../src/lab/session/story/options.ts'
-import { isLater, momentAfter, swapped, withoutOption } from '../../../../src/ui/features/author/edits.ts'
+import { toStoredSession } from '../../../../src/lab/session/kept.ts'
+import { findCorrectOption } from '../../../../src/lab/session/story/options.ts'
+import { isLater, momentAfter, swapSteps, withoutOption } from '../../../../src/ui/features/author/edits.ts'
 
 const S = 1_000_000
 const at = (seconds: number) => ({ us: seconds * S, after: 0 })
@@ -134,7 +134,7 @@ describe('a candidate', () => {
     expect(JSON.stringify(shown)).not.toMatch(/FUTURE|got an OK/)
     expect([shown.frame.row, shown.prediction?.answer, shown.branches.length]).toEqual([row, null, 1])
     expect(await lab.feed(row, row + 100)).toHaveLength(1)
-    const reloaded = await createLocalLab(SIMS).open('raft/own', keptOf(lab.getState()))
+    const reloaded = await createLocalLab(SIMS).open('raft/own', toStoredSession(lab.getState()))
     expect(reloaded.run.rows).toBe(row + 1)
   })
 
@@ -190,19 +190,19 @@ test.each([
     { id: 'n10', process: '', region: 'us' },
   ]
   const nodes = leader === null ? [] : [leader]
-  expect(rightOption(options, { kind: 'nodes', nodes, among, isOne: true, says: '' })).toBe(right)
+  expect(findCorrectOption(options, { kind: 'nodes', nodes, among, isOne: true, says: '' })).toBe(right)
 })
 
 test('values are matched as whole words', () => {
   const right = (value: string, ...options: string[]) =>
-    rightOption(options, { kind: 'value', value, says: '' })
+    findCorrectOption(options, { kind: 'value', value, says: '' })
   expect(right('no', 'Yes, no copy is left', 'No, it is not')).toBe(1)
   expect(right('2', 'Term 12', 'Term 2.')).toBe(1)
 })
 
 test('the right answer stays with its option, and steps change places but not moments', () => {
   expect([0, 2, 3].map((i) => withoutOption({ ...QUESTION, answer: 2 }, i).answer)).toEqual([1, null, 2])
-  expect(swapped(STORY.steps, 0, 1)[0]).toEqual({ ...STORY.steps[1], at: at(2) })
+  expect(swapSteps(STORY.steps, 0, 1)[0]).toEqual({ ...STORY.steps[1], at: at(2) })
 })
 
 test('no chain of causes leads a candidate behind the curtain', async () => {

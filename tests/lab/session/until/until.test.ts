@@ -9,8 +9,8 @@ import { createWorld, type World } from '../../../../src/engine/world.ts'
 import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
-import type { Looked } from '../../../../src/lab/session/until/search.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import type { SliceResult } from '../../../../src/lab/session/until/search.ts'
 import { readUntil, type Until, untilText } from '../../../../src/lab/session/until/until.ts'
 import { pingSim } from '../../pingSim.ts'
 
@@ -113,7 +113,7 @@ async function search(
   wish: string | Until,
   step: 1 | -1,
   asksFirst = false,
-): Promise<Looked> {
+): Promise<SliceResult> {
   let looked = await session.look({ until: [wish], step, begun: null, asksFirst })
   while (looked.kind === 'further')
     looked = await session.look({ until: [wish], step, begun: looked.begun, asksFirst })
@@ -121,7 +121,7 @@ async function search(
 }
 
 function opened(scenario: string, change: (session: Session) => void = () => {}): Session {
-  const session = sessionWith(SIMS, findPlace(SIMS, scenario)!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
   change(session)
   session.predict('skip')
   session.seek({ us: END_US })
@@ -199,7 +199,7 @@ test('records the run further, says where it looked when nothing comes, and leav
 })
 
 test('for a person an open question comes first; an answered one is passed, and for a program every one', async () => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   const { predict } = session.state.run
   const unasked = await search(session, 'n1 memory.role ≠ leader', 1)
   expect(unasked.kind === 'found' && unasked.row).toBeGreaterThan(predict!.row)
@@ -229,13 +229,13 @@ test.each([
   ['n1 disk..log changes', 'cannot read the field disk..log: try memory.role'],
   ['divergence', 'this run is not compared with another: choose one first'],
 ])('%s is refused: %s', async (wish, sentence) => {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/two-leaders')!)
   const looked = await search(session, wish, 1)
   expect(looked).toEqual({ kind: 'problem', says: expect.stringContaining(sentence) })
 })
 
 test('a system without such a mark says so', async () => {
-  const session = sessionWith([pingSim], { sim: pingSim, scenario: pingSim.scenarios[0]! })
+  const session = createDefaultSession([pingSim], { sim: pingSim, scenario: pingSim.scenarios[0]! })
   expect(await search(session, 'client error', 1)).toEqual({
     kind: 'problem',
     says: `“${pingSim.title}” has no client error to wait for`,

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest'
 import { sim as quorum } from '../../../../sims/quorum/sim.ts'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
-import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
-import { oddsOf, otherDice } from '../../../../src/lab/tools/batch/futures.ts'
+import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { oddsOf, reseedCommand } from '../../../../src/lab/tools/batch/futures.ts'
 import { Odds } from '../../../../src/lab/tools/batch/odds.ts'
 
 const HORIZON_US = 1_500_000
 
 function afterTheCrash() {
-  const session = sessionWith(SIMS, findPlace(SIMS, 'raft/leader-dies')!)
+  const session = createDefaultSession(SIMS, findPlace(SIMS, 'raft/leader-dies')!)
   session.seek({ us: 430_000 })
   return { session, job: { document: session.moment(), horizonUs: HORIZON_US } }
 }
@@ -31,7 +31,7 @@ test('a future that is opened comes out as it was told', () => {
     const told = odds.future(number)
     session.branch('main')
     session.seek({ us: 430_000 })
-    session.inject(otherDice(number))
+    session.inject(reseedCommand(number))
     session.seek({ us: 430_000 + HORIZON_US })
     const leader = session.state.frame.cluster.nodes.find(
       ({ glyph, status }) => glyph === 'leader' && status === 'up',
@@ -59,7 +59,7 @@ test('the correct protocol only delays the client in any future; without serial 
 })
 
 test('where nobody ever leads, nothing is said of leaders', () => {
-  const session = sessionWith([quorum], { sim: quorum, scenario: quorum.scenarios[0]! })
+  const session = createDefaultSession([quorum], { sim: quorum, scenario: quorum.scenarios[0]! })
   const odds = new Odds([quorum], { document: session.moment(), horizonUs: HORIZON_US })
   expect(oddsOf([odds.future(0), odds.future(1)])).toMatchObject({
     futures: 2,

@@ -7,7 +7,7 @@ import { registryWith } from '../../../../src/document/registry.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import { readClues } from '../../../../src/lab/tools/diagnose/clues.ts'
 import { observe } from '../../../../src/lab/tools/diagnose/evidence.ts'
-import { askIncident } from '../../../../src/lab/tools/pool/askSearch.ts'
+import { requestIncident } from '../../../../src/lab/tools/pool/askSearch.ts'
 import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import { createSetup, settingsOf } from '../../../../src/lab/tools/search/setups.ts'
 import { defaultPlaceOf } from '../../../../src/lab/tools/search/space.ts'
@@ -17,7 +17,7 @@ const runner = createLocalRunner(registryWith(SIMS))
 const SYSTEMS = IS_LONG ? SIMS.map(({ id }) => id) : ['leases', 'load', 'multileader']
 
 test.each(SYSTEMS)('%s: one fault, one right choice, and a reason against each other one', async (system) => {
-  const { solution, ...shown } = await askIncident(runner, system, '1')
+  const { solution, ...shown } = await requestIncident(runner, system, '1')
   const { document, problem } = await readRun(solution.link, SIMS)
   const faults = document.added.filter((each) => each.do.kind !== 'heal')
   expect([problem, faults.length]).toEqual([null, 1])
@@ -37,7 +37,7 @@ test.each(SYSTEMS)('%s: one fault, one right choice, and a reason against each o
 
 test('the same seed gives the same puzzle, and another seed another', async () => {
   const [first, again, other] = await Promise.all(
-    ['7', '7', '8'].map((seed) => askIncident(runner, 'events', seed)),
+    ['7', '7', '8'].map((seed) => requestIncident(runner, 'events', seed)),
   )
   expect(again).toEqual(first)
   expect(other!.evidence).not.toEqual(first!.evidence)
@@ -80,13 +80,13 @@ test('an isolated Raft server keeps trying, unlike a crashed one, and a healthy 
 })
 
 test('a node that only answers requests looks the same crashed and cut off, so that is one choice', async () => {
-  const { components } = await askIncident(runner, 'hashing', '1')
+  const { components } = await requestIncident(runner, 'hashing', '1')
   const { choices } = components.find(({ node }) => node === 'n4')!
   expect(choices[0]!.title).toBe('It crashed, was paused, was cut off from the network or could not receive')
 })
 
 test('the explanation of a merged choice says that the evidence fits each of its faults', async () => {
-  const { solution } = await askIncident(runner, 'paxos', '2')
+  const { solution } = await requestIncident(runner, 'paxos', '2')
   expect(solution.text).toContain('p1 had packet loss')
   expect(solution.ambiguity).toMatch(
     /cannot tell whether p1 crashed, .* or had packet loss.*looks like a stopped one/,

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { doersOf } from '../../../../src/lab/run/words/narrate.ts'
+import { createInterventionLookup } from '../../../../src/lab/run/words/narrate.ts'
 import { drawTrial } from '../../../../src/lab/tools/batch/trial.ts'
 import type { FailureFound, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
 import { IS_LONG } from '../../../effort.ts'
@@ -91,6 +91,6 @@ test.each(SIMS)('$id: no fault of a chaos sweep is the user’s', (sim) => {
   const faults = ['1', '2', '3', '4', '5', '6'].flatMap(
     (seed) => drawTrial(sim, sim.scenarios[0]!, seed, false, options).faults,
   )
-  const find = doersOf(faults, [])
+  const find = createInterventionLookup(faults, [])
   expect(new Set(faults.map(({ id }) => find(id)!.doer))).toEqual(new Set(['sweep']))
 })

@@ -5,10 +5,10 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { readRun } from '../../../../src/document/links/link.ts'
 import { registryWith } from '../../../../src/document/registry.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
-import { diceFrom } from '../../../../src/kit/chaos/random.ts'
+import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
 import {
-  askSearch,
-  askSearchOptions,
+  requestSearch,
+  requestSearchOptions,
   BadSearchRequest,
   connectRunner,
 } from '../../../../src/lab/tools/pool/askSearch.ts'
@@ -42,7 +42,7 @@ test.runIf(IS_LONG)(
   'three workers of different speeds give the result of one, and report progress',
   async () => {
     const progress: SearchProgress[] = []
-    const result = await askSearch([0, 150, 20].map(startWorker), REQUEST, {
+    const result = await requestSearch([0, 150, 20].map(startWorker), REQUEST, {
       onProgress: (each) => progress.push(each),
     })
     expect(result.tried.runs).toBeGreaterThan(16)
@@ -53,7 +53,7 @@ test.runIf(IS_LONG)(
 
 test('the budget ends a search at the same run with any number of workers', async () => {
   const request = { subject: { system: 'leases' }, budget: 35_000 }
-  expect(await askSearch([30, 0].map(startWorker), request)).toEqual(await search(request))
+  expect(await requestSearch([30, 0].map(startWorker), request)).toEqual(await search(request))
 })
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
 ])('cancelling while %s returns what there is', async (phase, request, expected) => {
   const controller = new AbortController()
   const onProgress = (progress: SearchProgress) => progress.phase === phase && controller.abort()
-  const result = await askSearch([createLocalRunner(registry)], request, {
+  const result = await requestSearch([createLocalRunner(registry)], request, {
     signal: controller.signal,
     onProgress,
   })
@@ -75,7 +75,7 @@ test('a worker that ends fails the search', async () => {
     addEventListener() {},
     onEnd: (tell) => setTimeout(tell, 0, 'out of memory'),
   }
-  await expect(askSearch([connectRunner(dead)], REQUEST)).rejects.toThrow('out of memory')
+  await expect(requestSearch([connectRunner(dead)], REQUEST)).rejects.toThrow('out of memory')
 })
 
 test('a run that throws is reported with a link that throws again', async () => {
@@ -90,7 +90,7 @@ test('a run that throws is reported with a link that throws again', async () => 
 
 test('the options are those that a configuration measures', async () => {
   const optionsOf = (scenario: string, line?: string) =>
-    askSearchOptions(createLocalRunner(registry), { document: documentOf(scenario, {}, line) })
+    requestSearchOptions(createLocalRunner(registry), { document: documentOf(scenario, {}, line) })
   const targetsOf = async (scenario: string, line?: string) =>
     (await optionsOf(scenario, line)).targets.map(({ id }) => id)
   expect(await targetsOf('quorum/own')).toEqual(['any', 'guarantee', 'lostWrite', 'staleRead', 'outage'])
@@ -122,7 +122,7 @@ test('generated runs keep to the fault limits, and replay exactly', () => {
   const space = (createSpace(SIMS, request) as { value: SearchSpace }).value
   let maxDown = 0
   for (let attempt = 0; attempt < 30; attempt++) {
-    const dice = diceFrom('limits', String(attempt))
+    const dice = createRandomSource('limits', String(attempt))
     const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
     run.play(drawTactic(space, dice, measurePace(space.goal, run), attempt), space.goal, 800, {
       runs: 0,

@@ -9,7 +9,7 @@ import type {
   PlacementOptions,
   Scheme,
 } from '../../../../sims/hashing/protocol/placement/placement.ts'
-import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
+import { computePlacement, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
 import { aCluster, aNewcomer, aSalt, KEYS, member, nodes, options } from './clusters.ts'
 
 /** Keys that went from one node to another although neither was touched. */
@@ -19,8 +19,8 @@ function bystanders(
   after: readonly Member[],
   made: PlacementOptions,
 ): readonly string[] {
-  const first = placed(scheme, before, made)
-  const { placement } = placed(scheme, after, made, first)
+  const first = computePlacement(scheme, before, made)
+  const { placement } = computePlacement(scheme, after, made, first)
   const isTouched = (id: string) => {
     const [was, is] = [before, after].map((members) => members.find((each) => each.id === id))
     return was?.weight !== is?.weight
@@ -90,8 +90,8 @@ const MANY = hashedKeys(
 
 function shareMoved(id: Scheme['id'], before: readonly Member[], after: readonly Member[]): number {
   const made = options({ tokens: 200, parts: 1_320, tableSize: 65_537 })
-  const first = placed(schemeOf(id), before, made)
-  const { placement } = placed(schemeOf(id), after, made, first)
+  const first = computePlacement(schemeOf(id), before, made)
+  const { placement } = computePlacement(schemeOf(id), after, made, first)
   return movesBetween(first.placement, placement, MANY).moved / MANY.hashes.length
 }
 

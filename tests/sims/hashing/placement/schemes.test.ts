@@ -3,9 +3,9 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundedOwners, lidsOf, placeBounded } from '../../../../sims/hashing/protocol/placement/bounded.ts'
+import { boundedOwners, loadLimitsOf, placeBounded } from '../../../../sims/hashing/protocol/placement/bounded.ts'
 import { copiesOf, domainAt } from '../../../../sims/hashing/protocol/placement/copies.ts'
-import { assigned } from '../../../../sims/hashing/protocol/placement/directory.ts'
+import { withPartitionOwner } from '../../../../sims/hashing/protocol/placement/directory.ts'
 import { maglevTable } from '../../../../sims/hashing/protocol/placement/maglev.ts'
 import {
   countsOf,
@@ -15,14 +15,14 @@ import {
 } from '../../../../sims/hashing/protocol/placement/measure.ts'
 import { rangeOf, splitAt } from '../../../../sims/hashing/protocol/placement/ranges.ts'
 import { placeOnRing } from '../../../../sims/hashing/protocol/placement/ring.ts'
-import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
+import { computePlacement, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
 import { aCluster, aNewcomer, aSalt, KEYS, member, nodes, options } from './clusters.ts'
 
 describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, scheme) => {
   test('every key has one owner, and every node once in its preference, the owner first', () => {
     fc.assert(
       fc.property(aCluster, aSalt, fc.nat(KEYS.hashes.length - 1), (cluster, salt, key) => {
-        const { placement } = placed(scheme, cluster, options({ salt }))
+        const { placement } = computePlacement(scheme, cluster, options({ salt }))
         const [hash, text] = [KEYS.hashes[key]!, KEYS.texts[key]!]
         const preference = placement.preference(hash, text)
         expect(preference[0]).toBe(placement.owner(hash, text))
@@ -36,7 +36,7 @@ describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, s
       fc.property(aCluster, aNewcomer, aSalt, (cluster, newcomer, salt) => {
         const made = options({ salt })
         const after = [...cluster.slice(1), newcomer]
-        const before = placed(scheme, cluster, made)
+        const before = computePlacement(scheme, cluster, made)
         const deal = scheme.deal === null ? null : scheme.deal(after, made, before.deal)
         const grown = scheme.place(after, made, deal, before.placement)
         const fresh = scheme.place(after, made, deal)
@@ -60,7 +60,7 @@ test.each([
 ] as const)('a node of weight 3 holds three times as much by %s', (id, tokens, allowed) => {
   const cluster = [...nodes(6), member('n7', 3)]
   const made = options({ tokens, parts: 900, tableSize: 9_001 })
-  const { placement } = placed(schemeOf(id), cluster, made)
+  const { placement } = computePlacement(schemeOf(id), cluster, made)
   const counts = countsOf(ownersOf(placement, MANY), 7)
   const { maxOverMean } = evenness(counts, cluster)
   expect(maxOverMean).toBeLessThan(1 + allowed)
@@ -92,7 +92,7 @@ test('bounded loads: no node is ever above the lid, in parts and in keys', () =>
           expect(partOwners.filter((owner) => owner === i).length).toBeLessThanOrEqual(lids[i]!)
         })
         const keys = boundedOwners(placeOnRing(cluster, made), [...KEYS.hashes], epsilon)
-        const keyLids = lidsOf(cluster, KEYS.hashes.length, epsilon)
+        const keyLids = loadLimitsOf(cluster, KEYS.hashes.length, epsilon)
         cluster.forEach((_, i) => {
           expect(keys.filter((owner) => owner === i).length).toBeLessThanOrEqual(keyLids[i]!)
         })
@@ -102,10 +102,10 @@ test('bounded loads: no node is ever above the lid, in parts and in keys', () =>
 })
 
 test('the lid is the whole number at or above a fair share and epsilon, and no rounding lifts it', () => {
-  expect(lidsOf(nodes(10), 100, 0.1)).toEqual(Array(10).fill(11))
-  expect(lidsOf(nodes(10), 100, 0.11)).toEqual(Array(10).fill(12))
-  expect(lidsOf(nodes(3), 10, 0)).toEqual(Array(3).fill(4))
-  expect(lidsOf(nodes(1), 100, 0.07)).toEqual([107])
+  expect(loadLimitsOf(nodes(10), 100, 0.1)).toEqual(Array(10).fill(11))
+  expect(loadLimitsOf(nodes(10), 100, 0.11)).toEqual(Array(10).fill(12))
+  expect(loadLimitsOf(nodes(3), 10, 0)).toEqual(Array(3).fill(4))
+  expect(loadLimitsOf(nodes(1), 100, 0.07)).toEqual([107])
 })
 
 test('Maglev: a table a hundred times the nodes keeps them within a per cent of each other', () => {
@@ -122,16 +122,16 @@ test('Maglev: a table a hundred times the nodes keeps them within a per cent of 
 
 test('Dynamo’s third strategy: all hold the same when the nodes divide the parts, also after joins and departures', () => {
   const made = options({ parts: 120 })
-  let now = placed(schemeOf('partitions'), nodes(4), made)
+  let now = computePlacement(schemeOf('partitions'), nodes(4), made)
   for (const members of [nodes(5), nodes(6), nodes(6).slice(1), nodes(4).slice(1)]) {
-    now = placed(schemeOf('partitions'), members, made, now)
+    now = computePlacement(schemeOf('partitions'), members, made, now)
     const counts = members.map(({ id }) => now.deal!.owners.filter((owner) => owner === id).length)
     expect(counts).toEqual(members.map(() => 120 / members.length))
   }
 })
 
 test('ranges keep keys in their order, and a range can be split', () => {
-  const { deal, placement } = placed(schemeOf('ranges'), nodes(4), options())
+  const { deal, placement } = computePlacement(schemeOf('ranges'), nodes(4), options())
   const owners = KEYS.texts.map((key) => placement.owner(0, key))
   expect(owners).toEqual([...owners].sort((a, b) => a - b))
   const split = splitAt(deal!, 'user:0590', 'n1')
@@ -154,17 +154,17 @@ test('the range of a key is the last one that begins at or before it', () => {
 
 test('a directory moves nothing to a newcomer until somebody says so', () => {
   const made = options()
-  const before = placed(schemeOf('directory'), nodes(3), made)
-  const after = placed(schemeOf('directory'), nodes(4), made, before)
+  const before = computePlacement(schemeOf('directory'), nodes(3), made)
+  const after = computePlacement(schemeOf('directory'), nodes(4), made, before)
   expect(after.deal!.owners).toEqual(before.deal!.owners)
-  expect(assigned(after.deal!, 5, 'n4').owners.filter((owner) => owner === 'n4')).toHaveLength(1)
+  expect(withPartitionOwner(after.deal!, 5, 'n4').owners.filter((owner) => owner === 'n4')).toHaveLength(1)
 })
 
 test('copies stand on different domains as long as there are enough of them', () => {
   fc.assert(
     fc.property(aCluster, aSalt, fc.integer({ min: 1, max: 5 }), fc.nat(599), (cluster, salt, count, key) => {
       for (const scheme of SCHEMES) {
-        const { placement } = placed(scheme, cluster, options({ salt }))
+        const { placement } = computePlacement(scheme, cluster, options({ salt }))
         const [hash, text] = [KEYS.hashes[key]!, KEYS.texts[key]!]
         const copies = copiesOf(placement, hash, text, count, 'host')
         const domains = new Set(copies.map((i) => cluster[i]!.domain)).size
@@ -186,7 +186,7 @@ test('copies apart by zone stand in as many zones as there are, then racks, then
   fc.assert(
     fc.property(placed10, fc.integer({ min: 2, max: 5 }), fc.nat(599), (places, count, key) => {
       const cluster = places.map((domain, i) => member(`n${i}`, 1, domain))
-      const { placement } = placed(schemeOf('ring'), cluster, options())
+      const { placement } = computePlacement(schemeOf('ring'), cluster, options())
       const [hash, text] = [KEYS.hashes[key]!, KEYS.texts[key]!]
       for (const level of ['zone', 'rack', 'host'] as const) {
         const at = (i: number) => domainAt(cluster[i]!.domain, level)

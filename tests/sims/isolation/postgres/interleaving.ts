@@ -2,7 +2,7 @@
 
 import type { Row } from '../../../../sims/isolation/protocol/sql.ts'
 import type { Order } from '../../../../src/engine/process.ts'
-import { type Dice, diceFrom } from '../../../../src/kit/chaos/random.ts'
+import { type RandomSource, createRandomSource } from '../../../../src/kit/chaos/random.ts'
 
 export const SESSIONS = [0, 1, 2]
 export const KEYS = ['a', 'b', 'c', 'd']
@@ -33,7 +33,7 @@ export interface Database {
 }
 
 /** The values are chosen so that every version of a row has a different one. */
-function drawOrder(dice: Dice, nth: number): Order {
+function drawOrder(dice: RandomSource, nth: number): Order {
   const key = dice.pick(KEYS)
   const value = (nth + 4) * 10_000
   return dice.pick<Order>([
@@ -49,14 +49,14 @@ function drawOrder(dice: Dice, nth: number): Order {
   ])
 }
 
-function drawProgram(dice: Dice, session: number): Order[] {
+function drawProgram(dice: RandomSource, session: number): Order[] {
   const statements = Array.from({ length: dice.integer(2, 4) }, (_, i) => drawOrder(dice, 4 * session + i))
   return [{ name: 'begin' }, ...statements, { name: dice.unit() < 0.85 ? 'commit' : 'rollback' }]
 }
 
 /** Each step picks a session that is not blocked and sends its next statement. */
 export async function interleave(seed: number, database: Database): Promise<Run> {
-  const dice = diceFrom(String(seed), 'interleaving')
+  const dice = createRandomSource(String(seed), 'interleaving')
   const programs = SESSIONS.map((session) => drawProgram(dice, session))
   const steps: Step[] = []
   while (programs.some((program) => program.length > 0)) {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { sim } from '../../../../sims/load/sim.ts'
 import { sim as quorum } from '../../../../sims/quorum/sim.ts'
 import { sim as replication } from '../../../../sims/replication/sim.ts'
-import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { OPTIONS } from '../../../../src/design/legacy/grammar1/options.ts'
 import { writePhrase } from '../../../../src/design/legacy/grammar1/phrase.ts'
 import type { CallPlan } from '../../../../src/design/plan.ts'
@@ -34,7 +34,7 @@ test('every stock line and random design means what it meant', () => {
   const steps = JSON.parse(readFileSync('tests/sims/testdata/released-design-lines.json', 'utf8'))
   const random = Array.from({ length: tries(300) }, (_, seed) => sim.randomDesigns!.draw(String(seed)))
   for (const line of [...new Set(stock.filter(Boolean)), ...steps, ...random])
-    expect(withoutAdditions(nodesOf(line)), line).toEqual(withoutAdditions(boxes(line)))
+    expect(withoutAdditions(nodesOf(line)), line).toEqual(withoutAdditions(nodesFromLine(line)))
 })
 
 const PLACES = {
@@ -52,7 +52,7 @@ test('every old spelling sets what it set', () => {
   for (const { about, phrase, key } of OPTIONS) {
     const text = writePhrase(phrase, { count: 3, time: 70_000, rate: 30, share: 0.25 }[phrase.unit!] ?? true)
     const line = PLACES[about].replaceAll('#', text)
-    const [before, after] = [boxes(line), nodesOf(line)]
+    const [before, after] = [nodesFromLine(line), nodesOf(line)]
     if (about === 'cache' || key === 'writes')
       expect(withoutAdditions(after), line).toEqual(withoutAdditions(before))
     else expect(after, line).toEqual(before)
