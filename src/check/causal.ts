@@ -6,7 +6,7 @@
 // - causal-memory: in addition, all reads of each session are consistent with a single order of writes.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
-import type { Event } from './facts.ts'
+import type { Event } from './readsFrom.ts'
 import { isOpen } from './history.ts'
 import { Reach } from './reach.ts'
 import { listOrderLinks, readsFromLinks, sessionLinks, sessionsOf } from './sessions.ts'

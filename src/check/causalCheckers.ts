@@ -3,14 +3,14 @@
 
 import { findCausalViolation, type Causality } from './causal.ts'
 import { type Link, link } from './cycle.ts'
-import { type Event, deriveReadsFrom } from './facts.ts'
+import { type Event, deriveReadsFrom } from './readsFrom.ts'
 import { nonFailedOperations, type History, type HistoryOperation, isOpen, withUnknownOutcome } from './history.ts'
 import { displayValue } from './models/cell.ts'
 import { smallestFailingSubset } from './search/smallest.ts'
 import { findSessionViolation, type Guarantee } from './sessions.ts'
-import { Budget, type Checker, commonVerdictFields, type CheckContext } from './setting.ts'
+import { Budget, type Checker, commonVerdictFields, type CheckContext } from './checkContext.ts'
 import type { Broken, CitedOperation, Verdict } from './verdict.ts'
-import { type CheckMessageCode, type CheckMessage, checkMessage } from './words.ts'
+import { type CheckMessageCode, type CheckMessage, checkMessage } from './messages.ts'
 
 /** Finds a cycle of links that violates a consistency model. Returns null if there is none. */
 type Contradiction = (events: readonly Event[]) => readonly Link[] | null

@@ -2,11 +2,11 @@
 // agree. A write with an unknown outcome may still take effect, so its value does not count as a disagreement.
 
 import { endOf, type History, isOpen } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './setting.ts'
-import { type ObservedRead, type KeyTimeline, keyTimelinesOf } from './stories.ts'
+import { commonVerdictFields, type CheckContext } from './checkContext.ts'
+import { type ObservedRead, type KeyTimeline, keyTimelinesOf } from './keyTimelines.ts'
 import { isList, textOf } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { checkMessage } from './words.ts'
+import { checkMessage } from './messages.ts'
 
 export function convergence(history: History, setting: CheckContext): Verdict {
   const late = keyTimelinesOf(history, setting).map((story) => ({ story, sights: readsAfterSettling(story, setting) }))

@@ -1,7 +1,7 @@
 // Finds cycles in graphs of ordering constraints. Most violations are reported as such a cycle.
 
 import { cyclicEdges } from './components.ts'
-import type { CheckMessageCode } from './words.ts'
+import type { CheckMessageCode } from './messages.ts'
 
 export interface Edge {
   readonly from: number

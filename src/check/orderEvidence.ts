@@ -12,9 +12,9 @@ import type { Rules } from './search/rules.ts'
 import { quickXplain, type MinimalSubset, findSmallerFailingSubset } from './search/smallest.ts'
 import { suspectsAround } from './search/suspects.ts'
 import type { Trial } from './search/trial.ts'
-import { Budget } from './setting.ts'
+import { Budget } from './checkContext.ts'
 import type { Evidence } from './verdict.ts'
-import { type CheckMessageCode, type CheckMessage, checkMessage } from './words.ts'
+import { type CheckMessageCode, type CheckMessage, checkMessage } from './messages.ts'
 
 /**
  * Step budget for the exhaustive search for the longest order. With more than MAX_TO_TRY operations, the search is

@@ -10,7 +10,7 @@ import type { ReadHistory } from './read/readHistory.ts'
 import { GUARANTEES } from './sessions.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { type CheckMessage, checkMessage } from './words.ts'
+import { type CheckMessage, checkMessage } from './messages.ts'
 
 export interface ReportOptions extends JudgeOptions {
   readonly model: ModelName

@@ -10,9 +10,9 @@
 // then reported as violated.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
-import { comesBefore, type Event } from './facts.ts'
+import { comesBefore, type Event } from './readsFrom.ts'
 import { Reach } from './reach.ts'
-import type { CheckMessageCode } from './words.ts'
+import type { CheckMessageCode } from './messages.ts'
 
 export const GUARANTEES = [
   'read-your-writes',

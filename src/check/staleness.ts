@@ -3,10 +3,10 @@
 // time alone, and the result is a lower bound.
 
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './setting.ts'
-import { type Change, isNewer, type ObservedRead, type KeyTimeline, keyTimelinesOf, unlessMixed } from './stories.ts'
+import { commonVerdictFields, type CheckContext } from './checkContext.ts'
+import { type Change, isNewer, type ObservedRead, type KeyTimeline, keyTimelinesOf, unlessMixed } from './keyTimelines.ts'
 import type { CitedOperation, Verdict } from './verdict.ts'
-import { type CheckMessage, checkMessage } from './words.ts'
+import { type CheckMessage, checkMessage } from './messages.ts'
 
 interface Lag {
   readonly story: KeyTimeline

@@ -1,6 +1,6 @@
 // The result of a check. It is plain data, so that it can be posted from a worker or written to a file.
 
-import type { CheckMessage } from './words.ts'
+import type { CheckMessage } from './messages.ts'
 
 /**
  * `holds`: the history contains no violation. `broken`: there is a definite violation, with evidence. `undecided`: the

@@ -3,7 +3,7 @@
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
 import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
-import { requestGrade } from '../lab/tools/pool/askGrade.ts'
+import { requestGrade } from '../lab/tools/pool/requestGrade.ts'
 import { withRunners } from './runners.ts'
 import { loadRunDocument } from './source.ts'
 

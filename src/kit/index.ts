@@ -34,7 +34,7 @@ export {
   listNodes,
   strandedClients,
   waitFor,
-} from './account/reach.ts'
+} from './account/reachability.ts'
 export {
   type AccountEvent,
   type AccountView,

@@ -3,7 +3,7 @@
 
 import { findPlace } from '../../src/document/document.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 import { sim } from '../sims/raft/whole.ts'
 import { below, type Figure, fractions, quantile, told, usedMb } from './measure.ts'
 

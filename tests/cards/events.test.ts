@@ -5,7 +5,7 @@ import type { Truth } from '../../sims/events/observer/truth.ts'
 import type { Balances, Event } from '../../sims/events/protocol/log.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/protocol/state.ts'
 import { sim } from '../../sims/events/sim.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle, Value } from './oracle.ts'
 

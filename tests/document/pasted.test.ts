@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun, writeFile, writeLink } from '../../src/document/links/link.ts'
 import { normalizePastedText } from '../../src/document/links/pasted.ts'
-import { readViewParameters } from '../../src/document/links/see.ts'
+import { readViewParameters } from '../../src/document/links/viewParameters.ts'
 import { registryOf } from '../../src/document/registry.ts'
 import { document, place } from './documents.ts'
 

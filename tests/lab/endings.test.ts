@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
 import { metricText } from '../../src/kit/metrics/metric.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 
 test.each([
   ['leases/storage-restarts', 'stale requests rejected', '1'],

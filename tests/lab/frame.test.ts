@@ -4,7 +4,7 @@ import { between, bridge, cutInboundLinks, majoritiesRing } from '../../src/kit/
 import { metricText } from '../../src/kit/metrics/metric.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { wallOf } from '../../src/lab/run/frame/walls.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 import { ping, pingSim } from './pingSim.ts'
 
 const open = (scenario = ping) => createDefaultSession([pingSim], { sim: pingSim, scenario })

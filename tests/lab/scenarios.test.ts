@@ -8,7 +8,7 @@ import { createWorld } from '../../src/engine/world.ts'
 import { startSettings, worldSpec } from '../../src/kit/system/worldSpec.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import type { Session } from '../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 

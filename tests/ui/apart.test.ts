@@ -3,7 +3,7 @@
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { isolateText } from '../../src/ui/base/jsx/apart.ts'
+import { isolateText } from '../../src/ui/base/jsx/isolateText.ts'
 
 const MARK = createElement('b', null, 'n1')
 

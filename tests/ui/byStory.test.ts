@@ -1,7 +1,7 @@
 // A story’s numbers stand in its order: what it speaks of is seen first, and the others do not jump about.
 
 import { expect, test } from 'vitest'
-import { sortMetricsByRelevance } from '../../src/ui/features/panels/byStory.ts'
+import { sortMetricsByRelevance } from '../../src/ui/features/panels/metricOrder.ts'
 
 const metric = (title: string) => ({ title, amount: 1, unit: 'count', isBroken: false }) as const
 const METRICS = ['no working leader', 'writes answered', 'stale reads', 'slowest write'].map(metric)

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
-import { createDefaultSession } from '../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
 import { cutShapes } from '../../src/ui/actions/cuts.ts'
 import { fieldValue } from '../../src/ui/base/format.ts'
 

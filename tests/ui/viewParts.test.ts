@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { readViewParameters } from '../../src/document/links/see.ts'
+import { readViewParameters } from '../../src/document/links/viewParameters.ts'
 import type { LabState } from '../../src/lab/session/state.ts'
 import { parsePrefs } from '../../src/ui/state/prefs.ts'
 import { BARS, listTabs, PLACEMENT_VIEWS, TAB_TITLES } from '../../src/ui/state/tabs.ts'

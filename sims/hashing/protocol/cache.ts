@@ -5,7 +5,7 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Get, Loaded, Put } from './messages.ts'
-import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './pace.ts'
+import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './rateCounter.ts'
 import { countServed, type Rec, recordOf } from './state.ts'
 
 /** A client request that is waiting for the database. */

@@ -4,7 +4,7 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
 import type { Get, Item, Put, StoreMessage } from './messages.ts'
-import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './pace.ts'
+import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './rateCounter.ts'
 
 /** An immutable record for a key. The higher version is newer, and the tag breaks ties. */
 export interface Rec {

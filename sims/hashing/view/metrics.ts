@@ -14,7 +14,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { totalOf } from '../observer/observer.ts'
 import type { CacheMemory } from '../protocol/cache.ts'
-import { recentCountOf, perSecond } from '../protocol/pace.ts'
+import { recentCountOf, perSecond } from '../protocol/rateCounter.ts'
 import { listPartialWrites } from '../protocol/pairs.ts'
 import type { PictureView } from '../system.ts'
 import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './balanceMetrics.ts'

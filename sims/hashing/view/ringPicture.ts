@@ -9,7 +9,7 @@ import type {
 } from '../../../src/kit/index.ts'
 import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
-import { recentlyServedCount } from '../protocol/pace.ts'
+import { recentlyServedCount } from '../protocol/rateCounter.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { findOutage, type Outage } from './availability.ts'
 import { verdictsOf } from './copies.ts'

@@ -2,7 +2,7 @@
 
 import type { ComponentLoad, LoadPoint, ScenarioNode, CapacityModel } from '../../../src/kit/index.ts'
 import { noLatencies, percentileUs } from '../parts/latency.ts'
-import { recommendCount } from '../protocol/scaler/wish.ts'
+import { recommendCount } from '../protocol/scaler/recommendation.ts'
 import { gaugeOffsetsOf, usersBetween } from '../view/gauges.ts'
 import { growingBacklog, rankComponents } from './bottleneck.ts'
 import { type Measurement, measureWindow } from './measurement.ts'

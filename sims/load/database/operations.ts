@@ -2,11 +2,11 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { HostedReply, HostedRequest, NodeState } from '../../../src/kit/index.ts'
-import { isWrite } from '../parts/about.ts'
+import { isWrite } from '../parts/requestMetadata.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt } from '../parts/receipts.ts'
-import type { LoadCtx } from '../protocol/call/known.ts'
+import type { LoadCtx } from '../protocol/call/callState.ts'
 import { finishRequest } from '../protocol/components/service.ts'
 import { countRequest, keyField, passesFence } from '../protocol/components/store.ts'
 import type { Scope } from './scope.ts'

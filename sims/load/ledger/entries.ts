@@ -4,7 +4,7 @@
 
 import type { EventRef } from '../../../src/kit/index.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'
-import type { Versions } from '../protocol/call/known.ts'
+import type { Versions } from '../protocol/call/callState.ts'
 
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>

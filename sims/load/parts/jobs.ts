@@ -2,7 +2,7 @@
 // Slots are reused.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { metadataOf, type FoundVersion } from './about.ts'
+import { metadataOf, type FoundVersion } from './requestMetadata.ts'
 import { callEpoch } from './epochs.ts'
 import type { RequestMetadata, Ask, FailureReason } from './messages.ts'
 

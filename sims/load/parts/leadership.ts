@@ -2,8 +2,8 @@
 // not.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { LoadCtx } from '../protocol/call/known.ts'
-import { replyTo } from './about.ts'
+import type { LoadCtx } from '../protocol/call/callState.ts'
+import { replyTo } from './requestMetadata.ts'
 import type { Ask } from './messages.ts'
 
 export interface Leadership {

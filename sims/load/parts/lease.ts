@@ -1,7 +1,7 @@
 // A server's view of its component's leader election lease.
 
 import type { BoxPlan } from '../../../src/design/plan.ts'
-import type { LoadCtx } from '../protocol/call/known.ts'
+import type { LoadCtx } from '../protocol/call/callState.ts'
 import { type Leadership, noLeadership } from './leadership.ts'
 import type { Ask } from './messages.ts'
 

@@ -13,7 +13,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isReplicated } from '../parts/roles.ts'
-import type { Call } from '../protocol/call/known.ts'
+import type { Call } from '../protocol/call/callState.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'

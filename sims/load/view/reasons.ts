@@ -16,7 +16,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import { isServer } from '../parts/roles.ts'
-import type { Call } from '../protocol/call/known.ts'
+import type { Call } from '../protocol/call/callState.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { explainDatabases, type Reason } from './databaseReasons.ts'
 

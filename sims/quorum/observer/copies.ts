@@ -15,7 +15,7 @@ import {
   type Version,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { conflictsSince } from './knows.ts'
+import { conflictsSince } from './visibility.ts'
 import { isBefore, type WriteRecord, putOf, type ReplicaMemo, type Truth } from './truth.ts'
 
 export function watchReplica(

@@ -7,7 +7,7 @@ import { versionsAt } from '../protocol/state.ts'
 import { valueText, type Version } from '../protocol/versions.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { reflectsVersion } from './knows.ts'
+import { reflectsVersion } from './visibility.ts'
 import type { RepairDeadline, Truth } from './truth.ts'
 
 const CHECK_INTERVAL_US = 100_000

@@ -4,7 +4,7 @@ import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../
 import type { Answer } from '../protocol/client.ts'
 import { compareByStamp, versionsText, valueText, type Version } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
-import { conflictsSince, reflectsWrite, reflectsVersion } from './knows.ts'
+import { conflictsSince, reflectsWrite, reflectsVersion } from './visibility.ts'
 import { isBefore, type WriteRecord, putOf, type ReadRecord, type Truth } from './truth.ts'
 
 export function judgeRead(

@@ -28,7 +28,7 @@ import type { Process } from '../system.ts'
 import { onGet, onPut, onReadReply, onWriteReply } from './coordinate.ts'
 import { onCompare, onExchange, onExchangeTimer, armExchangeTimer } from './exchange.ts'
 import type { QuorumMessage } from './messages.ts'
-import { onRequestTimer } from './silence.ts'
+import { onRequestTimer } from './timeouts.ts'
 import type { Disk, Memory, QuorumCtx, State } from './state.ts'
 import { HANDOFF_EVERY_US, onHandedOff, onHandoffTimer, onRead, onWrite } from './store.ts'
 

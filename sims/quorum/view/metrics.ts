@@ -16,7 +16,7 @@ import { versionsAt } from '../protocol/state.ts'
 import { hasAll } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { newestOf } from './copiesTable.ts'
-import { keysIn } from './keysShown.ts'
+import { keysIn } from './replicaComparison.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   const { wrong } = view.truth

@@ -14,7 +14,7 @@ import { mergeVersions, NO_VERSIONS, valueText, type Version } from '../protocol
 import type { PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
-import { keysIn, compareReplicas } from './keysShown.ts'
+import { keysIn, compareReplicas } from './replicaComparison.ts'
 import { explainClient, explainReplica } from './reasons.ts'
 import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
 

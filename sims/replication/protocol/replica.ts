@@ -18,7 +18,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './alone.ts'
+import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './isolatedWrites.ts'
 import { commit, onApplyTimer } from './apply.ts'
 import { onChainProgress } from './chain.ts'
 import type { ReplicationMessage } from './messages.ts'

@@ -1,7 +1,7 @@
 // Client request handling on a replica: accept a write, serve a read, redirect or reject.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { acceptIsolatedWrite } from './alone.ts'
+import { acceptIsolatedWrite } from './isolatedWrites.ts'
 import { replyForGroup, replyFromLocalState, acknowledgeWrite, localValueOf } from './apply.ts'
 import { cellOf, isExecuted, displayValue } from './machine.ts'
 import type { Request } from './messages.ts'

@@ -3,7 +3,7 @@
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
 import type { Append, Appended, ReplicationMessage, Reply, Request, View } from '../protocol/messages.ts'
-import { valueText } from './keysShown.ts'
+import { valueText } from './keyPictures.ts'
 import { shortEntryText } from './logTable.ts'
 
 /** Pairs such as "prev=4/1" are index/epoch. */

@@ -12,7 +12,7 @@ import {
 import type { Truth } from '../observer/truth.ts'
 import { replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
-import { keyPictures } from './keysShown.ts'
+import { keyPictures } from './keyPictures.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   const { truth } = view

@@ -7,7 +7,7 @@ import {
   milliseconds,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
-import { sessionOf } from '../protocol/alone.ts'
+import { sessionOf } from '../protocol/isolatedWrites.ts'
 import { idOf } from '../protocol/log.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { configurationOf, isFirst, membersAfter } from '../protocol/state.ts'

@@ -4,7 +4,7 @@ import { cyclicEdges } from '../components.ts'
 import { pathBetween, shortestCycle } from '../cycle.ts'
 import { type History, precedes } from '../history.ts'
 import type { Anomaly } from '../verdict.ts'
-import { checkMessage } from '../words.ts'
+import { checkMessage } from '../messages.ts'
 import { type Dependency, dependenciesOf, Events } from './graph.ts'
 import { ANOMALY_NAMES, anomalyNamed, type Violation } from './levels.ts'
 

@@ -2,7 +2,7 @@
 
 import type { History } from '../history.ts'
 import { isEmpty, isList, textOf, type Value } from '../values.ts'
-import { type CheckMessage, checkMessage } from '../words.ts'
+import { type CheckMessage, checkMessage } from '../messages.ts'
 import { type AnomalyName, anomalyNamed, type Violation } from './levels.ts'
 import { type Step, stepsOf } from './steps.ts'
 

@@ -3,7 +3,7 @@
 import type { History } from '../history.ts'
 import { textOf } from '../values.ts'
 import type { CitedOperation } from '../verdict.ts'
-import { checkMessage } from '../words.ts'
+import { checkMessage } from '../messages.ts'
 import { anomalyNamed, type Violation } from './levels.ts'
 import type { KeyHistory, Read, Write } from './observations.ts'
 

@@ -2,7 +2,7 @@
 
 import { postorder } from '../components.ts'
 import type { Edge } from '../cycle.ts'
-import type { Budget } from '../setting.ts'
+import type { Budget } from '../checkContext.ts'
 
 /** Moving a node is much cheaper than visiting its edges. */
 const MOVES_PER_STEP = 64

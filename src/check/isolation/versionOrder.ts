@@ -3,7 +3,7 @@
 // end it reverses the latest decision involved and keeps unrelated ones (dynamic backtracking).
 
 import { endOf, type History } from '../history.ts'
-import type { Budget } from '../setting.ts'
+import type { Budget } from '../checkContext.ts'
 import type { Cycle } from './cycles.ts'
 import {
   type Dependency,

@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
-import { type CheckMessage, checkMessage } from '../words.ts'
+import { type CheckMessage, checkMessage } from '../messages.ts'
 import { type Cell, cellOf, type Item, itemOf, List, displayValue } from './cell.ts'
 import type { Step } from './model.ts'
 

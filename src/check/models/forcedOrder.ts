@@ -3,7 +3,7 @@
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
-import { longestReturnedList } from './listWatch.ts'
+import { longestReturnedList } from './listPruner.ts'
 
 /** The only order of updates that can be legal, or null if there may be more than one. */
 export function forcedOrder(

@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
-import type { CheckMessage } from '../words.ts'
+import type { CheckMessage } from '../messages.ts'
 
 export interface Model {
   readonly name: string

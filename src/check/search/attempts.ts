@@ -2,7 +2,7 @@
 // as open.
 
 import { type HistoryOperation, withUnknownOutcome } from '../history.ts'
-import type { Budget } from '../setting.ts'
+import type { Budget } from '../checkContext.ts'
 import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
 

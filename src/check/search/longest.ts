@@ -4,7 +4,7 @@
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import type { LongestOrder } from '../verdict.ts'
 import type { Attempts } from './attempts.ts'
-import { legalPrefix } from './legalPart.ts'
+import { legalPrefix } from './legalPrefix.ts'
 import { Replay } from './replay.ts'
 import type { Rules } from './rules.ts'
 

@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import type { PlacedOperation } from '../verdict.ts'
-import { type CheckMessage, checkMessage } from '../words.ts'
+import { type CheckMessage, checkMessage } from '../messages.ts'
 import type { Rules } from './rules.ts'
 
 export class Replay {

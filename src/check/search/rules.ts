@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../history.ts'
 import type { Machine, Model } from '../models/model.ts'
-import type { CheckContext } from '../setting.ts'
+import type { CheckContext } from '../checkContext.ts'
 import { textOf, type Value } from '../values.ts'
 import { type Precedence, realTime } from './precedence.ts'
 

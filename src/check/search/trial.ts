@@ -3,7 +3,7 @@
 
 import { endOf, groupOperations, type HistoryOperation, isOpen } from '../history.ts'
 import { placeAroundUpdates } from './knownOrder.ts'
-import { legalPrefix } from './legalPart.ts'
+import { legalPrefix } from './legalPrefix.ts'
 import type { Rules } from './rules.ts'
 import { type SearchStatus, Search } from './search.ts'
 import { twinsAmong } from './twins.ts'

@@ -22,7 +22,7 @@ import {
   withoutPlayhead,
 } from '../document.ts'
 import { MAX_RUN_TIME_US } from '../schema.ts'
-import { type LinkBranchTree, unpackBranchTree } from './family.ts'
+import { type LinkBranchTree, unpackBranchTree } from './branchTree.ts'
 import { readMarks } from './marks.ts'
 import { isPackedBySides, unpackInterventions } from './pack.ts'
 import { normalizePastedText } from './pasted.ts'

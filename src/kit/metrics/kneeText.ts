@@ -1,6 +1,6 @@
 // The result of a capacity search as text, shared by the command line and the page.
 
-import { listNodes } from '../account/reach.ts'
+import { listNodes } from '../account/reachability.ts'
 import { formatThousands } from '../util/result.ts'
 import { type ComponentLoad, type Knee, type LoadPoint, MAX_LOAD_PER_S } from './knee.ts'
 

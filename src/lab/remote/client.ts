@@ -3,7 +3,7 @@
 // commands are discarded and pending queries wait for the next host.
 
 import type { RunInfo } from '../run/frame.ts'
-import { toStoredSession } from '../session/kept.ts'
+import { toStoredSession } from '../session/storedSession.ts'
 import type { LabState } from '../session/state.ts'
 import type { Search } from '../session/until/search.ts'
 import type { Wire } from '../tools/wire.ts'

@@ -1,6 +1,6 @@
 // Drives a run-until search slice by slice until it finds a match, reaches its limit, or is cancelled.
 
-import { asSentence } from '../run/words/trouble.ts'
+import { asSentence } from '../run/words/inputProblem.ts'
 import type { LabState } from '../session/state.ts'
 import type { SliceResult, Search } from '../session/until/search.ts'
 

@@ -2,7 +2,7 @@
 // Opening a link merges its branches into the tree and reuses any that already exist.
 
 import { type RunDocument, withoutPlayhead } from '../../document/document.ts'
-import type { LinkComparison, LinkBranchTree, LinkBranch } from '../../document/links/family.ts'
+import type { LinkComparison, LinkBranchTree, LinkBranch } from '../../document/links/branchTree.ts'
 import type { LinkReadResult } from '../../document/links/link.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'

@@ -9,14 +9,14 @@ import type { Recording } from '../run/recording/recording.ts'
 import type { ResolvedStory } from '../run/timeline/runInfo.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import { NEXT } from '../run/words/next.ts'
-import type { InputProblem } from '../run/words/trouble.ts'
+import type { InputProblem } from '../run/words/inputProblem.ts'
 import type { Branches } from './branches.ts'
 import type { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
 import { nextActionOf } from './nextAction.ts'
 import { type PredictionChoice, predictionState } from './prediction.ts'
 import type { LabState } from './state.ts'
-import { momentAt } from './story/ownTelling.ts'
+import { momentAt } from './story/customStory.ts'
 
 export interface SessionParts {
   readonly recording: Recording

@@ -15,7 +15,7 @@ import type { Recording } from '../run/recording/recording.ts'
 import { type CausalRun, chainOf } from '../run/timeline/causes.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
-import { momentAt } from './story/ownTelling.ts'
+import { momentAt } from './story/customStory.ts'
 
 export class Explainer {
   private readonly system: System

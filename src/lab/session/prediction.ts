@@ -1,7 +1,7 @@
 // The story's prediction question: the user's answer, the feedback shown, and how much of the run may be revealed
 // before the answer.
 
-import type { Horizon } from '../run/diagram/known.ts'
+import type { Horizon } from '../run/diagram/visibleRun.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import type { LabState } from './state.ts'

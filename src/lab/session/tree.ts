@@ -2,7 +2,7 @@
 // creates a new version of the tree, and undo returns to the previous version.
 
 import type { RunDocument } from '../../document/document.ts'
-import { MAX_BRANCHES } from '../../document/links/family.ts'
+import { MAX_BRANCHES } from '../../document/links/branchTree.ts'
 import type { OwnStory } from '../../document/ownStory.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 

@@ -1,6 +1,6 @@
 // Actions on a whole region: crash it, partition it off, or restore it.
 
-import { listNodes } from '../../kit/account/reach.ts'
+import { listNodes } from '../../kit/account/reachability.ts'
 import { cutRegion } from '../../kit/chaos/partitions.ts'
 import type { Command } from '../../kit/engineTypes.ts'
 import type { MapPicture } from '../../kit/pictures/picture.ts'

@@ -21,8 +21,8 @@ const Drawer = lazyView(
   ),
 )
 const StoryEditor = lazyView(async () => (await import('../features/author/StoryEditor.tsx')).StoryEditor)
-const Compared = lazyView(async () => (await import('../features/panels/Compared.tsx')).RunComparison)
-const Knows = lazyView(async () => (await import('../features/panels/Knows.tsx')).NodeKnowledge)
+const Compared = lazyView(async () => (await import('../features/panels/RunComparison.tsx')).RunComparison)
+const Knows = lazyView(async () => (await import('../features/panels/NodeKnowledge.tsx')).NodeKnowledge)
 
 interface Props {
   readonly mode: 'lesson' | 'sandbox' | 'design' | 'speaker' | 'audience'

@@ -1,9 +1,9 @@
 // Opens a link, a scenario name or a saved run. The lab opens the run, and the page applies the link's view options.
 // Invalid options are reported in a notice and otherwise ignored.
 
-import { readViewParameters } from '../../document/links/see.ts'
+import { readViewParameters } from '../../document/links/viewParameters.ts'
 import { summarizeProblems } from '../../kit/util/result.ts'
-import type { StoredSession } from '../../lab/session/kept.ts'
+import type { StoredSession } from '../../lab/session/storedSession.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import { createStore } from '../base/store.ts'
 import { setSandboxSpeed } from './sandbox.ts'

@@ -5,7 +5,7 @@ import { useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
 import { type ObservableFlag, createPlayback, connectPlayback, RATES } from '../../lab/remote/playback.ts'
 import type { Target } from '../../lab/run/timeline/seek.ts'
-import { seekFailureText } from '../../lab/session/standstill.ts'
+import { seekFailureText } from '../../lab/session/seekFailure.ts'
 import type { LabState } from '../../lab/session/state.ts'
 
 export { RATES }

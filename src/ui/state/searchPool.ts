@@ -1,6 +1,6 @@
 // Workers for the tasks of `src/lab/tools/search`, apart from the one that holds the run. Whoever starts a pool ends it.
 
-import { connectRunner } from '../../lab/tools/pool/askSearch.ts'
+import { connectRunner } from '../../lab/tools/pool/requestSearch.ts'
 import type { Runner } from '../../lab/tools/pool/tasks.ts'
 import type { Workspace } from './workspace.ts'
 

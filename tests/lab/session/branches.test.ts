@@ -7,7 +7,7 @@ import { SIMS } from '../../../src/app/registry.ts'
 import { findPlace, stockDocument } from '../../../src/document/document.ts'
 import { Branches } from '../../../src/lab/session/branches.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import { MAIN, createTree, type Tree } from '../../../src/lab/session/tree.ts'
 
 const END_US = 2_000_000

@@ -5,7 +5,7 @@ import { interventionsOf } from '../../../src/document/document.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import type { Command } from '../../../src/kit/engineTypes.ts'
 import { startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import { ping, pingSim } from '../pingSim.ts'
 
 const place = { sim: pingSim, scenario: ping }

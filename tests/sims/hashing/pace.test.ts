@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { incrementRate, previousQuarterCount, recentCountOf, perSecond, EMPTY_RATE_COUNTER } from '../../../sims/hashing/protocol/pace.ts'
+import { incrementRate, previousQuarterCount, recentCountOf, perSecond, EMPTY_RATE_COUNTER } from '../../../sims/hashing/protocol/rateCounter.ts'
 
 test('it tells what the quarter of a second before this one had, whenever it is asked', () => {
   fc.assert(

@@ -7,7 +7,7 @@ import { sim } from '../../../sims/leases/sim.ts'
 import { holdsOf } from '../../../sims/leases/view/holds.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { HoldPicture } from '../../../src/kit/pictures/transactionsPicture.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import { pageOf, said } from '../byHand.ts'
 import { story, toldOf, viewAt } from './running.ts'
 

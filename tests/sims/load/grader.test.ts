@@ -11,7 +11,7 @@ import { scenarioOf, specOfRun } from '../../../src/document/document.ts'
 import { readRun } from '../../../src/document/links/link.ts'
 import { registryWith } from '../../../src/document/registry.ts'
 import { createWorld } from '../../../src/engine/world.ts'
-import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/askGrade.ts'
+import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/requestGrade.ts'
 import { createLocalRunner } from '../../../src/lab/tools/pool/local.ts'
 import { failuresOf, grade, runner } from './grading.ts'
 

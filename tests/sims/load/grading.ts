@@ -3,7 +3,7 @@
 import { sim } from '../../../sims/load/sim.ts'
 import { registryWith } from '../../../src/document/registry.ts'
 import type { Scorecard } from '../../../src/lab/tools/grade/types.ts'
-import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/askGrade.ts'
+import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/requestGrade.ts'
 import { createLocalRunner } from '../../../src/lab/tools/pool/local.ts'
 
 export const runner = createLocalRunner(registryWith([sim]))

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/load/sim.ts'
 import type { Session } from '../../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 
 const sessions: Record<string, Session> = {}
 

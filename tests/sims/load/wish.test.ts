@@ -1,7 +1,7 @@
 // The autoscaler decides as that of Kubernetes does, number by number.
 
 import { describe, expect, test } from 'vitest'
-import { nextCount, recommendCount } from '../../../sims/load/protocol/scaler/wish.ts'
+import { nextCount, recommendCount } from '../../../sims/load/protocol/scaler/recommendation.ts'
 
 /** So many servers, each as busy. */
 const all = (servers: number, busy: number) => ({

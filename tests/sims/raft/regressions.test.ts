@@ -7,7 +7,7 @@ import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import { startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 
 const place = findPlace(SIMS, 'raft/two-leaders')!
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/replication/sim.ts'
-import { noPrimaryQuestions } from '../../../sims/replication/view/whyNot/charge.ts'
+import { noPrimaryQuestions } from '../../../sims/replication/view/whyNot/noPrimary.ts'
 import { sceneOf } from '../../../sims/replication/view/whyNot/scene.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { createRandomSource } from '../../../src/kit/chaos/random.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 
 test('an audit in the middle of a saga is wrong, and no write is lost', () => {
   const scenario = sim.scenarios.find(({ id }) => id === 'transactions/bank-total')!

@@ -10,7 +10,7 @@ import { crash, isOk, operation, restart, STEADY_LATENCY } from '../../../src/ki
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { Scenario, Story } from '../../../src/kit/story/scenario.ts'
 import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { told } from '../running.ts'
 

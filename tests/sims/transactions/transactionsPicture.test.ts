@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
 import type { Scenario } from '../../../src/kit/story/scenario.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 
 const dies = sim.scenarios.find(({ id }) => id === 'transactions/coordinator-dies')!
 

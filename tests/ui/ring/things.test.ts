@@ -12,7 +12,7 @@ import {
   sentenceOf,
   type RingItemKind,
   ringItemAt,
-} from '../../../src/ui/figures/ring/things.ts'
+} from '../../../src/ui/figures/ring/ringItems.ts'
 import { aKey, aNode, aPicture, joined } from './pictures.ts'
 
 const keys = [aKey('b', 3_000_000_000), aKey('a', 1_000), aKey('c', 2_000_000_000)]

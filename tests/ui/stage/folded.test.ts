@@ -1,7 +1,7 @@
 // Two runs in one picture: what is the same is drawn once, and what is not says so.
 
 import { expect, test } from 'vitest'
-import { overlayClusters } from '../../../src/ui/figures/stage/folded.ts'
+import { overlayClusters } from '../../../src/ui/figures/stage/overlayClusters.ts'
 import { mockCluster } from '../fixtures.ts'
 
 test('a run folded with itself is as it was', () => {

@@ -12,7 +12,7 @@ import { lineLink } from '../../../src/document/links/stockLink.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import type { ClusterPicture } from '../../../src/kit/pictures/picture.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { createDefaultSession } from '../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import {
   type Box,
   centre,

@@ -4,7 +4,7 @@
 // Any partition can be on any node, so data moves only on request: a new node holds nothing until it is assigned
 // partitions. The cost is an extra lookup, and a dependency on the directory to find any key.
 
-import { reassignOrphans } from './deal.ts'
+import { reassignOrphans } from './assignment.ts'
 import { initialPartitionAssignment, placeParts } from './partitions.ts'
 import { assertMembers, type PartitionAssignment, type Scheme } from './placement.ts'
 

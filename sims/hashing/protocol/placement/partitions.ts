@@ -5,7 +5,7 @@
 // same share.
 
 import { partOf } from './bounded.ts'
-import { assignAllPartitions, rebalanceAssignment, weightsOf } from './deal.ts'
+import { assignAllPartitions, rebalanceAssignment, weightsOf } from './assignment.ts'
 import { mix32 } from './hash.ts'
 import {
   assertMembers,

@@ -5,7 +5,7 @@
 // spreads them. A hot partition can be split.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
-import { rebalanceAssignment, weightsOf } from './deal.ts'
+import { rebalanceAssignment, weightsOf } from './assignment.ts'
 import { indicesOf, ownersFrom } from './partitions.ts'
 import { assertMembers, type PartitionAssignment, type Member, type Placement, type Scheme } from './placement.ts'
 

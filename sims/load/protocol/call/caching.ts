@@ -5,8 +5,8 @@ import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { Job } from '../../parts/jobs.ts'
 import type { RequestMetadata, Answer, FailureReason } from '../../parts/messages.ts'
 import { route } from './choose.ts'
-import { type Call, type LoadCtx, plansOf } from './known.ts'
-import type { CallAttempt } from './tries.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import type { CallAttempt } from './attempts.ts'
 
 function keyIn({ cache }: CallPlan, key: number): number {
   return cache?.keyspace === undefined ? key : key * cache.keyspace[1] + cache.keyspace[0]

@@ -3,7 +3,7 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { foundVersionOf } from '../../parts/about.ts'
+import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
 import type { Answer, LoadMessage, FailureReason } from '../../parts/messages.ts'
@@ -12,11 +12,11 @@ import { tryAcquirePermit, releaseProbe } from './breaker.ts'
 import { onCacheEnd, updateCaches } from './caching.ts'
 import { choose, isSharded, route } from './choose.ts'
 import { endCall, onMoved, onProbeTimer, onRole, routeByRole, watchCalls } from './driver.ts'
-import { MILLITOKENS_PER_TOKEN, type Call, sendHealthChecks, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './known.ts'
-import { breakerOf, recordCallOutcome } from './learn.ts'
+import { MILLITOKENS_PER_TOKEN, type Call, sendHealthChecks, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './callState.ts'
+import { breakerOf, recordCallOutcome } from './callOutcome.ts'
 import { beginNextStep, needsCall } from './steps.ts'
 import { type CallerMemory, routingKey, transmit } from './transmit.ts'
-import { closeAttempt, findAttempt, isFull, openAttempt, type CallAttempt } from './tries.ts'
+import { closeAttempt, findAttempt, isFull, openAttempt, type CallAttempt } from './attempts.ts'
 
 /** Called when all of a job's calls have finished. The job's `why` holds the error, or '' on success. */
 export type OnCallsDone<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void

@@ -5,17 +5,17 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { isWrite } from '../../parts/about.ts'
+import { isWrite } from '../../parts/requestMetadata.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
 import type { Role, FailureReason } from '../../parts/messages.ts'
 import { releaseProbe } from './breaker.ts'
 import { route } from './choose.ts'
-import { type Call, type LoadCtx, plansOf } from './known.ts'
-import { breakerOf } from './learn.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import { breakerOf } from './callOutcome.ts'
 import { closeConnection, needsLeader, pickMember, shardOf } from './roles.ts'
 import { type CallerMemory, transmit } from './transmit.ts'
-import type { CallAttempt } from './tries.ts'
+import type { CallAttempt } from './attempts.ts'
 
 function isRead({ about }: Job, { counts }: CallPlan): boolean {
   return !counts && !isWrite(about) && about?.tags?.swap === undefined

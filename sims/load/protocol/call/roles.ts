@@ -1,7 +1,7 @@
 // What a caller knows about the roles of its callee's servers, and which of them should get a request.
 
 import type { CallPlan, GroupPlan } from '../../../../src/design/plan.ts'
-import { MAX_OPEN } from './tries.ts'
+import { MAX_OPEN } from './attempts.ts'
 
 /**
  * The state of a role-aware client. The lists are indexed by server, and a shard's entry is at the index of its first

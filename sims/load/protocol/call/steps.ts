@@ -3,7 +3,7 @@
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import { hashOf, mix, unit } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
-import type { Call, Plans } from './known.ts'
+import type { Call, Plans } from './callState.ts'
 
 /**
  * Advances the job to the next step in which it makes a call, and returns false if there is none. All calls of the step

@@ -1,7 +1,7 @@
 // Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
-import { withMetadata, isWrite } from '../../parts/about.ts'
+import { withMetadata, isWrite } from '../../parts/requestMetadata.ts'
 import type { Entry } from '../../parts/agenda.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { hashOf } from '../../parts/hash.ts'
@@ -9,9 +9,9 @@ import type { Job, Jobs } from '../../parts/jobs.ts'
 import { type SharedLimitRequest, buildSharedLimitRequest } from '../../parts/limits.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { cacheKeyOf } from './caching.ts'
-import { type Call, type LoadCtx, plansOf } from './known.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
 import { connectionOf } from './roles.ts'
-import type { CallAttempts, CallAttempt } from './tries.ts'
+import type { CallAttempts, CallAttempt } from './attempts.ts'
 
 export interface CallerMemory {
   jobs: Jobs

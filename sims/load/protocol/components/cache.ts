@@ -9,7 +9,7 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
-import { foundVersionOf } from '../../parts/about.ts'
+import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import {
   drop,
   type Entries,
@@ -29,8 +29,8 @@ import type { Answer, Fill, Invalidate } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
 import { advanceJob } from '../call/call.ts'
-import type { LoadCtx, Versions } from '../call/known.ts'
-import { findAttempt } from '../call/tries.ts'
+import type { LoadCtx, Versions } from '../call/callState.ts'
+import { findAttempt } from '../call/attempts.ts'
 import { finishRequest, type ServiceMemory, defineService } from './service.ts'
 import { keyField } from './store.ts'
 

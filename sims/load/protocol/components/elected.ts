@@ -13,7 +13,7 @@ import { type Lease, startLease } from '../../parts/lease.ts'
 import type { Answer, LoadMessage } from '../../parts/messages.ts'
 import type { Process } from '../../system.ts'
 import { advanceJob } from '../call/call.ts'
-import type { LoadCtx, Versions } from '../call/known.ts'
+import type { LoadCtx, Versions } from '../call/callState.ts'
 import { finishRequest, type ServiceMemory } from './service.ts'
 
 const LEASE_KEY = -1

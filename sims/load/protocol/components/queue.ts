@@ -4,12 +4,12 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { metadataOf, replyTo } from '../../parts/about.ts'
+import { metadataOf, replyTo } from '../../parts/requestMetadata.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Ctx, Process } from '../../system.ts'
-import { type Call, callsOf, type LoadCtx } from '../call/known.ts'
+import { type Call, callsOf, type LoadCtx } from '../call/callState.ts'
 import {
   addCell,
   type Cell,

@@ -6,7 +6,7 @@ import { type ScalerPlan, scalerPlan } from '../../../../src/design/plan.ts'
 import type { NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { Measurement } from '../scaler/messages.ts'
-import { type Measured, nextCount, type Recommendation, recommendCount } from '../scaler/wish.ts'
+import { type Measured, nextCount, type Recommendation, recommendCount } from '../scaler/recommendation.ts'
 
 export interface ScalerDisk {
   /** The number of servers that should be running, or 0 before the first scaling decision. */

@@ -5,7 +5,7 @@
 import { mergeWithSharedShape } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { answerTo, replyTo } from '../../parts/about.ts'
+import { answerTo, replyTo } from '../../parts/requestMetadata.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
@@ -17,9 +17,9 @@ import type { Ask, Check, FailureReason } from '../../parts/messages.ts'
 import { assignWorker, createWorkers, resizeWorkers, release, timerOf, type Workers, workerOf, workUs } from '../../parts/work.ts'
 import type { Process } from '../../system.ts'
 import { type OnCallsDone, advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
-import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
+import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/callState.ts'
 import type { CallerMemory } from '../call/transmit.ts'
-import { emptyAttempts } from '../call/tries.ts'
+import { emptyAttempts } from '../call/attempts.ts'
 
 /** A request or health check that is waiting to be served. */
 export interface Waiting<M = Ask | Check> {

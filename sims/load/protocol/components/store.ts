@@ -2,7 +2,7 @@
 // reply is sent, so a crash cannot lose an acknowledged write.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
-import { isWrite } from '../../parts/about.ts'
+import { isWrite } from '../../parts/requestMetadata.ts'
 import { jobEpoch, markField } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
@@ -10,7 +10,7 @@ import { sharedLimitRequestOf, applyRateLimit } from '../../parts/limits.ts'
 import { isMarked, withMark } from '../../parts/marks.ts'
 import { addReceipt, type DataReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import { advanceJob } from '../call/call.ts'
-import type { LoadCtx } from '../call/known.ts'
+import type { LoadCtx } from '../call/callState.ts'
 import { finishRequest, type ServiceMemory, defineService } from './service.ts'
 
 export interface StoreMemory extends ServiceMemory {

@@ -4,16 +4,16 @@
 
 import { usersPlan } from '../../../../src/design/plan.ts'
 import { ln, type NodeState, S } from '../../../../src/kit/index.ts'
-import { drawRequestMetadata } from '../../parts/about.ts'
+import { drawRequestMetadata } from '../../parts/requestMetadata.ts'
 import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
 import { addJob, type Job, newJob, noJobs, removeJob } from '../../parts/jobs.ts'
 import { latencyBucketOf, noLatencies } from '../../parts/latency.ts'
 import { addReceipt, noReceipts, type Receipts, type UserReceipt } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
 import { advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
-import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
+import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/callState.ts'
 import type { CallerMemory } from '../call/transmit.ts'
-import { emptyAttempts } from '../call/tries.ts'
+import { emptyAttempts } from '../call/attempts.ts'
 import { POISON_SIZE } from '../queue/messages.ts'
 
 export interface UsersMemory extends CallerMemory {

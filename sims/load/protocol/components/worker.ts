@@ -11,7 +11,7 @@ import type { Ask, LoadMessage } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Process } from '../../system.ts'
 import { advanceJob } from '../call/call.ts'
-import type { LoadCtx, Versions } from '../call/known.ts'
+import type { LoadCtx, Versions } from '../call/callState.ts'
 import {
   type Consuming,
   consumersOf,

@@ -5,7 +5,7 @@ import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { LoadMessage } from '../../parts/messages.ts'
 import type { Timer } from '../../system.ts'
-import type { LoadCtx } from '../call/known.ts'
+import type { LoadCtx } from '../call/callState.ts'
 import type { Assign, Offsets, Records } from './logMessages.ts'
 import { type JobDelivery, POLL_US } from './messages.ts'
 

@@ -6,7 +6,7 @@ import type { Write } from '../../protocol/messages.ts'
 import { summarizeVersions, versionsAt } from '../../protocol/state.ts'
 import { hasAll, type Version } from '../../protocol/versions.ts'
 import { newestOf } from '../copiesTable.ts'
-import { keysIn } from '../keysShown.ts'
+import { keysIn } from '../replicaComparison.ts'
 import { homeIn, unreachableReason, type Replica, type Scene } from './scene.ts'
 
 export function staleReplicaQuestions(scene: Scene): readonly WhyNotQuestion[] {

@@ -2,8 +2,8 @@
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
-import { missingReplyQuestions } from './answer.ts'
-import { noPrimaryQuestions } from './charge.ts'
+import { missingReplyQuestions } from './missingReply.ts'
+import { noPrimaryQuestions } from './noPrimary.ts'
 import { uncommittedQuestions, unappliedQuestions } from './entries.ts'
 import { sceneOf } from './scene.ts'
 

@@ -7,7 +7,7 @@ import { matchOptions } from '../../options/match.ts'
 import { type Bracket, checkRange, parseBracket, type Site, specFor } from './brackets.ts'
 import { splitAtCommas } from './fragment.ts'
 import { LEADERLESS_PRODUCT, RAFT_PRODUCT } from './inferKind.ts'
-import { type ComponentDraft, countServers, takeOptions } from './parts.ts'
+import { type ComponentDraft, countServers, takeOptions } from './componentDraft.ts'
 import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject } from './subjects.ts'
 
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i

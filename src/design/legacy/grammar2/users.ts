@@ -8,7 +8,7 @@ import { S } from '../../../kit/util/time.ts'
 import { kindOfName } from '../../kinds.ts'
 import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
-import { type ComponentDraft, takeOptions } from './parts.ts'
+import { type ComponentDraft, takeOptions } from './componentDraft.ts'
 
 /** The same defaults as in the load estimator. */
 const REQUESTS_PER_DAY = 10

@@ -1,12 +1,12 @@
 // An action as a sentence in the past tense: "You crashed the leader, n1".
 
 import type { WorldSpec } from '../../../engine/world.ts'
-import { listNodes } from '../../../kit/account/reach.ts'
+import { listNodes } from '../../../kit/account/reachability.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Command, Order } from '../../../kit/engineTypes.ts'
 import { joinWithAnd } from '../../../kit/explain/obstacles.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import { findActor } from '../../run/words/doer.ts'
+import { findActor } from '../../run/words/actor.ts'
 import { cutTitle, interventionSentence, type Names, resolveHeal } from '../../run/words/titles.ts'
 import type { Action } from './actions.ts'
 

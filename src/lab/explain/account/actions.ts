@@ -7,7 +7,7 @@ import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
-import { findActor } from '../../run/words/doer.ts'
+import { findActor } from '../../run/words/actor.ts'
 
 export interface Action {
   /** The id of its first intervention. */

@@ -1,7 +1,7 @@
 // Turns the findings that an action caused into a few lines.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
-import { listNodes } from '../../../kit/account/reach.ts'
+import { listNodes } from '../../../kit/account/reachability.ts'
 import { pluralize, formatThousands } from '../../../kit/system/words.ts'
 import { type Finding, type RequestHarm, requestHarmOf, type Series } from './findings.ts'
 import type { Consequence } from './picture.ts'

@@ -3,7 +3,7 @@
 
 import { MODELS } from '../../../check/models/models.ts'
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { type JepsenOp, jepsenOps } from './operations.ts'
 
 export function* ednLines(run: ExportSource): Generator<string> {

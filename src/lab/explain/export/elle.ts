@@ -2,7 +2,7 @@
 // initial transaction writes the keys' initial values. Elle checks either registers or lists, not both at once.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { edn } from './edn.ts'
 import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
 

@@ -1,7 +1,7 @@
 // Exports the trace as JSON Lines: one object per event, with machine-readable codes and a human-readable sentence.
 
 import type { Trace } from '../../../engine/trace.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { type NarrationContext, narrate } from '../../run/words/narrate.ts'
 
 export function* eventLines({ narrated }: ExportSource): Generator<string> {

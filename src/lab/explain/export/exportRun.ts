@@ -1,7 +1,7 @@
 // Exports a run in any supported format, as a file name and the file's text.
 
 import { writeFile } from '../../../document/links/link.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { ednLines } from './edn.ts'
 import { elleLines } from './elle.ts'
 import { eventLines } from './events.ts'

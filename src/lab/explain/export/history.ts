@@ -1,6 +1,6 @@
 // Exports the client history as JSON Lines, with the same fields and values as the EDN export.
 
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { jepsenOps } from './operations.ts'
 
 export function* historyLines(run: ExportSource): Generator<string> {

@@ -3,7 +3,7 @@
 // Values are tagged with their key, so that an unfinished operation on one key cannot explain a read of the next.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { edn } from './edn.ts'
 import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
 

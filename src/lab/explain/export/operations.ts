@@ -5,8 +5,8 @@
 
 import { scenarioOf } from '../../../document/document.ts'
 import type { Json, NodeId, Operation } from '../../../kit/engineTypes.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
-import { type InitialData, initialDataOf, checkableHistoryOf } from '../verdicts/beginning.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
+import { type InitialData, initialDataOf, checkableHistoryOf } from '../verdicts/initialData.ts'
 import { type OperationEvent, operationEvents } from '../verdicts/operationEvents.ts'
 
 export interface JepsenOp {

@@ -3,7 +3,7 @@
 // first two lines configure ShiViz: its default parser expression, and an empty delimiter for a single execution.
 
 import type { NodeId } from '../../../engine/process.ts'
-import type { ExportSource } from '../../run/recording/recorded.ts'
+import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { type NarrationContext, narrate, reasonLost } from '../../run/words/narrate.ts'
 
 const PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`

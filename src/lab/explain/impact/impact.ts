@@ -4,14 +4,14 @@
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { VisibleRun } from '../../run/diagram/known.ts'
+import type { VisibleRun } from '../../run/diagram/visibleRun.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { reasonLost } from '../../run/words/narrate.ts'
 import { faultTitle, impactCountText } from '../../run/words/titles.ts'
 import { isFault } from './isFault.ts'
 import type { ImpactGroup, ImpactLine, ImpactPicture } from './picture.ts'
-import { OperationAttribution } from './serving.ts'
-import { type AffectedItems, findAffectedItems } from './touched.ts'
+import { OperationAttribution } from './attribution.ts'
+import { type AffectedItems, findAffectedItems } from './affectedItems.ts'
 
 /** Maximum number of lines listed per group. */
 const MAX_LINES = 200

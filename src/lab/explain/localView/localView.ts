@@ -4,9 +4,9 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Interpreter, interpreterOf, buildLocalView } from './knownBy.ts'
-import { extractNodeHistory } from './ownPast.ts'
-import { NodeRowIndex } from './ownRows.ts'
+import { type Interpreter, interpreterOf, buildLocalView } from './buildLocalView.ts'
+import { extractNodeHistory } from './nodeHistory.ts'
+import { NodeRowIndex } from './nodeRowIndex.ts'
 import type { SeenPicture } from './picture.ts'
 
 export class LocalView {

@@ -7,10 +7,10 @@ import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { type Account, withoutFuture } from '../../explain/account/picture.ts'
 import { type ExportedFile, type Format, formatNamed } from '../../explain/export/format.ts'
 import type { Target } from '../../run/timeline/seek.ts'
-import { seekFailureText } from '../../session/standstill.ts'
+import { seekFailureText } from '../../session/seekFailure.ts'
 import type { LabState } from '../../session/state.ts'
 import type { Lab } from '../lab.ts'
-import { rejectIfStopped } from '../unlessStopped.ts'
+import { rejectIfStopped } from '../rejectIfStopped.ts'
 import { directionOf, type SeekPosition, stepsOf, targetOf, type Unit } from './handleInput.ts'
 
 /** A summary of the run's current position, small enough to read in a console. */

@@ -9,7 +9,7 @@ import {
 } from '../../../kit/metrics/timeCharts.ts'
 import { pictureView } from '../frame/clusterOf.ts'
 import type { Recording } from '../recording/recording.ts'
-import { SAMPLE_INTERVAL_US } from '../timeline/sampled.ts'
+import { SAMPLE_INTERVAL_US } from '../timeline/gaugeSamples.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { clientCharts } from './clientCharts.ts'
 

@@ -2,7 +2,7 @@
 // to the lab, and passes each reply to `add`.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
-import { appendColumns } from './growing.ts'
+import { appendColumns } from './growableColumns.ts'
 import type {
   DiagramOverlays,
   DiagramPart,

@@ -2,7 +2,7 @@
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { isHeartbeatTraffic } from '../frame/trails.ts'
-import { hueCode, type VisibleRun } from './known.ts'
+import { hueCode, type VisibleRun } from './visibleRun.ts'
 import { DELIVERED, FLYING, HEARTBEAT, LOST_IN_TRANSIT, MARKS, type MessageColumns } from './part.ts'
 
 export function messageColumns(run: VisibleRun, from: number, to: number): MessageColumns {

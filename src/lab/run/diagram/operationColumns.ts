@@ -3,7 +3,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import type { VisibleRun } from './known.ts'
+import type { VisibleRun } from './visibleRun.ts'
 import type { DiagramPart } from './part.ts'
 
 interface OperationReply {

@@ -13,7 +13,7 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import type { ListedIntervention } from '../frame.ts'
 import { interventionCountProblem } from '../timeline/limits.ts'
 import { freshId } from './checks.ts'
-import { interventionListOf } from './listed.ts'
+import { interventionListOf } from './interventionList.ts'
 
 /** A duplicate is scheduled this long after its original. */
 const COPY_LATER_US = 10_000

@@ -10,7 +10,7 @@ import { startSettings } from '../../../kit/system/worldSpec.ts'
 import type { Grammar } from '../../../kit/topology/grammar.ts'
 import type { StartChange } from './checks.ts'
 import { applyContrast, withoutContrast } from './contrast.ts'
-import { remapInterventions } from './follow.ts'
+import { remapInterventions } from './remapInterventions.ts'
 
 /** Mutates the draft, or returns a replacement document. */
 export type Recipe = (draft: Draft<RunDocument>) => undefined | Draft<RunDocument>

@@ -11,7 +11,7 @@ import {
   latencyPercentile,
 } from '../../../kit/metrics/responses.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { leaderlessUs, type LeaderPeriod } from '../timeline/reigns.ts'
+import { leaderlessUs, type LeaderPeriod } from '../timeline/leaderPeriods.ts'
 
 /** The data from which the general metrics are computed. */
 export interface MetricsInput {

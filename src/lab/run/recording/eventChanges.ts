@@ -3,7 +3,7 @@
 
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { examineStep } from '../frame/microscope.ts'
+import { examineStep } from '../frame/examineStep.ts'
 import type { FieldChange } from '../frame.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 

@@ -10,7 +10,7 @@ import { Trace } from '../../../engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type CheckpointInfo, checkpointSpacing, thinCheckpoints } from './checkpoints.ts'
-import { GaugeSamples } from './sampled.ts'
+import { GaugeSamples } from './gaugeSamples.ts'
 
 /** Row limit for a run in the page. At the limit the page shows a notice instead of running out of memory. */
 export const MAX_ROWS = 2_000_000

@@ -8,7 +8,7 @@ import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
 import { fill, milliseconds } from '../../../kit/system/words.ts'
 import type { SettingValue } from '../../../kit/system/worldSpec.ts'
 import type { FeedLine, Landmark } from '../frame.ts'
-import { type InterventionActor, findActor } from './doer.ts'
+import { type InterventionActor, findActor } from './actor.ts'
 import { linkFaultLabel, interventionSentence, type Names } from './titles.ts'
 
 /** The run data that narration needs. */

@@ -11,7 +11,7 @@ import type {
   Order,
 } from '../../../kit/engineTypes.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { InterventionActor } from './doer.ts'
+import type { InterventionActor } from './actor.ts'
 
 /** Resolves the ids in a command to display text. */
 export interface Names {

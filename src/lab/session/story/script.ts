@@ -4,7 +4,7 @@
 import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import { findCorrectOption, suggestedOptions } from './options.ts'
-import { probeQuestion, rowAt } from './ownTelling.ts'
+import { probeQuestion, rowAt } from './customStory.ts'
 
 interface Cue {
   readonly row: number

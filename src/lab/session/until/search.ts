@@ -6,7 +6,7 @@ import type { Recording } from '../../run/recording/recording.ts'
 import { conditionOf, findMatchInRows, rowCondition, type UntilContext } from './conditions.ts'
 import { fieldProblem } from './field.ts'
 import { marksOf } from './marks.ts'
-import { foundText, notFoundBeforeText, notFoundText } from './says.ts'
+import { foundText, notFoundBeforeText, notFoundText } from './resultText.ts'
 import { readUntil, type Until } from './until.ts'
 
 export interface Search {

@@ -3,7 +3,7 @@
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'
-import type { OddsShare } from './askOdds.ts'
+import type { OddsShare } from './oddsClient.ts'
 import type { Future } from './futures.ts'
 
 const BATCH_SIZE = 5

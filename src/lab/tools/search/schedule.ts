@@ -5,7 +5,7 @@ import { type Command, type Intervention, PERSISTENT } from '../../../engine/int
 import type { NodeId } from '../../../engine/process.ts'
 import type { WorldSpec } from '../../../engine/world.ts'
 import { isFault } from '../../explain/impact/isFault.ts'
-import { createGeneratedId } from '../../run/words/doer.ts'
+import { createGeneratedId } from '../../run/words/actor.ts'
 import type { FaultLimits } from './types.ts'
 
 /** A request, an operator's command, or a fault together with its end. */

@@ -9,7 +9,7 @@ import { listSteps } from '../../explain/account/text.ts'
 import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, narrate } from '../../run/words/narrate.ts'
-import { momentAt } from '../../session/story/ownTelling.ts'
+import { momentAt } from '../../session/story/customStory.ts'
 import { type Candidate, toSpec } from './schedule.ts'
 
 export interface Script {

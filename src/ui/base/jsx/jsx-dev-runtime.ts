@@ -2,7 +2,7 @@
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, type JSXSource, jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime'
-import { isolateText } from './apart.ts'
+import { isolateText } from './isolateText.ts'
 
 export { Fragment, type JSX }
 

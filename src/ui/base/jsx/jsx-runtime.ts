@@ -4,7 +4,7 @@
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, jsx, jsxs as reactJsxs } from 'react/jsx-runtime'
-import { isolateText } from './apart.ts'
+import { isolateText } from './isolateText.ts'
 
 export { Fragment, type JSX, jsx }
 

@@ -4,7 +4,7 @@
 import { useSyncExternalStore } from 'react'
 import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
 import type { GradeProgress } from '../../../lab/tools/grade/types.ts'
-import { requestGrade } from '../../../lab/tools/pool/askGrade.ts'
+import { requestGrade } from '../../../lab/tools/pool/requestGrade.ts'
 import { createStore, type Store } from '../../base/store.ts'
 import type { SearchPool } from '../../state/searchPool.ts'
 import { loadGrade, loadHintCount, saveGrade, saveHintCount } from './storage.ts'

@@ -1,7 +1,7 @@
 // "Watch it" opens a grading run in the sandbox. The run gets its own session, so the design's undo history is
 // preserved.
 
-import { toStoredSession } from '../../../lab/session/kept.ts'
+import { toStoredSession } from '../../../lab/session/storedSession.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
 import { identifyRun } from '../../state/hooks/useGradedDrill.ts'
 import { addHistoryEntry, routeOf } from '../../state/hooks/useRoute.ts'

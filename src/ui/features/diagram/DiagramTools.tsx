@@ -23,7 +23,7 @@ import { ActionsButton } from '../../actions/Menus.tsx'
 import { formatGroupedInteger } from '../../base/format.ts'
 import type { DiagramHandle } from '../../figures/diagram/Diagram.tsx'
 import type { Model } from '../../figures/diagram/model.ts'
-import { convertSpan } from '../../figures/diagram/moves.ts'
+import { convertSpan } from '../../figures/diagram/panZoom.ts'
 import type { DiagramSettings } from '../../state/view.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 

@@ -4,7 +4,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { showCausalChain } from '../../actions/why.ts'
-import { type PageLayout, usePageLayout } from '../../base/useShape.ts'
+import { type PageLayout, usePageLayout } from '../../base/usePageLayout.ts'
 import { Diagram, type DiagramHandle, type HoveredEvent } from '../../figures/diagram/Diagram.tsx'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import { type Model, modelOf } from '../../figures/diagram/model.ts'

@@ -2,7 +2,7 @@
 // opened.
 
 import { useEffect, useState } from 'react'
-import { runFuturesInWorkers } from '../../../lab/tools/batch/askOdds.ts'
+import { runFuturesInWorkers } from '../../../lab/tools/batch/oddsClient.ts'
 import {
   FUTURES,
   type Future,

@@ -3,7 +3,7 @@
 
 import { useEffect, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'
-import { asSentence } from '../../../lab/run/words/trouble.ts'
+import { asSentence } from '../../../lab/run/words/inputProblem.ts'
 import { type MarkUntil, readUntil } from '../../../lab/session/until/until.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { MARK_TITLES, runUntil } from '../../actions/until.ts'

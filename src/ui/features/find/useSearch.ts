@@ -2,7 +2,7 @@
 // search.
 
 import { useEffect, useRef, useState } from 'react'
-import { requestSearch, requestSearchOptions } from '../../../lab/tools/pool/askSearch.ts'
+import { requestSearch, requestSearchOptions } from '../../../lab/tools/pool/requestSearch.ts'
 import type {
   SearchOptions,
   SearchProgress,

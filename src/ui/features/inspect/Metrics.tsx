@@ -2,7 +2,7 @@
 
 import { metricText } from '../../../kit/metrics/metric.ts'
 import { useLab } from '../../state/workspace.ts'
-import { sortMetricsByRelevance } from '../panels/byStory.ts'
+import { sortMetricsByRelevance } from '../panels/metricOrder.ts'
 
 export function Metrics() {
   const { frame, scenario } = useLab()

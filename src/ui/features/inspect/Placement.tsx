@@ -3,7 +3,7 @@
 
 import { type CSSProperties, useMemo, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
-import { type PageLayout, usePageLayout } from '../../base/useShape.ts'
+import { type PageLayout, usePageLayout } from '../../base/usePageLayout.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { type PlacementProps, Ring } from '../../figures/ring/Ring.tsx'

@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { builtInStoryId, orderOptions } from '../../state/prediction.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
-import { LessonText } from '../glossary/Told.tsx'
+import { LessonText } from '../glossary/LessonText.tsx'
 import { moveInLesson } from './navigation.ts'
 
 export function LessonQuestion() {

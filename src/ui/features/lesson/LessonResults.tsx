@@ -6,7 +6,7 @@ import { findLessonPosition } from '../../state/lesson.ts'
 import { usePlaying } from '../../state/player.ts'
 import { findPredictionResult } from '../../state/prediction.ts'
 import { useLab, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { CompletionRecorder } from '../panels/Played.tsx'
+import { CompletionRecorder } from '../panels/CompletionRecorder.tsx'
 import { PredictionVerdict, ResultMark } from '../panels/Result.tsx'
 import { findWorstHarm } from './harm.ts'
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
 import { groupedNumberText, percent, signedNumberText, loadRatioText } from '../../figures/ring/numbers.ts'
-import { placeText } from '../../figures/ring/things.ts'
+import { placeText } from '../../figures/ring/ringItems.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 import { placementFiguresOf } from './PlacementNumbers.tsx'
 

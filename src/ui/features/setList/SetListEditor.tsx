@@ -13,7 +13,7 @@ import { type Draft, listOf, withItemMoved, nameOf, newId } from '../../state/sh
 import { updateShelf, shelfStore } from '../../state/shelf/storage.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { SetListLinks } from './SetListLinks.tsx'
-import { saveSetList } from './shelving.ts'
+import { saveSetList } from './savedSetLists.ts'
 import './setList.css'
 
 function edit(how: (draft: Draft) => Partial<Draft>): void {

@@ -1,7 +1,7 @@
 // Connects the card stage to the playhead.
 
 import { useMemo } from 'react'
-import { overlayClusters } from '../../figures/stage/folded.ts'
+import { overlayClusters } from '../../figures/stage/overlayClusters.ts'
 import { Stage } from '../../figures/stage/Stage.tsx'
 import { useMoment, usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { FeedLine, Frame } from '../../../lab/run/frame.ts'
-import { usePageLayout } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/usePageLayout.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'

@@ -6,7 +6,7 @@ import { iconOf } from '../../base/actionIcons.ts'
 import { formatSimTime, formatSeconds } from '../../base/format.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import { useSlider } from '../../figures/shared/useSlider.ts'
-import { useFurthestSeenUs } from '../../state/hooks/useSeen.ts'
+import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
 import { useMoment } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 

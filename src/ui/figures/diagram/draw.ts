@@ -10,7 +10,7 @@ import {
   drawFaultNames,
   drawFaults,
   drawStretches,
-} from './drawLives.ts'
+} from './drawLanes.ts'
 import { drawAggregates, drawCrosses, drawLines } from './drawMessages.ts'
 import type { DiagramGeometry } from './geometry.ts'
 import type { Dot, InterventionMark, RailMark } from './marks.ts'

@@ -4,11 +4,11 @@ import type { Mark } from '../../../kit/pictures/picture.ts'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
 import { textWidth } from '../shared/textWidth.ts'
-import { drawStretches } from './drawLives.ts'
+import { drawStretches } from './drawLanes.ts'
 import { drawLines } from './drawMessages.ts'
 import type { DiagramGeometry } from './geometry.ts'
 import { WITH_CROSS, WITH_MARK } from './lines.ts'
-import type { StretchView } from './lives.ts'
+import type { StretchView } from './laneViews.ts'
 import type { Model } from './model.ts'
 
 export const MARK_NAMES: Readonly<Record<Mark, string>> = {

@@ -4,7 +4,7 @@ import { FLYING, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
-import { inFlightShare, lostShare } from './share.ts'
+import { inFlightShare, lostShare } from './messageProgress.ts'
 
 /** Line endings: the message's mark if delivered, a cross if lost, or nothing if in flight or clipped. */
 export const WITH_MARK = 0

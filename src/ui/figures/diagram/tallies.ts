@@ -3,7 +3,7 @@
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { HEARTBEAT, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'
-import { lostShare } from './share.ts'
+import { lostShare } from './messageProgress.ts'
 
 const HUES = 5
 /**

@@ -2,7 +2,7 @@
 // reported once a gesture pauses.
 
 import { useEffect, useMemo, useRef } from 'react'
-import { clampSpan } from './moves.ts'
+import { clampSpan } from './panZoom.ts'
 import type { Mode, Span } from './scale.ts'
 
 export interface Viewport {

@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale'
 import { type Selection, select } from 'd3-selection'
 import { type D3ZoomEvent, zoom, zoomIdentity } from 'd3-zoom'
 import { type RefObject, useEffect } from 'react'
-import { lengthOf, MIN_SPAN, panSpan } from './moves.ts'
+import { lengthOf, MIN_SPAN, panSpan } from './panZoom.ts'
 import type { Mode } from './scale.ts'
 import type { Viewport } from './useViewport.ts'
 

@@ -7,7 +7,7 @@ import { type LoadBar, type LoadColumn, type LoadsGeometry, loadsGeometry, nodeA
 import type { RingModel } from './model.ts'
 import { highlightedNodeOf, type PlacementProps, HighlightCaption } from './Ring.tsx'
 import { usePointing } from './usePointing.ts'
-import { PlacementNavigator } from './Walk.tsx'
+import { PlacementNavigator } from './PlacementNavigator.tsx'
 
 export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
   const { model, selected, isSaid = true } = props

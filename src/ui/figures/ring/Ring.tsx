@@ -11,10 +11,10 @@ import { hitAt } from './hit.ts'
 import type { RingModel } from './model.ts'
 import { rimLabels } from './rimLabels.ts'
 import { ringGeometry } from './ringGeometry.ts'
-import { countOf, sentenceOf } from './things.ts'
+import { countOf, sentenceOf } from './ringItems.ts'
 import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
-import { PlacementNavigator } from './Walk.tsx'
+import { PlacementNavigator } from './PlacementNavigator.tsx'
 
 /** The props shared by all placement figures. */
 export interface PlacementProps {

@@ -9,7 +9,7 @@ import { rulerGeometry } from './rulerGeometry.ts'
 import { rulerHit } from './rulerHit.ts'
 import { useLayers } from './useLayers.ts'
 import { usePointing } from './usePointing.ts'
-import { PlacementNavigator } from './Walk.tsx'
+import { PlacementNavigator } from './PlacementNavigator.tsx'
 
 const FINE_PX = 6
 const COARSE_PX = 16

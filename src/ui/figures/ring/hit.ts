@@ -5,7 +5,7 @@ import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import { ringDistance, placeAt } from './polar.ts'
 import type { RingGeometry } from './ringGeometry.ts'
-import type { RingItem } from './things.ts'
+import type { RingItem } from './ringItems.ts'
 
 export function hitAt(model: RingModel, geometry: RingGeometry, at: Point, nearPx: number): RingItem | null {
   const { centre, radii, bars } = geometry

@@ -4,7 +4,7 @@ import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import type { RulerGeometry, Strip } from './rulerGeometry.ts'
-import type { RingItem } from './things.ts'
+import type { RingItem } from './ringItems.ts'
 
 export function rulerHit(
   model: RingModel,

@@ -3,7 +3,7 @@
 
 import { useCallback, useState } from 'react'
 import type { PlacementProps } from './Ring.tsx'
-import { positionAfterKey, countOf, positionOf, type RingItem, type RingItemKind, ringItemAt } from './things.ts'
+import { positionAfterKey, countOf, positionOf, type RingItem, type RingItemKind, ringItemAt } from './ringItems.ts'
 
 interface Place {
   readonly kind: RingItemKind

@@ -2,7 +2,7 @@
 
 import { memo } from 'react'
 import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../../kit/pictures/nodeParts.ts'
-import { usePageLayout } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/usePageLayout.ts'
 import { marksOf } from './Parts.tsx'
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [

@@ -23,7 +23,7 @@ import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/lesson/lesson.css'
 
-const Practising = lazyView(async () => (await import('../../features/practice/Practising.tsx')).PracticePanel)
+const Practising = lazyView(async () => (await import('../../features/practice/PracticePanel.tsx')).PracticePanel)
 const ChartsView = lazyView(async () => (await import('../../features/figures/ChartsView.tsx')).ChartsView)
 const LogView = lazyView(async () => (await import('../../features/figures/LogView.tsx')).LogView)
 const TimeView = lazyView(async () => (await import('../../features/figures/TimeView.tsx')).TimeView)

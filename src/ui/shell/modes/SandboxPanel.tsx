@@ -1,7 +1,7 @@
 // The sandbox's side panel: what the system guarantees, what clients see, the settings, and what each action caused.
 
 import type { Account } from '../../../lab/explain/account/picture.ts'
-import { findActor } from '../../../lab/run/words/doer.ts'
+import { findActor } from '../../../lab/run/words/actor.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { DrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'

@@ -4,7 +4,7 @@
 import { useEffect, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { PlacementQuery, PlacingPicture } from '../../../kit/pictures/placement.ts'
-import { rejectIfStopped } from '../../../lab/remote/unlessStopped.ts'
+import { rejectIfStopped } from '../../../lab/remote/rejectIfStopped.ts'
 import { type SpareLab, useWorkspace } from '../workspace.ts'
 
 /** If `change` is null, the run's latest node change is used, or a node join if the run has none. */

@@ -4,7 +4,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
-import { type StoredSession, toStoredSession } from '../../../lab/session/kept.ts'
+import { type StoredSession, toStoredSession } from '../../../lab/session/storedSession.ts'
 import { homePage, linkHere, openHome, openLink } from '../openLink.ts'
 import { usePlaying } from '../player.ts'
 import { writeView } from '../viewParts.ts'

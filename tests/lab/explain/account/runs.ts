@@ -6,7 +6,7 @@ import { between } from '../../../../src/kit/chaos/partitions.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 
 export interface Setup {
   readonly line?: string

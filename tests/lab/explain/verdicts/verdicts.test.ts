@@ -6,7 +6,7 @@ import { findPlace } from '../../../../src/document/document.ts'
 import type { Operation } from '../../../../src/kit/engineTypes.ts'
 import { findSiblingReads } from '../../../../src/lab/explain/verdicts/siblings.ts'
 import { historyOf } from '../../../../src/lab/explain/verdicts/verdicts.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { open, play } from '../account/runs.ts'
 
 async function judged(id: string, settings: Readonly<Record<string, boolean | string>> = {}) {

@@ -8,7 +8,7 @@ import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.t
 import { type Field, lastChange } from '../../../../src/lab/explain/why/lastChange.ts'
 import { statusOf } from '../../../../src/lab/run/frame/clusterOf.ts'
 import { Timeline } from '../../../../src/lab/run/timeline/timeline.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { busy, ping, pingSim } from '../../pingSim.ts'
 
 const place = { sim: pingSim, scenario: ping }

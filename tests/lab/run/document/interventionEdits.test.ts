@@ -10,7 +10,7 @@ import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
 import type { InterventionEdit } from '../../../../src/lab/run/document/interventionEdits.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { ping, pingSim } from '../../pingSim.ts'
 
 const PLACE = { sim: pingSim, scenario: ping }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { metricText } from '../../../../src/kit/metrics/metric.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { ms, pageOf } from '../../../sims/byHand.ts'
 import { sim } from '../../../sims/raft/whole.ts'
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Command } from '../../../../src/engine/intervention.ts'
-import { examineStep } from '../../../../src/lab/run/frame/microscope.ts'
+import { examineStep } from '../../../../src/lab/run/frame/examineStep.ts'
 import { does, play, scripted } from '../../../engine/scripted.ts'
 
 const fresh = () => ({ votes: { a: 1, b: 2 } as Record<string, number>, list: [{ n: 1 }, { n: 2 }] })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { isStory } from '../../../isStory.ts'
 
 const places = SIMS.flatMap((sim) => sim.scenarios.filter(isStory).map((scenario) => ({ sim, scenario })))

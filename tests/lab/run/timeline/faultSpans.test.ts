@@ -5,7 +5,7 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
 import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import { faultSpans } from '../../../../src/lab/run/timeline/faultSpans.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 
 const list = (...commands: readonly Command[]): readonly Intervention[] =>
   commands.map((command, i) => ({ id: `i${i}`, atUs: 100_000 * (i + 1), do: command }))

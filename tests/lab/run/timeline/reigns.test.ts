@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { sim as replication } from '../../../../sims/replication/sim.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { Odds } from '../../../../src/lab/tools/batch/odds.ts'
 import { sim as raft } from '../../../sims/raft/whole.ts'
 

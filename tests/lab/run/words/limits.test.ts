@@ -6,7 +6,7 @@ import { MAX_RUN_TIME_US } from '../../../../src/document/schema.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
 import { Timeline } from '../../../../src/lab/run/timeline/timeline.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { ping, pingSim } from '../../pingSim.ts'
 
 const FEW_ROWS = 3_000

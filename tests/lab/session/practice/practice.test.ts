@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { toStoredSession } from '../../../../src/lab/session/kept.ts'
+import { toStoredSession } from '../../../../src/lab/session/storedSession.ts'
 import { progressAt } from '../../../../src/ui/features/practice/progress.ts'
 
 const STORY = 'raft/leader-dies'

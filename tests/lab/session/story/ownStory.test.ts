@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import type { OwnQuestion, OwnStory, Probe } from '../../../../src/document/ownStory.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { toStoredSession } from '../../../../src/lab/session/kept.ts'
+import { toStoredSession } from '../../../../src/lab/session/storedSession.ts'
 import { findCorrectOption } from '../../../../src/lab/session/story/options.ts'
 import { isLater, momentAfter, swapSteps, withoutOption } from '../../../../src/ui/features/author/edits.ts'
 

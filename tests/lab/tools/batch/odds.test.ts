@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { sim as quorum } from '../../../../sims/quorum/sim.ts'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
-import { createDefaultSession } from '../../../../src/lab/session/sessionWith.ts'
+import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
 import { oddsOf, reseedCommand } from '../../../../src/lab/tools/batch/futures.ts'
 import { Odds } from '../../../../src/lab/tools/batch/odds.ts'
 

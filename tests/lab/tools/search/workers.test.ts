@@ -11,7 +11,7 @@ import {
   requestSearchOptions,
   BadSearchRequest,
   connectRunner,
-} from '../../../../src/lab/tools/pool/askSearch.ts'
+} from '../../../../src/lab/tools/pool/requestSearch.ts'
 import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import { serveSearch } from '../../../../src/lab/tools/pool/searchWorker.ts'
 import type { Runner } from '../../../../src/lab/tools/pool/tasks.ts'

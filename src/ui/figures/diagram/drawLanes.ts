@@ -5,7 +5,7 @@ import { crossAt, drawTextBackground, hatch, type CanvasTheme, type Pen, drawTex
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { FaultView } from './faultViews.ts'
 import type { DiagramGeometry } from './geometry.ts'
-import type { BarText, BarView, StretchView } from './lives.ts'
+import type { BarText, BarView, StretchView } from './laneViews.ts'
 
 const GAP_HEIGHT = 9
 const WALL_HEIGHT = 8

@@ -2,7 +2,7 @@
 
 import type { LabState } from '../../../lab/session/state.ts'
 import { formatGroupedInteger } from '../../base/format.ts'
-import { usePageLayout } from '../../base/useShape.ts'
+import { usePageLayout } from '../../base/usePageLayout.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'

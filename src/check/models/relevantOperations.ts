@@ -6,7 +6,7 @@ import { type HistoryOperation, isOpen } from '../history.ts'
 import { textOf } from '../values.ts'
 import type { Cell } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
-import { longestReturnedList } from './listWatch.ts'
+import { longestReturnedList } from './listPruner.ts'
 
 export function relevantOperations(
   operations: readonly HistoryOperation[],

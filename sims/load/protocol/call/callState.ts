@@ -9,7 +9,7 @@ import type { Ready } from '../scaler/messages.ts'
 import { type Breaker, freshBreaker } from './breaker.ts'
 import { recordHealthCheck, freshHealth, type Health, sweep, usableOf } from './health.ts'
 import { type Driver, freshDriver } from './roles.ts'
-import type { ListEnds } from './tries.ts'
+import type { ListEnds } from './attempts.ts'
 
 /** A store's disk contents: the version of each key, which is the number of writes to it. */
 export type Versions = Readonly<Record<string, number>>

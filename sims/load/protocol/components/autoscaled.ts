@@ -3,11 +3,11 @@
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { replyTo } from '../../parts/about.ts'
+import { replyTo } from '../../parts/requestMetadata.ts'
 import type { Ask, LoadMessage } from '../../parts/messages.ts'
 import { busyUsAt } from '../../parts/work.ts'
 import type { Process } from '../../system.ts'
-import type { LoadCtx, Versions } from '../call/known.ts'
+import type { LoadCtx, Versions } from '../call/callState.ts'
 import type { ServiceMemory } from './service.ts'
 
 /** Kubernetes's `terminationGracePeriodSeconds`. */

@@ -3,11 +3,11 @@
 // successful compare-and-sets.
 
 import { nonFailedOperations, endOf, type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './setting.ts'
-import { isNewer, type KeyTimeline, keyTimelinesOf, unlessMixed } from './stories.ts'
+import { commonVerdictFields, type CheckContext } from './checkContext.ts'
+import { isNewer, type KeyTimeline, keyTimelinesOf, unlessMixed } from './keyTimelines.ts'
 import { isList, textOf } from './values.ts'
 import type { CitedOperation, Verdict } from './verdict.ts'
-import { checkMessage } from './words.ts'
+import { checkMessage } from './messages.ts'
 
 /** A lost write. The first operation is the write, and the others are the evidence. */
 interface Loss {

@@ -4,7 +4,7 @@
 import type { Place, RunDocument } from '../../../document/document.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'
-import { interventionListOf } from '../../run/document/listed.ts'
+import { interventionListOf } from '../../run/document/interventionList.ts'
 import type { ListedIntervention } from '../../run/frame.ts'
 
 /** One difference between two run documents. */

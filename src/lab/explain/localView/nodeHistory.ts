@@ -6,7 +6,7 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
 import type { ReceivedMessage, LocalNote, LocalHistory, SentMessage } from '../../../kit/pictures/localView.ts'
 import { pictureNode } from '../../run/frame/clusterOf.ts'
-import type { NodeRowIndex } from './ownRows.ts'
+import type { NodeRowIndex } from './nodeRowIndex.ts'
 
 /** Longer histories are truncated to their most recent entries. */
 const MAX_ROWS = 3_000

@@ -2,10 +2,10 @@
 // staleness.
 
 import { nonFailedOperations, endOf, groupOperations, type History, type HistoryOperation, isOpen } from './history.ts'
-import type { CheckContext } from './setting.ts'
+import type { CheckContext } from './checkContext.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { checkMessage } from './words.ts'
+import { checkMessage } from './messages.ts'
 
 /** An update of a key, with the value that it wrote or appended. */
 export interface Change {

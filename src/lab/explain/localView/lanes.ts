@@ -3,7 +3,7 @@
 
 import type { LocalHistory } from '../../../kit/pictures/localView.ts'
 import type { LanePicture, TrailPicture } from '../../../kit/pictures/picture.ts'
-import { inferSenderState, type Interpreter } from './knownBy.ts'
+import { inferSenderState, type Interpreter } from './buildLocalView.ts'
 
 /** Only this many of the most recent message trails are drawn. */
 const MAX_TRAILS = 160

@@ -3,7 +3,7 @@
 import type { LocalHistory } from '../../../kit/pictures/localView.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { renderNote } from '../../run/words/narrate.ts'
-import type { Interpreter } from './knownBy.ts'
+import type { Interpreter } from './buildLocalView.ts'
 
 export function lastEventSentence(past: LocalHistory, sim: Interpreter): string {
   const text = lastEventText(past, sim)

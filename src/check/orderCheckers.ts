@@ -7,9 +7,9 @@ import { programOrder, realTime } from './search/precedence.ts'
 import { Replay } from './search/replay.ts'
 import { Rules } from './search/rules.ts'
 import { Trial } from './search/trial.ts'
-import { Budget, commonVerdictFields, type CheckContext } from './setting.ts'
+import { Budget, commonVerdictFields, type CheckContext } from './checkContext.ts'
 import type { Verdict } from './verdict.ts'
-import { type CheckMessageCode, checkMessage } from './words.ts'
+import { type CheckMessageCode, checkMessage } from './messages.ts'
 
 /**
  * Step budget for each key's search in the first round. It grows every round, so that a hard key cannot hide an easy

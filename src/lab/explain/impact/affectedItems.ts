@@ -4,7 +4,7 @@
 import type { FaultListener } from '../../../engine/faultImpact.ts'
 import type { OutboxEntry } from '../../../engine/node.ts'
 import { createWorld } from '../../../engine/world.ts'
-import type { Horizon } from '../../run/diagram/known.ts'
+import type { Horizon } from '../../run/diagram/visibleRun.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
 export interface AffectedItems {

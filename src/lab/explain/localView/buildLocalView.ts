@@ -7,9 +7,9 @@ import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { statusOf } from '../../run/frame/clusterOf.ts'
-import { buildLocalLanes, buildLocalTrails } from './past.ts'
+import { buildLocalLanes, buildLocalTrails } from './lanes.ts'
 import type { PeerSummary, SeenPicture } from './picture.ts'
-import { lastEventSentence } from './says.ts'
+import { lastEventSentence } from './lastEventText.ts'
 
 /** The parts of a system that a local view may use: text and appearance, but never the observer. */
 export type Interpreter = Pick<

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react'
 import type { Point } from '../shared/geometry.ts'
 import type { RingModel } from './model.ts'
-import { KIND_NAMES, type RingItem, sentenceOf } from './things.ts'
+import { KIND_NAMES, type RingItem, sentenceOf } from './ringItems.ts'
 import type { Pointing } from './usePointing.ts'
 
 interface Props {

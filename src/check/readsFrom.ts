@@ -2,9 +2,9 @@
 // counts as a read followed by a write, and a failed one is ignored.
 
 import { nonFailedOperations, groupOperations, type History, type HistoryOperation, isBefore, isOpen } from './history.ts'
-import type { CheckContext } from './setting.ts'
+import type { CheckContext } from './checkContext.ts'
 import { isList, textOf, type Value } from './values.ts'
-import { type CheckMessage, checkMessage } from './words.ts'
+import { type CheckMessage, checkMessage } from './messages.ts'
 
 /** A read or a write of one key. */
 export interface Event {
