@@ -60,7 +60,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'valibot',
     'dev/stripTypes.js',
   ],
-  sims: ['src/kit/index.ts', 'src/kit/catalog/index.ts'],
+  sims: ['src/engine', 'src/check', 'src/kit'],
 }
 
 /** Layers inside a folder, lowest first. Type imports and dynamic imports count too. */
@@ -129,7 +129,7 @@ test('an import that breaks the layers is seen', () => {
     'src/ui/a.ts → sims/raft/sim.ts',
   ])
   expect(bad('src/ui/a.ts', "import '../engine/b.ts'")).toEqual(['src/ui/a.ts → src/engine/b.ts'])
-  expect(bad('sims/raft/a.ts', "import { b } from '../../src/kit/b.ts'")).toHaveLength(1)
+  expect(bad('sims/raft/a.ts', "import { b } from '../../src/design/b.ts'")).toHaveLength(1)
   expect(bad('sims/raft/a.ts', "import { b } from '../../src/ui/b.ts'")).toEqual([
     'sims/raft/a.ts → src/ui/b.ts',
   ])

@@ -8,7 +8,7 @@ import {
   THUMB,
 } from '../../src/catalog/thumbnail.ts'
 import type { ArrowPicture, ClusterPicture, NodePicture } from '../../src/kit/pictures/picture.ts'
-import { lerpPoint, direction, translatePoint, type Point } from '../../src/ui/figures/shared/geometry.ts'
+import { direction, lerpPoint, type Point, translatePoint } from '../../src/ui/figures/shared/geometry.ts'
 import { type Label, placeLabels } from './labels.ts'
 
 type Positions = ReadonlyMap<string, Point>
@@ -148,7 +148,8 @@ function drawArrow(
   const [sender, receiver] = [positions.get(from)!, positions.get(to)!]
   const start = translatePoint(sender, direction(sender, receiver), NODE_RADIUS + 4)
   const target = translatePoint(receiver, direction(sender, receiver), -NODE_RADIUS - 9)
-  const end = fate === 'lost' ? (findCrossing(sender, receiver, wall) ?? lerpPoint(start, target, 0.6)) : target
+  const end =
+    fate === 'lost' ? (findCrossing(sender, receiver, wall) ?? lerpPoint(start, target, 0.6)) : target
   const { round } = Math
   return [round(start.x), round(start.y), round(end.x), round(end.y), fate === 'lost' ? 'lost' : mark, hue]
 }

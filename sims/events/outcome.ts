@@ -2,13 +2,13 @@
 
 import {
   completionOf,
-  pluralize,
   type Detail,
   type Findings,
   harmfulDetail,
   type Incidents,
   incidentsAt,
   type OutcomeView,
+  pluralize,
 } from '../../src/kit/index.ts'
 import { duplicateCommands, lostCommands, overdrafts } from './observer/commands.ts'
 import { logIn } from './observer/modelChecks.ts'

@@ -1,12 +1,17 @@
 // Practice tasks for the event sourcing and CQRS stories.
 
-import { violationGoal, type Row } from '../../src/kit/index.ts'
+import { type Row, violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { logOf, MS, operation } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 
 /** The row at which the client's nth operation succeeded with a result that satisfies `isIt`, or null. */
-function findMatchingReply(story: Story, client: string, nth: number, isIt: (result: number) => boolean): Row | null {
+function findMatchingReply(
+  story: Story,
+  client: string,
+  nth: number,
+  isIt: (result: number) => boolean,
+): Row | null {
   const one = operation(story, client, nth)
   return one?.outcome === 'ok' && isIt(Number(one.result)) ? one.completedRow : null
 }

@@ -1,6 +1,7 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
+import type { Levels as LevelsOf } from '../../src/kit/metrics/timeCharts.ts'
 import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
 import type { ClientMemory, Task } from './protocol/client.ts'
@@ -42,7 +43,7 @@ export interface EventsSystem {
 }
 
 export type NoteCode = kit.NoteCode<EventsSystem>
-export type ProcessName = kit.ProcessName<EventsSystem>
+type ProcessName = kit.ProcessName<EventsSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, EventsSystem['message'], EventsSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, EventsSystem['message'], EventsSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<EventsSystem, P>
@@ -51,7 +52,7 @@ export type WorldView = kit.WorldView<EventsSystem>
 export type Report = kit.Report<EventsSystem>
 export type PictureView = kit.PictureView<EventsSystem>
 export type ActionSpec = kit.ActionSpec<EventsSystem>
-export type Levels = kit.Levels<EventsSystem>
+export type Levels = LevelsOf<EventsSystem>
 export type Scenario = kit.Scenario<EventsSystem>
 export type Story = kit.Story<EventsSystem>
 export type Beat = kit.Beat<EventsSystem>

@@ -1,13 +1,7 @@
 // The settings, and the values that random runs draw from.
 
-import {
-  commonSetting,
-  defineSettings,
-  MS,
-  type NumberSpec,
-  type SettingsFrom,
-  type Swarm,
-} from '../../src/kit/index.ts'
+import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import type { NumberSpec } from '../../src/kit/system/settings.ts'
 
 function time<Key extends string>(
   key: Key,

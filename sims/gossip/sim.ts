@@ -127,7 +127,10 @@ export const sim = kit.defineSim<System>({
   },
   measurement: {
     metrics: ({ truth, history, nowUs }) => [
-      { ...kit.answeredMetric('requests answered', kit.responseTimesOf(history, nowUs)), insteadOf: 'writes answered' },
+      {
+        ...kit.answeredMetric('requests answered', kit.responseTimesOf(history, nowUs)),
+        insteadOf: 'writes answered',
+      },
       { ...kit.harm('false positives', truth.falsePositives.count), insteadOf: 'acknowledged writes lost' },
       { ...kit.harm('requests to a crashed instance', truth.misrouted.count), insteadOf: 'stale reads' },
       {

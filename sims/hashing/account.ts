@@ -4,10 +4,8 @@ import {
   type AccountEvent,
   type AccountView,
   type AccountWords,
-  unavailabilityReason,
   type Condition,
   canTalk,
-  pluralize,
   describeAbsent,
   formatThousands,
   haltedStatusOf,
@@ -15,10 +13,12 @@ import {
   type NodeId,
   nodesRunning,
   type Order,
+  pluralize,
   safe,
   stuck,
+  unavailabilityReason,
 } from '../../src/kit/index.ts'
-import { copiesIn, isMember, keysOf, type Layout, quorumSizeOf, ownersOf } from './protocol/layout.ts'
+import { copiesIn, isMember, keysOf, type Layout, ownersOf, quorumSizeOf } from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
 
@@ -153,7 +153,10 @@ function conditions(view: View): readonly Condition[] {
 /**
  * Caches the result, because checking every key is costly and the result changes only with the faults or the layout.
  */
-const keyConditionsCache = new WeakMap<View['faults'], { readonly layout: Layout; readonly found: readonly Condition[] }>()
+const keyConditionsCache = new WeakMap<
+  View['faults'],
+  { readonly layout: Layout; readonly found: readonly Condition[] }
+>()
 
 function keyConditions(view: View, layout: Layout): readonly Condition[] {
   if (keyConditionsCache.get(view.faults)?.layout !== layout)

@@ -3,9 +3,9 @@
 import {
   CLIENT_KIND,
   type ClusterNode,
+  type ClusterProblem,
   type Json,
   nodeKind,
-  type ClusterProblem,
   type OwnCluster,
   ofKind,
   optionOf,

@@ -3,13 +3,13 @@
 import {
   ALL_COPIES_LOST,
   completionOf,
-  pluralize,
   countWrongAnswers,
   type Detail,
   type Findings,
   harmfulDetail,
   incidentsAt,
   type OutcomeView,
+  pluralize,
 } from '../../src/kit/index.ts'
 import { listLostKeys } from './observer/lostKeys.ts'
 import type { Truth } from './observer/truth.ts'

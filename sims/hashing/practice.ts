@@ -1,6 +1,6 @@
 // Practice tasks for the sharding stories.
 
-import { MS, nodeNamed, holdsUntilGoal } from '../../src/kit/index.ts'
+import { holdsUntilGoal, MS, nodeNamed } from '../../src/kit/index.ts'
 import type { DirectoryDisk } from './protocol/directory.ts'
 import { placementOf } from './protocol/layout.ts'
 import { evenness } from './protocol/placement/measure.ts'

@@ -58,7 +58,12 @@ export const sim = defineSim<HashingSystem>({
     settings,
     rules,
   },
-  checks: { invariants, observer, outcome, judged: { initial: INITIAL_RECORD.value, meant: listSingleKeyOperations } },
+  checks: {
+    invariants,
+    observer,
+    outcome,
+    judged: { initial: INITIAL_RECORD.value, meant: listSingleKeyOperations },
+  },
   chaos: {
     traffic,
     swarm,

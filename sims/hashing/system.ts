@@ -43,8 +43,8 @@ export interface HashingSystem {
   truth: Truth
 }
 
-export type NoteCode = kit.NoteCode<HashingSystem>
-export type ProcessName = kit.ProcessName<HashingSystem>
+type NoteCode = kit.NoteCode<HashingSystem>
+type ProcessName = kit.ProcessName<HashingSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, HashingSystem['message'], HashingSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, HashingSystem['message'], HashingSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<HashingSystem, P>

@@ -4,18 +4,18 @@
 import {
   type AccountView,
   type AccountWords,
-  unavailabilityReason,
   type Condition,
   canTalk,
-  pluralize,
   describeAbsent,
   haltedStatusOf,
   listNodes,
   nodesRunning,
   type Operation,
+  pluralize,
   safe,
   strandedClients,
   stuck,
+  unavailabilityReason,
   waitFor,
 } from '../../src/kit/index.ts'
 import { parseOrder } from './orders.ts'
@@ -95,7 +95,12 @@ function databaseIn({ nodes }: View): NodeView<'database'> {
 function conditions(view: View): readonly Condition[] {
   const { id, memory } = databaseIn(view)
   if (memory === null || haltedStatusOf(view, id) !== null)
-    return [stuck('database', `No statement [can|could] run while ${id} [is|was] ${unavailabilityReason(view, id)}`)]
+    return [
+      stuck(
+        'database',
+        `No statement [can|could] run while ${id} [is|was] ${unavailabilityReason(view, id)}`,
+      ),
+    ]
   const { store, bootUs } = memory
   const sessionOf = (xid: number) => findTransaction(store, xid)?.session ?? id
   const isAbsent = (session: string) => !canTalk(view, id, session)

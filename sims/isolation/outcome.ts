@@ -4,7 +4,6 @@
 import {
   completionOf,
   count,
-  pluralize,
   duration,
   type Findings,
   harm,
@@ -14,6 +13,7 @@ import {
   type Metric,
   type Operation,
   type OutcomeView,
+  pluralize,
 } from '../../src/kit/index.ts'
 import type { Truth } from './observer/observer.ts'
 import { MAX_TRANSACTION_ATTEMPTS } from './protocol/client.ts'

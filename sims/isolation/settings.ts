@@ -1,6 +1,13 @@
 // The settings of the database and its clients, and the table that they start with.
 
-import { commonSetting, defineSettings, MS, type Plan, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import {
+  commonSetting,
+  defineSettings,
+  MS,
+  type Plan,
+  type SettingsFrom,
+  type Swarm,
+} from '../../src/kit/index.ts'
 import type { Row } from './protocol/sql.ts'
 
 /** The table's description. A lesson passes its own schema in every node's plan. */

@@ -6,12 +6,12 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  pluralize,
   describeAbsent,
   haltedStatusOf,
   milliseconds,
   type NodeId,
   nodesRunning,
+  pluralize,
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
@@ -91,7 +91,8 @@ function conditions(view: View): readonly Condition[] {
     ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${holder}’s lease to expire`)] : []),
     ...nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
       const worker = workerOf(view.nodes, id)
-      const isWaiting = memory?.task && haltedStatusOf(view, id) === null && worker !== holder && !holds(worker)
+      const isWaiting =
+        memory?.task && haltedStatusOf(view, id) === null && worker !== holder && !holds(worker)
       return isWaiting ? blocked([id], worker, worker) : []
     }),
   ]

@@ -9,7 +9,7 @@ import {
 } from '../../src/kit/index.ts'
 import { jobName } from './observer/file.ts'
 import type { Ledger, Version } from './observer/ledger.ts'
-import { totalDurationUs, type Truth } from './observer/truth.ts'
+import { type Truth, totalDurationUs } from './observer/truth.ts'
 import type { LeasesSystem } from './system.ts'
 
 const UNFENCED =
@@ -42,7 +42,11 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
     // Double holders harm no client unless an update is lost, which fencing prevents.
     details: [
       { id: 'doubleHolders', title: 'double holders', value: overlap.count },
-      { id: 'doubleHoldersMs', title: 'time with double holders', value: totalDurationUs(overlap, view.nowUs) / 1000 },
+      {
+        id: 'doubleHoldersMs',
+        title: 'time with double holders',
+        value: totalDurationUs(overlap, view.nowUs) / 1000,
+      },
       { id: 'fencedRequests', title: 'requests rejected by the storage', value: refused, isNeutral: true },
     ],
   }

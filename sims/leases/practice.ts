@@ -71,7 +71,8 @@ export const practice: readonly Practice[] = [
     goal: [
       {
         missing: 'At most one worker believes that it holds the lock.',
-        at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
+        at: (story) =>
+          story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
         say: '{node} acquires the lock with token {token}, and w1 still believes that it has it.',
       },
     ],

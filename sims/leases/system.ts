@@ -36,7 +36,7 @@ export interface LeasesSystem {
 }
 
 export type NoteCode = kit.NoteCode<LeasesSystem>
-export type ProcessName = kit.ProcessName<LeasesSystem>
+type ProcessName = kit.ProcessName<LeasesSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, LeasesSystem['message'], LeasesSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, LeasesSystem['message'], LeasesSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<LeasesSystem, P>

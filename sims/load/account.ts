@@ -1,14 +1,14 @@
 // Text for the "What happened" account of the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
+import { FAILED_REQUEST } from '../../src/kit/account/words.ts'
 import {
   type AccountView,
   type AccountWords,
   type Condition,
   canTalk,
-  pluralize,
-  FAILED_REQUEST,
   haltedStatusOf,
+  pluralize,
   safe,
   stuck,
 } from '../../src/kit/index.ts'
@@ -142,7 +142,9 @@ function findQueue(node: NodeView): readonly Condition[] {
 
 function findOutages(view: View): readonly Condition[] {
   if (view.faults.length === 0) return []
-  const callers = view.nodes.filter(({ id, process }) => process !== 'scaler' && haltedStatusOf(view, id) === null)
+  const callers = view.nodes.filter(
+    ({ id, process }) => process !== 'scaler' && haltedStatusOf(view, id) === null,
+  )
   const found = new Map<string, Condition>()
   for (const caller of callers)
     for (const [box, { to, cache, groups }] of Object.entries(boxPlan(caller).calls)) {

@@ -2,7 +2,15 @@
 // are healed.
 
 import { nodesFromLine } from '../../src/design/legacy/grammar1/nodes.ts'
-import type { Command, RandomSource, FaultPlan, NodeId, Plan, ScenarioNode, Step } from '../../src/kit/index.ts'
+import type {
+  Command,
+  FaultPlan,
+  NodeId,
+  Plan,
+  RandomSource,
+  ScenarioNode,
+  Step,
+} from '../../src/kit/index.ts'
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   'users(90/s, 3 tries, 300ms timeout) -> db(2 workers, 10ms, 40 places)',

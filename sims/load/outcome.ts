@@ -1,7 +1,7 @@
 // What the users of a design experienced over the whole run, read from the observer's ledger.
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
-import { pluralize, type Detail, type Findings, incidentsAt, type OutcomeView } from '../../src/kit/index.ts'
+import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
 import { downstreamOf } from './ledger/design.ts'

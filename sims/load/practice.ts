@@ -1,9 +1,9 @@
 // Practice tasks based on the load lessons.
 
-import { violationGoal, nodeNamed, holdsUntilGoal } from '../../src/kit/index.ts'
+import { holdsUntilGoal, nodeNamed, violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
-import { queueDisk, countDeliveries } from './scenarios/jobs/queued.ts'
-import { requestStatsOf, degrade, serverStatsOf, heal, enforceRule } from './scenarios/measure.ts'
+import { countDeliveries, queueDisk } from './scenarios/jobs/queued.ts'
+import { degrade, enforceRule, heal, requestStatsOf, serverStatsOf } from './scenarios/measure.ts'
 import type { Practice, Story } from './system.ts'
 
 /**
@@ -234,7 +234,8 @@ export const practice: readonly Practice[] = [
         9_000,
         'Some requests fail.',
         'The key expired and every request succeeded.',
-        (story) => meetsSuccessRate(story, 6, 9, 1, 150) && story.first('miss', undefined, 6_000_000) !== null,
+        (story) =>
+          meetsSuccessRate(story, 6, 9, 1, 150) && story.first('miss', undefined, 6_000_000) !== null,
       ),
     ],
     hints: [

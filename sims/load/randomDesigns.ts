@@ -1,7 +1,10 @@
 // Random designs for `sweep load --any-cluster`. Each has spare capacity and short recovery timers, so an outage that
 // outlasts the faults points to a bug in the model and not in the design. Rates are low to keep sweeps fast.
 
-import { type RandomSource, createRandomSource, type RandomDesigns, S } from '../../src/kit/index.ts'
+import { createRandomSource } from '../../src/kit/chaos/random.ts'
+import type { RandomDesigns } from '../../src/kit/chaos/randomDesigns.ts'
+import type { RandomSource } from '../../src/kit/index.ts'
+import { S } from '../../src/kit/util/time.ts'
 
 const ROUTING = ['by turns', 'random', 'two choices', 'least busy', 'by key']
 const LIMITERS = [

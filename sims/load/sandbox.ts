@@ -8,14 +8,8 @@ import {
   serializeDesign,
   setOption,
 } from '../../src/design/index.ts'
-import {
-  crashIf,
-  isSameJson,
-  type Sandbox,
-  type SettingControl,
-  type SettingOption,
-  type Trigger,
-} from '../../src/kit/index.ts'
+import { crashIf, isSameJson, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
 import { compile } from './design/compile.ts'
 import { isReplicated } from './design/databases.ts'
 import { optionsInEffect } from './design/defaults.ts'

@@ -5,7 +5,7 @@ import type { DatabaseMemory } from './database/server.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
 import type { MissReason } from './parts/entries.ts'
-import type { LoadMessage, FailureReason } from './parts/messages.ts'
+import type { FailureReason, LoadMessage } from './parts/messages.ts'
 import type { Breaker } from './protocol/call/breaker.ts'
 import type { Versions } from './protocol/call/callState.ts'
 import type { CacheMemory } from './protocol/components/cache.ts'
@@ -21,7 +21,7 @@ import type { LoadSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
-export interface Fields
+interface Fields
   extends Record<
     'server' | 'worker' | 'caller' | 'queue' | 'users' | 'scaler' | 'primary' | 'previous',
     kit.NodeId
@@ -86,7 +86,7 @@ export interface LoadSystem {
   truth: Truth
 }
 
-export type NoteCode = kit.NoteCode<LoadSystem>
+type NoteCode = kit.NoteCode<LoadSystem>
 export type ProcessName = kit.ProcessName<LoadSystem>
 export type DatabaseName = 'replica' | 'failoverManager' | 'raftNode' | 'quorumNode'
 /** The processes that queue and serve requests. */

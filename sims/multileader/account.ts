@@ -5,7 +5,6 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  pluralize,
   describeAbsent,
   haltedStatusOf,
   joinWithAnd,
@@ -13,6 +12,7 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  pluralize,
   safe,
   stuck,
 } from '../../src/kit/index.ts'

@@ -1,6 +1,7 @@
 // Client commands, their validation, and the menu entries that issue them.
 
 import * as kit from '../../src/kit/index.ts'
+import type { Result } from '../../src/kit/util/result.ts'
 import { formatTask } from './protocol/text.ts'
 import { BALANCE, CART, type Task } from './protocol/writes.ts'
 
@@ -20,7 +21,7 @@ const KEYS: ReadonlyMap<string, string | null> = new Map([
   ['withdraw', BALANCE],
 ])
 
-export function parseOrder(order: kit.Order): kit.Result<Task> {
+export function parseOrder(order: kit.Order): Result<Task> {
   const { name, key = KEYS.get(name) ?? 'x', value = null, ...rest } = order
   const error =
     findNameProblem(name, Object.keys(rest)) ?? findKeyProblem(name, key) ?? findValueProblem(name, value)

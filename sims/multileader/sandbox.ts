@@ -1,6 +1,7 @@
 // The multi-leader sandbox: how conflicts are resolved, on which data, and who approves a withdrawal.
 
-import type { OutcomeFigure, RequestTool, Sandbox, SettingControl } from '../../src/kit/index.ts'
+import type { RequestTool, Sandbox, SettingControl } from '../../src/kit/index.ts'
+import type { OutcomeFigure } from '../../src/kit/sandbox/sandbox.ts'
 import { isLastWriteWins } from './protocol/resolution.ts'
 import type { MultiLeaderSettings } from './settings.ts'
 import type { System } from './system.ts'

@@ -1,6 +1,7 @@
 // Defines the multi-leader replication system.
 
 import * as kit from '../../src/kit/index.ts'
+import type { ClockLabel } from '../../src/kit/pictures/clockPicture.ts'
 import { actions, describeOrder, nodeActions, orderProblem } from './actions.ts'
 import { invariants, rules } from './guarantees.ts'
 import { observer, outcome } from './observer/observer.ts'
@@ -116,7 +117,7 @@ export const sim = kit.defineSim<System>({
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
-    clockLabel: matchNotes<kit.ClockLabel>({
+    clockLabel: matchNotes<ClockLabel>({
       accepts: ({ change, lamport, vector }) => ({ text: `${change} L${lamport} ${vector}`, isLocal: true }),
       applies: ({ lamport, vector }) => ({ text: `L${lamport} ${vector}`, isLocal: false }),
     }),

@@ -10,7 +10,7 @@ import type { MultiLeaderSettings, Resolution } from './settings.ts'
 
 /** `id` is the idempotency key. `isForHome` is fixed for all retries, so that only one region can execute the request. */
 export type Request = Task & { type: 'Request'; id: number; client: kit.NodeId; isForHome: boolean }
-export type Reply = {
+type Reply = {
   type: 'Reply'
   id: number
   client: kit.NodeId
@@ -21,7 +21,7 @@ export type Reply = {
 }
 /** The trace stores only a message's scalar fields, so the UI draws this message from `text` and `hue`. */
 export type Replicate = { type: 'Replicate' | 'Repair'; writes: readonly Write[]; text: string; hue: kit.Hue }
-export type Digest = { type: 'Digest'; vector: Vector }
+type Digest = { type: 'Digest'; vector: Vector }
 export type Message = Request | Reply | Replicate | Digest
 
 export const notes = {

@@ -12,10 +12,10 @@ export const ALL_KEYS = '*'
 export type Proposal = { readonly key: string; readonly ballot: number; readonly value: number }
 
 /** `n` numbers a client's requests, and is the same in every retry. A follower forwards a write with `n` = 0. */
-export type Write = { type: 'Write'; n: number; key: string; value: number }
+type Write = { type: 'Write'; n: number; key: string; value: number }
 export type Read = { type: 'Read'; n: number; key: string }
 /** `value` is the register's chosen value, or null if it is empty. */
-export type Result = {
+type Result = {
   type: 'Result'
   n: number
   key: string

@@ -5,12 +5,12 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  pluralize,
   haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
   type Operation,
+  pluralize,
   safe,
   stuck,
 } from '../../src/kit/index.ts'

@@ -41,7 +41,10 @@ const NONE: Distribution = { kind: 'constant', us: 0 }
  * The latency of each message type on a link that adds `plusUs`. As in the paper, there is no latency between a client
  * and its coordinator.
  */
-export function messageLatenciesOf(fit: LatencyFit, plusUs = 0): Readonly<Record<QuorumMessage['type'], Distribution>> {
+export function messageLatenciesOf(
+  fit: LatencyFit,
+  plusUs = 0,
+): Readonly<Record<QuorumMessage['type'], Distribution>> {
   const write = latency(FITS[fit].write, plusUs)
   const other = latency(FITS[fit].other, plusUs)
   return {

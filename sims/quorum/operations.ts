@@ -5,12 +5,21 @@ import { REFUSED } from './protocol/client.ts'
 import { valueText } from './protocol/versions.ts'
 
 /** "x=7", "read x", "read x at one" */
-export function operationLabel({ f, key, value, level }: Pick<Operation, 'f' | 'key' | 'value' | 'level'>): string {
+export function operationLabel({
+  f,
+  key,
+  value,
+  level,
+}: Pick<Operation, 'f' | 'key' | 'value' | 'level'>): string {
   const what = f === 'read' ? `read ${key}` : `${key}=${valueText(value)}`
   return level === undefined ? what : `${what} at ${level}`
 }
 
-export function operationResultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
+export function operationResultText({
+  f,
+  outcome,
+  result,
+}: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'fail') return result === REFUSED ? 'refused' : 'no answer'
   if (outcome === 'unknown') return result === REFUSED ? 'refused, unknown' : 'no answer, unknown'

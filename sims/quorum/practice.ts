@@ -1,6 +1,6 @@
 // Practice tasks based on the leaderless replication lessons.
 
-import { MS, operation, holdsUntilGoal } from '../../src/kit/index.ts'
+import { holdsUntilGoal, MS, operation } from '../../src/kit/index.ts'
 import { firstNoteAt } from './scenarios/store.ts'
 import type { Practice, Story, StoryNote } from './system.ts'
 

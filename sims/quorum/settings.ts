@@ -1,13 +1,13 @@
 // Settings for the quorum store, its network, its disks and its clients.
 
+import type { NetworkOptions } from '../../src/engine/network.ts'
 import {
   commonSetting,
   defineSettings,
-  uniformNetwork,
   MS,
-  type NetworkOptions,
   type SettingsFrom,
   type Swarm,
+  uniformNetwork,
 } from '../../src/kit/index.ts'
 import { messageLatenciesOf } from './latencyFits.ts'
 

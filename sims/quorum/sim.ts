@@ -1,11 +1,11 @@
 // Defines the leaderless quorum store system.
 
+import { nextWrite } from '../../src/kit/client/actions.ts'
 import {
   defineSim,
   forClients,
   hueOf,
   nextRead,
-  nextWrite,
   noteReader,
   type Operation,
   type Order,
@@ -17,7 +17,7 @@ import { own } from './cluster.ts'
 import { invariants } from './guarantees.ts'
 import { before } from './initialData.ts'
 import { observer } from './observer/observer.ts'
-import { operationResultText, operationLabel } from './operations.ts'
+import { operationLabel, operationResultText } from './operations.ts'
 import { outcome } from './outcome.ts'
 import { client } from './protocol/client.ts'
 import type { Level } from './protocol/messages.ts'
@@ -40,7 +40,11 @@ const actions = forClients<QuorumSystem>([
   WRITE,
   READ,
   { id: 'read-one', title: 'Read at level one: one replica is enough', order: atLevel('one', nextRead) },
-  { id: 'read-quorum', title: 'Read at level quorum: a majority, or fail', order: atLevel('quorum', nextRead) },
+  {
+    id: 'read-quorum',
+    title: 'Read at level quorum: a majority, or fail',
+    order: atLevel('quorum', nextRead),
+  },
   { id: 'write-one', title: 'Write at level one: one replica, or fail', order: atLevel('one', nextWrite) },
   { id: 'write-any', title: 'Write at level any: a hint is enough', order: atLevel('any', nextWrite) },
   {

@@ -34,7 +34,7 @@ export interface QuorumSystem {
 }
 
 export type NoteCode = kit.NoteCode<QuorumSystem>
-export type ProcessName = kit.ProcessName<QuorumSystem>
+type ProcessName = kit.ProcessName<QuorumSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, QuorumSystem['message'], QuorumSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, QuorumSystem['message'], QuorumSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<QuorumSystem, P>
@@ -45,6 +45,5 @@ export type PictureView = kit.PictureView<QuorumSystem>
 export type ActionSpec = kit.ActionSpec<QuorumSystem>
 export type Scenario = kit.Scenario<QuorumSystem>
 export type Story = kit.Story<QuorumSystem>
-export type Claim = kit.Claim<QuorumSystem>
 export type Practice = kit.Practice<QuorumSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<QuorumSystem, Code>

@@ -2,7 +2,7 @@
 // observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { whyMayNotElect, whyMayStall, whyMayNotStepDown } from './guaranteeLimits.ts'
+import { whyMayNotElect, whyMayNotStepDown, whyMayStall } from './guaranteeLimits.ts'
 
 export const invariants = defineGuarantees([
   {

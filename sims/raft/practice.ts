@@ -1,6 +1,6 @@
 // Practice tasks based on the Raft lessons.
 
-import { violationGoal, MS, holdsUntilGoal } from '../../src/kit/index.ts'
+import { holdsUntilGoal, MS, violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { isServer, leads, termsOf } from './scenarios/cluster.ts'
 import { operationPractice } from './scenarios/operations/practice.ts'

@@ -1,6 +1,7 @@
 // Defines the Raft system.
 
-import { defineSim, type Electorate, forClients, hueOf, READ, WRITE, withOwn } from '../../src/kit/index.ts'
+import { defineSim, forClients, hueOf, READ, WRITE, withOwn } from '../../src/kit/index.ts'
+import type { Electorate } from '../../src/kit/system/sim.ts'
 import { own } from './cluster.ts'
 import { deposedLeader } from './faultPlans/deposedLeader.ts'
 import { leaseVotes } from './faultPlans/leaseVotes.ts'

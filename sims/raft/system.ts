@@ -1,5 +1,6 @@
 // Raft's system type, and the kit types specialized for it.
 
+import type { Target as TargetOf } from '../../src/kit/chaos/faultPlan.ts'
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
@@ -17,9 +18,7 @@ type NodeField = 'server' | 'leader' | 'follower' | 'candidate' | 'client' | 'ta
 type NodeListField = 'servers' | 'voters' | 'outgoing' | 'learners'
 
 /** The fields of notes and violations that are not numbers. */
-export interface Fields
-  extends Record<NodeField, kit.NodeId>,
-    Record<NodeListField | 'key' | 'order', string> {
+interface Fields extends Record<NodeField, kit.NodeId>, Record<NodeListField | 'key' | 'order', string> {
   why: Reason
   status: Reason
   op: Command['op'] | AdminRequest['op'] | 'read'
@@ -47,7 +46,7 @@ export interface RaftSystem {
 }
 
 export type NoteCode = kit.NoteCode<RaftSystem>
-export type ProcessName = kit.ProcessName<RaftSystem>
+type ProcessName = kit.ProcessName<RaftSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, RaftSystem['message'], RaftSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, RaftSystem['message'], RaftSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<RaftSystem, P>
@@ -70,4 +69,4 @@ export type Practice = kit.Practice<RaftSystem>
 export type GoalPart = kit.GoalPart<RaftSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<RaftSystem, Code>
 export type FaultPlan = kit.FaultPlan<RaftSystem>
-export type Target = kit.Target<RaftSystem>
+export type Target = TargetOf<RaftSystem>

@@ -3,18 +3,18 @@
 import {
   type AccountView,
   type AccountWords,
-  unavailabilityReason,
   type Condition,
   canTalk,
-  pluralize,
   haltedStatusOf,
   listNodes,
   type NodeId,
   nodesRunning,
   type Operation,
+  pluralize,
   safe,
   strandedClients,
   stuck,
+  unavailabilityReason,
 } from '../../src/kit/index.ts'
 import { findPrimary } from './actions.ts'
 import { explainBlockedFailover } from './diskLoss.ts'

@@ -1,6 +1,6 @@
 // Explains why a lost disk blocks a failover. The outcome and "Why not?" share the sentence.
 
-import { fenceRepliesNeeded, canKeepPrimary, countFenceReplies, fencedMembers } from './protocol/failover.ts'
+import { canKeepPrimary, countFenceReplies, fencedMembers, fenceRepliesNeeded } from './protocol/failover.ts'
 import type { NodeView } from './system.ts'
 
 /** Null unless the master is waiting for more replies because of a disk loss. */
@@ -14,7 +14,11 @@ export function explainBlockedFailover(nodes: readonly NodeView[]): string | nul
   if (awaited === undefined) return null
   const consequence = `so failover waits for ${awaited}, which may hold the only copy of an acknowledged write`
   if (isRecovering) return `${master.id} lost its record of the group, ${consequence}`
-  if (base === null || countFenceReplies(base, fenced) >= fenceRepliesNeeded(base) || canKeepPrimary(base, fenced))
+  if (
+    base === null ||
+    countFenceReplies(base, fenced) >= fenceRepliesNeeded(base) ||
+    canKeepPrimary(base, fenced)
+  )
     return null
   const wiped = fencedMembers(base, fenced).find((id) => fenced[id]!.isWiped)
   return wiped === undefined ? null : `${wiped} lost its disk, ${consequence}`

@@ -2,7 +2,13 @@
 // them after every event. Some apply only under certain settings.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { whyLogsMayDiverge, whyNoSession, whyNotDurable, whyNotFresh, whyNotExactlyOnce } from './guaranteeLimits.ts'
+import {
+  whyLogsMayDiverge,
+  whyNoSession,
+  whyNotDurable,
+  whyNotExactlyOnce,
+  whyNotFresh,
+} from './guaranteeLimits.ts'
 
 export const invariants = defineGuarantees([
   {

@@ -2,7 +2,7 @@
 
 import type { HostedProtocol, NodeState } from '../../src/kit/index.ts'
 import { defaultsOf } from '../../src/kit/index.ts'
-import { fenceRepliesNeeded, canKeepPrimary, countFenceReplies } from './protocol/failover.ts'
+import { canKeepPrimary, countFenceReplies, fenceRepliesNeeded } from './protocol/failover.ts'
 import { sendTo } from './protocol/hops.ts'
 import { epochAt } from './protocol/log.ts'
 import { cellOf } from './protocol/machine.ts'
@@ -52,7 +52,10 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   manager: master,
   isFailoverBlocked({ disk: { base }, memory: { change } }: NodeState<MasterDisk, MasterMemory>, nowUs) {
     if (base === null || change === null || nowUs - change.sinceUs < base.leaseUs) return false
-    return countFenceReplies(base, change.fenced) < fenceRepliesNeeded(base) && !canKeepPrimary(base, change.fenced)
+    return (
+      countFenceReplies(base, change.fenced) < fenceRepliesNeeded(base) &&
+      !canKeepPrimary(base, change.fenced)
+    )
   },
   messageTypes: ['Report', 'Fence', 'View', 'Promote', 'Append', 'Appended'],
   settings: (roundTripUs) => ({

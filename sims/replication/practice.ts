@@ -282,7 +282,9 @@ export const practice: readonly Practice[] = [
       {
         missing: 'c1’s retry has not succeeded yet.',
         at: (story) =>
-          story.count('retries', ({ atUs }) => atUs > 300 * MS) > 0 ? completionWithValue(story, 'c1', 7) : null,
+          story.count('retries', ({ atUs }) => atUs > 300 * MS) > 0
+            ? completionWithValue(story, 'c1', 7)
+            : null,
         say: '{server} acknowledges {key}={value}.',
       },
     ],
@@ -297,7 +299,9 @@ export const practice: readonly Practice[] = [
     task: 'Change one setting so that c2 does not read the stale x=5.',
     allowed: { settings: 1 },
     fromMs: 330,
-    goal: [receivesValueGoal('c2', 7, 'c2 has not read x=7 yet.', '{node} reads {key}={value} from {server}.')],
+    goal: [
+      receivesValueGoal('c2', 7, 'c2 has not read x=7 yet.', '{node} reads {key}={value} from {server}.'),
+    ],
     hints: [
       'n1 has x=7, but does not know yet that the write has reached the end of the chain.',
       'Which server in a chain holds only committed writes?',

@@ -1,13 +1,7 @@
 // Assembles the replication sim from its processes, checks, views and scenarios.
 
-import {
-  type DecisionBasis,
-  defineSim,
-  hueOf,
-  type LanePicture,
-  noteReader,
-  withOwn,
-} from '../../src/kit/index.ts'
+import { type DecisionBasis, defineSim, hueOf, noteReader, withOwn } from '../../src/kit/index.ts'
+import type { LanePicture } from '../../src/kit/pictures/picture.ts'
 import { actions, findPrimary } from './actions.ts'
 import { own } from './cluster.ts'
 import { invariants } from './guarantees.ts'
@@ -24,7 +18,7 @@ import type { ReplicationSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { label } from './view/operationText.ts'
-import { resultText, picture } from './view/picture.ts'
+import { picture, resultText } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 /**

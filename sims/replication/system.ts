@@ -42,8 +42,8 @@ export interface ReplicationSystem {
   truth: Truth
 }
 
-export type NoteCode = kit.NoteCode<ReplicationSystem>
-export type ProcessName = kit.ProcessName<ReplicationSystem>
+type NoteCode = kit.NoteCode<ReplicationSystem>
+type ProcessName = kit.ProcessName<ReplicationSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, ReplicationSystem['message'], ReplicationSystem>
 export type Process<Disk, Memory> = kit.Process<Disk, Memory, ReplicationSystem['message'], ReplicationSystem>
 export type NodeView<P extends ProcessName = ProcessName> = kit.NodeOf<ReplicationSystem, P>

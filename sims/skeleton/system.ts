@@ -7,8 +7,8 @@ import type { settings } from './settings.ts'
 
 /** `n` numbers a client's requests, and is the same in every retry. */
 export type Write = { type: 'Write'; n: number; value: number }
-export type Read = { type: 'Read'; n: number }
-export type Answer = { type: 'Answer'; n: number; value: number; version: number }
+type Read = { type: 'Read'; n: number }
+type Answer = { type: 'Answer'; n: number; value: number; version: number }
 export type Message = Write | Read | Answer
 
 export const notes = {

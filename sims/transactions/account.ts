@@ -6,7 +6,6 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
-  pluralize,
   describeAbsent,
   haltedStatusOf,
   listNodes,
@@ -14,6 +13,7 @@ import {
   nodesRunning,
   type Operation,
   type Order,
+  pluralize,
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'

@@ -3,8 +3,8 @@
 import {
   CLIENT_KIND,
   type ClusterNode,
-  nodeKind,
   type ClusterProblem,
+  nodeKind,
   type OwnCluster,
   ofKind,
 } from '../../src/kit/index.ts'

@@ -3,12 +3,12 @@
 
 import {
   completionOf,
-  pluralize,
   type Detail,
   type Findings,
   harmfulDetail,
   incidentsAt,
   type OutcomeView,
+  pluralize,
 } from '../../src/kit/index.ts'
 import { auditRequests } from './observer/effects.ts'
 import { longestOf } from './observer/spans.ts'

@@ -1,6 +1,6 @@
 // Practice tasks based on the distributed transaction lessons.
 
-import { violationGoal, MS, operation, type Row } from '../../src/kit/index.ts'
+import { MS, operation, type Row, violationGoal } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { isOf, lastOf } from './scenarios/cluster.ts'
 import type { GoalPart, Practice, Story } from './system.ts'

@@ -20,7 +20,7 @@ import type { TransactionsSystem } from './system.ts'
 import { decisions } from './view/decisions.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
-import { resultText, label, picture } from './view/picture.ts'
+import { label, picture, resultText } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 const actions = forClients([

@@ -45,7 +45,7 @@ export interface TransactionsSystem {
 }
 
 export type NoteCode = kit.NoteCode<TransactionsSystem>
-export type ProcessName = kit.ProcessName<TransactionsSystem>
+type ProcessName = kit.ProcessName<TransactionsSystem>
 export type Ctx<Disk> = kit.Ctx<Disk, TransactionsSystem['message'], TransactionsSystem>
 export type Process<Disk, Memory> = kit.Process<
   Disk,

@@ -6,12 +6,12 @@
 // - causal-memory: in addition, all reads of each session are consistent with a single order of writes.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
-import type { Event } from './readsFrom.ts'
 import { isOpen } from './history.ts'
 import { Reach } from './reach.ts'
+import type { Event } from './readsFrom.ts'
 import { listOrderLinks, readsFromLinks, sessionLinks, sessionsOf } from './sessions.ts'
 
-export const CAUSALITIES = ['causal', 'causal-convergence', 'causal-memory'] as const
+const CAUSALITIES = ['causal', 'causal-convergence', 'causal-memory'] as const
 export type Causality = (typeof CAUSALITIES)[number]
 
 /** Returns a cycle of links that violates the given model, or null if there is none. */

@@ -1,16 +1,22 @@
 // Checkers for the consistency models that are based on reads-from relations: session guarantees and causal
 // consistency.
 
-import { findCausalViolation, type Causality } from './causal.ts'
+import { type Causality, findCausalViolation } from './causal.ts'
+import { Budget, type CheckContext, type Checker, commonVerdictFields } from './checkContext.ts'
 import { type Link, link } from './cycle.ts'
-import { type Event, deriveReadsFrom } from './readsFrom.ts'
-import { nonFailedOperations, type History, type HistoryOperation, isOpen, withUnknownOutcome } from './history.ts'
+import {
+  type History,
+  type HistoryOperation,
+  isOpen,
+  nonFailedOperations,
+  withUnknownOutcome,
+} from './history.ts'
+import { type CheckMessage, type CheckMessageCode, checkMessage } from './messages.ts'
 import { displayValue } from './models/cell.ts'
+import { deriveReadsFrom, type Event } from './readsFrom.ts'
 import { smallestFailingSubset } from './search/smallest.ts'
 import { findSessionViolation, type Guarantee } from './sessions.ts'
-import { Budget, type Checker, commonVerdictFields, type CheckContext } from './checkContext.ts'
 import type { Broken, CitedOperation, Verdict } from './verdict.ts'
-import { type CheckMessageCode, type CheckMessage, checkMessage } from './messages.ts'
 
 /** Finds a cycle of links that violates a consistency model. Returns null if there is none. */
 type Contradiction = (events: readonly Event[]) => readonly Link[] | null
@@ -20,11 +26,14 @@ const STEPS_PER_OPERATION = 20
 
 export function sessionGuaranteeChecker(name: Guarantee, claim: CheckMessageCode): Checker {
   return (history, setting) =>
-    checkForCycle(history, setting, claim, (events) => findSessionViolation(events, name, givenOrder(events, setting)))
+    checkForCycle(history, setting, claim, (events) =>
+      findSessionViolation(events, name, givenOrder(events, setting)),
+    )
 }
 
 export function causalChecker(name: Causality, claim: CheckMessageCode): Checker {
-  return (history, setting) => checkForCycle(history, setting, claim, (events) => findCausalViolation(events, name))
+  return (history, setting) =>
+    checkForCycle(history, setting, claim, (events) => findCausalViolation(events, name))
 }
 
 /** Links that chain the writes of each key in the order given by `setting.order`. */
@@ -42,7 +51,12 @@ function givenOrder(events: readonly Event[], { order }: CheckContext): Link[] {
     })
 }
 
-function checkForCycle(history: History, setting: CheckContext, claim: CheckMessageCode, contradiction: Contradiction): Verdict {
+function checkForCycle(
+  history: History,
+  setting: CheckContext,
+  claim: CheckMessageCode,
+  contradiction: Contradiction,
+): Verdict {
   const facts = deriveReadsFrom(history, setting)
   if (facts.is === 'unclear') {
     const { key, why } = facts
@@ -119,12 +133,22 @@ function explainOperation(operation: HistoryOperation, { events, links }: CycleV
   const { id, f, input, output } = operation
   const idOf = (index: number) => events[index]!.operation.id
   const each = links.find(({ from, to }) => idOf(from) === id && idOf(to) !== id)
-  if (each !== undefined) return { id, reason: checkMessage(each.why, idOf(each.to), ...each.because.map(idOf)) }
-  return { id, reason: f === 'read' ? checkMessage('wasTold', displayValue(output)) : checkMessage('wrote', displayValue(input)) }
+  if (each !== undefined)
+    return { id, reason: checkMessage(each.why, idOf(each.to), ...each.because.map(idOf)) }
+  return {
+    id,
+    reason:
+      f === 'read'
+        ? checkMessage('wasTold', displayValue(output))
+        : checkMessage('wrote', displayValue(input)),
+  }
 }
 
 /** Ids of the other operations involved in the cycle. Their results do not matter for the violation. */
-function contextOf(chosen: readonly HistoryOperation[], { events, links }: CycleViolation): readonly number[] {
+function contextOf(
+  chosen: readonly HistoryOperation[],
+  { events, links }: CycleViolation,
+): readonly number[] {
   const ids = new Set(chosen.map(({ id }) => id))
   const inCircle = links.flatMap(({ from, to, because }) => [from, to, ...because])
   const others = inCircle.map((index) => events[index]!.operation.id).filter((id) => !ids.has(id))

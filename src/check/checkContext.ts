@@ -1,9 +1,9 @@
 // The resolved options of a check, and helpers shared by all checkers.
 
-import { nonFailedOperations, type History } from './history.ts'
+import { type History, nonFailedOperations } from './history.ts'
 import type { Model } from './models/model.ts'
 import type { Value } from './values.ts'
-import type { VerdictBase, Verdict } from './verdict.ts'
+import type { Verdict, VerdictBase } from './verdict.ts'
 
 export interface CheckContext {
   readonly consistency: string
@@ -51,7 +51,11 @@ export class Budget {
   }
 }
 
-export function commonVerdictFields(history: History, { consistency, model }: CheckContext, steps: number): VerdictBase {
+export function commonVerdictFields(
+  history: History,
+  { consistency, model }: CheckContext,
+  steps: number,
+): VerdictBase {
   const operations = nonFailedOperations(history)
   const keys = new Set(operations.map(({ key }) => key)).size
   return { consistency, model: model.name, operations: operations.length, keys, steps, figures: {} }

@@ -1,15 +1,18 @@
 // Checks eventual convergence: after the last fault and the last write, plus a grace period, all reads of a key must
 // agree. A write with an unknown outcome may still take effect, so its value does not count as a disagreement.
 
+import { type CheckContext, commonVerdictFields } from './checkContext.ts'
 import { endOf, type History, isOpen } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './checkContext.ts'
-import { type ObservedRead, type KeyTimeline, keyTimelinesOf } from './keyTimelines.ts'
+import { type KeyTimeline, keyTimelinesOf, type ObservedRead } from './keyTimelines.ts'
+import { checkMessage } from './messages.ts'
 import { isList, textOf } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { checkMessage } from './messages.ts'
 
 export function convergence(history: History, setting: CheckContext): Verdict {
-  const late = keyTimelinesOf(history, setting).map((story) => ({ story, sights: readsAfterSettling(story, setting) }))
+  const late = keyTimelinesOf(history, setting).map((story) => ({
+    story,
+    sights: readsAfterSettling(story, setting),
+  }))
   const read = late.filter(({ sights }) => sights.length > 0)
   const figures = {
     keysRead: read.length,
@@ -39,7 +42,9 @@ export function convergence(history: History, setting: CheckContext): Verdict {
     return { ...common, verdict: 'undecided', key, why: checkMessage('mayStillCome', key) }
   }
   if (read.length > 0) return { ...common, verdict: 'holds', orders: [] }
-  const isReadTooSoon = late.some(({ story }) => readsAfterSettling(story, { ...setting, withinUs: 0 }).length > 0)
+  const isReadTooSoon = late.some(
+    ({ story }) => readsAfterSettling(story, { ...setting, withinUs: 0 }).length > 0,
+  )
   const why = isReadTooSoon ? checkMessage('readTooSoon', setting.withinUs) : checkMessage('nobodyLooked')
   return { ...common, verdict: 'undecided', key: null, why }
 }
@@ -48,7 +53,10 @@ export function convergence(history: History, setting: CheckContext): Verdict {
  * The reads invoked after all acknowledged writes had completed and, if the history has timestamps, after the grace
  * period.
  */
-function readsAfterSettling({ changes, sights }: KeyTimeline, { healedUs, withinUs }: CheckContext): readonly ObservedRead[] {
+function readsAfterSettling(
+  { changes, sights }: KeyTimeline,
+  { healedUs, withinUs }: CheckContext,
+): readonly ObservedRead[] {
   const closed = changes.map(({ operation }) => operation).filter((operation) => !isOpen(operation))
   const lastAt = closed.reduce((last, operation) => Math.max(last, endOf(operation)), -1)
   const lastUs = closed.reduce((last, { completedUs }) => Math.max(last, completedUs ?? 0), healedUs)
@@ -59,7 +67,10 @@ function readsAfterSettling({ changes, sights }: KeyTimeline, { healedUs, within
 }
 
 /** Two reads that disagree even when writes with unknown outcomes are ignored, or an empty list if there are none. */
-function firstDisagreeing(sights: readonly ObservedRead[], { changes }: KeyTimeline): readonly ObservedRead[] {
+function firstDisagreeing(
+  sights: readonly ObservedRead[],
+  { changes }: KeyTimeline,
+): readonly ObservedRead[] {
   const open = new Set(changes.flatMap(({ operation, value }) => (isOpen(operation) ? [value] : [])))
   const sure = sights.filter(({ value }) => !open.has(value))
   const settled = (sight: ObservedRead) => {

@@ -2,16 +2,16 @@
 
 import { fail } from '../engine/assert.ts'
 import { causalChecker, sessionGuaranteeChecker } from './causalCheckers.ts'
+import type { CheckContext, Checker } from './checkContext.ts'
 import { convergence } from './convergence.ts'
 import type { History } from './history.ts'
-import { linearizable, sequential } from './orderCheckers.ts'
 import { isolation } from './isolation/isolation.ts'
 import { isIsolationLevel } from './isolation/levels.ts'
 import { problemWithSteps } from './isolation/steps.ts'
 import { lostWrites } from './lostWrites.ts'
 import { type Model, problemWith } from './models/model.ts'
 import { MODELS, type ModelName } from './models/models.ts'
-import type { Checker, CheckContext } from './checkContext.ts'
+import { linearizable, sequential } from './orderCheckers.ts'
 import { staleness } from './staleness.ts'
 import type { Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
@@ -67,7 +67,7 @@ export interface JudgeOptions extends Partial<Omit<CheckContext, 'model' | 'cons
 }
 
 /** Default step budget, after which the verdict is `undecided`. It amounts to a few seconds at most. */
-export const DEFAULT_STEPS = 5_000_000
+const DEFAULT_STEPS = 5_000_000
 
 /**
  * Checks a history. The same history and options give the same verdict on every machine. Throws if the model does not

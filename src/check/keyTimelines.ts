@@ -1,11 +1,18 @@
 // Per-key timelines of writes and reads, for the checkers that are based on real time: convergence, lost writes and
 // staleness.
 
-import { nonFailedOperations, endOf, groupOperations, type History, type HistoryOperation, isOpen } from './history.ts'
 import type { CheckContext } from './checkContext.ts'
+import {
+  endOf,
+  groupOperations,
+  type History,
+  type HistoryOperation,
+  isOpen,
+  nonFailedOperations,
+} from './history.ts'
+import { checkMessage } from './messages.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { checkMessage } from './messages.ts'
 
 /** An update of a key, with the value that it wrote or appended. */
 export interface Change {

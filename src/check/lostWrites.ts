@@ -2,12 +2,19 @@
 // value, and so does every later read. Also detects lost updates: a value written n times can be replaced by at most n
 // successful compare-and-sets.
 
-import { nonFailedOperations, endOf, type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './checkContext.ts'
+import { type CheckContext, commonVerdictFields } from './checkContext.ts'
+import {
+  endOf,
+  type History,
+  type HistoryOperation,
+  isOpen,
+  nonFailedOperations,
+  precedes,
+} from './history.ts'
 import { isNewer, type KeyTimeline, keyTimelinesOf, unlessMixed } from './keyTimelines.ts'
+import { checkMessage } from './messages.ts'
 import { isList, textOf } from './values.ts'
 import type { CitedOperation, Verdict } from './verdict.ts'
-import { checkMessage } from './messages.ts'
 
 /** A lost write. The first operation is the write, and the others are the evidence. */
 interface Loss {

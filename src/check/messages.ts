@@ -12,7 +12,7 @@ export interface CheckMessage {
 export type CheckMessageCode = keyof typeof SENTENCES
 
 /** Each template has at most 25 words and no final period. */
-export const SENTENCES = {
+const SENTENCES = {
   // Violations.
   notLinearizable: 'Not linearizable: no order of these operations fits both their results and real time',
   notSequential:

@@ -1,15 +1,21 @@
 // Checkers that search for a legal order of operations. Linearizability requires an order per key that respects real
 // time. Sequential consistency requires one order across all keys that respects each process's program order.
 
-import { copyOf, nonFailedOperations, groupOperations, type History, type HistoryOperation } from './history.ts'
+import { Budget, type CheckContext, commonVerdictFields } from './checkContext.ts'
+import {
+  copyOf,
+  groupOperations,
+  type History,
+  type HistoryOperation,
+  nonFailedOperations,
+} from './history.ts'
+import { type CheckMessageCode, checkMessage } from './messages.ts'
 import { evidenceOf } from './orderEvidence.ts'
 import { programOrder, realTime } from './search/precedence.ts'
 import { Replay } from './search/replay.ts'
 import { Rules } from './search/rules.ts'
 import { Trial } from './search/trial.ts'
-import { Budget, commonVerdictFields, type CheckContext } from './checkContext.ts'
 import type { Verdict } from './verdict.ts'
-import { type CheckMessageCode, checkMessage } from './messages.ts'
 
 /**
  * Step budget for each key's search in the first round. It grows every round, so that a hard key cannot hide an easy
@@ -69,7 +75,8 @@ function searchAllParts(
   const common = commonVerdictFields(history, setting, budget.used)
   if (open.length > 0) {
     const { key, trial } = open.reduce((a, b) => (b.trial.steps > a.trial.steps ? b : a))
-    const why = key === null ? checkMessage('spent', trial.steps) : checkMessage('spentOnKey', trial.steps, key)
+    const why =
+      key === null ? checkMessage('spent', trial.steps) : checkMessage('spentOnKey', trial.steps, key)
     return { ...common, verdict: 'undecided', key, why }
   }
   const orders = parts.map(({ key, trial }) => ({ key, placed: new Replay(trial.best(), rules).placed }))

@@ -4,17 +4,17 @@
 // Operations outside the set are treated as open: each may have taken effect at any time after its invocation, or
 // never, with any result. The set therefore proves the violation by itself, and no other operation could explain it.
 
+import { Budget } from './checkContext.ts'
 import { type HistoryOperation, isOpen, withUnknownOutcome } from './history.ts'
+import { type CheckMessage, type CheckMessageCode, checkMessage } from './messages.ts'
 import { displayValue } from './models/cell.ts'
 import { Attempts } from './search/attempts.ts'
 import { buildLongestOrder, missingFrom, orderOfLongestPrefix } from './search/longest.ts'
 import type { Rules } from './search/rules.ts'
-import { quickXplain, type MinimalSubset, findSmallerFailingSubset } from './search/smallest.ts'
+import { findSmallerFailingSubset, type MinimalSubset, quickXplain } from './search/smallest.ts'
 import { suspectsAround } from './search/suspects.ts'
 import type { Trial } from './search/trial.ts'
-import { Budget } from './checkContext.ts'
 import type { Evidence } from './verdict.ts'
-import { type CheckMessageCode, type CheckMessage, checkMessage } from './messages.ts'
 
 /**
  * Step budget for the exhaustive search for the longest order. With more than MAX_TO_TRY operations, the search is
@@ -44,7 +44,8 @@ export function evidenceOf(
   claim: CheckMessageCode,
   budget: Budget,
 ): Evidence {
-  const isLongest = operations.length <= MAX_TO_TRY && trial.lengthen(Math.min(budget.total, EXHAUSTIVE_SEARCH_STEPS))
+  const isLongest =
+    operations.length <= MAX_TO_TRY && trial.lengthen(Math.min(budget.total, EXHAUSTIVE_SEARCH_STEPS))
   const attempts = new Attempts(operations, rules, budget)
   const few = quickXplain(brokenSet(operations, trial, rules, attempts), (some) => attempts.isBroken(some))
   const isTight = !attempts.hasGivenUp
@@ -128,10 +129,16 @@ function minimizeEvidence(
  * Explains an operation's role in the violation. `order` is a legal order that exists when the operation is treated as
  * open.
  */
-function reasonFor(operation: HistoryOperation, order: readonly HistoryOperation[], rules: Rules): CheckMessage {
+function reasonFor(
+  operation: HistoryOperation,
+  order: readonly HistoryOperation[],
+  rules: Rules,
+): CheckMessage {
   if (rules.machine.stepOf(operation).isPure) return checkMessage('wasTold', displayValue(operation.output))
   const place = order.findIndex(({ id }) => id === operation.id)
   if (place < 0) return checkMessage('tookEffect')
   const late = order.slice(0, place).findLast((other) => rules.precedence.isBefore(operation, other))
-  return late === undefined ? checkMessage('wasTold', displayValue(operation.output)) : checkMessage('endedBefore', late.id)
+  return late === undefined
+    ? checkMessage('wasTold', displayValue(operation.output))
+    : checkMessage('endedBefore', late.id)
 }

@@ -1,10 +1,17 @@
 // Derives the reads-from relation of a history in which every value is written only once. A successful compare-and-set
 // counts as a read followed by a write, and a failed one is ignored.
 
-import { nonFailedOperations, groupOperations, type History, type HistoryOperation, isBefore, isOpen } from './history.ts'
 import type { CheckContext } from './checkContext.ts'
-import { isList, textOf, type Value } from './values.ts'
+import {
+  groupOperations,
+  type History,
+  type HistoryOperation,
+  isBefore,
+  isOpen,
+  nonFailedOperations,
+} from './history.ts'
 import { type CheckMessage, checkMessage } from './messages.ts'
+import { isList, textOf, type Value } from './values.ts'
 
 /** A read or a write of one key. */
 export interface Event {

@@ -4,13 +4,13 @@ import type { History, HistoryOperation } from './history.ts'
 import { anomalyNamed, isIsolationLevel } from './isolation/levels.ts'
 import { stepsOf } from './isolation/steps.ts'
 import { type JudgeOptions, judge, usesRealTime } from './judge.ts'
+import { type CheckMessage, checkMessage } from './messages.ts'
 import { MODELS, type ModelName } from './models/models.ts'
 import { findImpossibleRead, findInitialReads, type InitialReads } from './provenance.ts'
 import type { ReadHistory } from './read/readHistory.ts'
 import { GUARANTEES } from './sessions.ts'
 import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
-import { type CheckMessage, checkMessage } from './messages.ts'
 
 export interface ReportOptions extends JudgeOptions {
   readonly model: ModelName
@@ -78,7 +78,9 @@ function diagnose(
     return { verdict, notes: [] }
   return {
     verdict: { ...verdict, anomaly: anomalyNamed(found.isAborted ? 'G1a' : 'G1c-realtime') },
-    notes: [checkMessage(found.isAborted ? 'sawFailedWrite' : 'sawLaterWrite', found.read.id, found.write.id)],
+    notes: [
+      checkMessage(found.isAborted ? 'sawFailedWrite' : 'sawLaterWrite', found.read.id, found.write.id),
+    ],
   }
 }
 
@@ -89,7 +91,9 @@ function describeLimits(history: History, { consistency }: ReportOptions): Check
       checkMessage('ignoresRealTime', isIsolationLevel(consistency) ? 'strict-serializable' : 'linearizable'),
     )
   if (GUARANTEES.some((name) => name === consistency))
-    notes.push(checkMessage(consistency === 'writes-follow-reads' ? 'ignoresOwnWrites' : 'ignoresOtherGuarantees'))
+    notes.push(
+      checkMessage(consistency === 'writes-follow-reads' ? 'ignoresOwnWrites' : 'ignoresOtherGuarantees'),
+    )
   if (!history.some(observesState)) notes.push(checkMessage('nothingRead'))
   if (
     consistency === 'read-uncommitted' &&

@@ -10,9 +10,9 @@
 // then reported as violated.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
-import { comesBefore, type Event } from './readsFrom.ts'
-import { Reach } from './reach.ts'
 import type { CheckMessageCode } from './messages.ts'
+import { Reach } from './reach.ts'
+import { comesBefore, type Event } from './readsFrom.ts'
 
 export const GUARANTEES = [
   'read-your-writes',
@@ -177,7 +177,10 @@ function* ownWrites(session: readonly Event[]): Generator<VisibilityRequirement>
 /**
  * Requires each read to see what the session's previous read of that key saw. Earlier reads are covered transitively.
  */
-function* monotonicReadRequirements(session: readonly Event[], events: readonly Event[]): Generator<VisibilityRequirement> {
+function* monotonicReadRequirements(
+  session: readonly Event[],
+  events: readonly Event[],
+): Generator<VisibilityRequirement> {
   for (const [place, read] of session.entries()) {
     if (read.isWrite) continue
     const isEarlier = (other: Event) => !other.isWrite && other.key === read.key && comesBefore(other, read)
@@ -196,7 +199,8 @@ function* dependencyRequirements(
     for (const write of first.saw) {
       if (seen.has(write)) continue
       seen.add(write)
-      for (const dependence of dependences.get(write) ?? []) yield* requirementsFromRead(first, session, dependence)
+      for (const dependence of dependences.get(write) ?? [])
+        yield* requirementsFromRead(first, session, dependence)
     }
 }
 

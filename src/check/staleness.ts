@@ -2,11 +2,18 @@
 // long ago the first of them was. Uses the order in which writes took effect if it is known. Otherwise it uses real
 // time alone, and the result is a lower bound.
 
+import { type CheckContext, commonVerdictFields } from './checkContext.ts'
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
-import { commonVerdictFields, type CheckContext } from './checkContext.ts'
-import { type Change, isNewer, type ObservedRead, type KeyTimeline, keyTimelinesOf, unlessMixed } from './keyTimelines.ts'
-import type { CitedOperation, Verdict } from './verdict.ts'
+import {
+  type Change,
+  isNewer,
+  type KeyTimeline,
+  keyTimelinesOf,
+  type ObservedRead,
+  unlessMixed,
+} from './keyTimelines.ts'
 import { type CheckMessage, checkMessage } from './messages.ts'
+import type { CitedOperation, Verdict } from './verdict.ts'
 
 interface Lag {
   readonly story: KeyTimeline
@@ -62,7 +69,9 @@ export function staleness(history: History, setting: CheckContext): Verdict {
 
 function lagMessage({ sight, newer, us }: Lag): CheckMessage {
   const { id } = sight.operation
-  return us === null ? checkMessage('wasBehind', id, newer.length) : checkMessage('wasBehindFor', id, newer.length, us)
+  return us === null
+    ? checkMessage('wasBehind', id, newer.length)
+    : checkMessage('wasBehindFor', id, newer.length, us)
 }
 
 function isTooStale({ newer, us }: Lag, { staleVersions, staleUs }: CheckContext): boolean {

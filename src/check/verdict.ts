@@ -21,7 +21,7 @@ export interface VerdictBase {
   readonly figures: Readonly<Record<string, number>>
 }
 
-export interface Holds extends VerdictBase {
+interface Holds extends VerdictBase {
   readonly verdict: 'holds'
   /** A legal order for each part. Empty for consistency models that are not defined by an order. */
   readonly orders: readonly LegalOrder[]
@@ -43,14 +43,14 @@ export interface Anomaly {
   readonly commonName: string
 }
 
-export interface Undecided extends VerdictBase {
+interface Undecided extends VerdictBase {
   readonly verdict: 'undecided'
   /** The key that was hardest to search or was ambiguous, or null if the reason is not specific to a key. */
   readonly key: string | null
   readonly why: CheckMessage
 }
 
-export interface LegalOrder {
+interface LegalOrder {
   /** Null for a single order across all keys. */
   readonly key: string | null
   readonly placed: readonly PlacedOperation[]

@@ -1,6 +1,6 @@
 // The `break` command: searches for a failure and prints it as a few steps and a link.
 
-import { pluralize, milliseconds } from '../kit/system/words.ts'
+import { milliseconds, pluralize } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'

@@ -1,12 +1,12 @@
 // `netsplit check`: checks a history file against a consistency model or an isolation level.
 
 import { type Consistency, firstProblem, usesProcessOrder, usesRealTime } from '../check/judge.ts'
+import { renderCheckMessage } from '../check/messages.ts'
 import { MODELS, type ModelName } from '../check/models/models.ts'
 import { BadHistory } from '../check/read/badHistory.ts'
 import { type ReadHistory, readHistory } from '../check/read/readHistory.ts'
 import { buildReport, type Report } from '../check/report.ts'
 import type { Verdict } from '../check/verdict.ts'
-import { renderCheckMessage } from '../check/messages.ts'
 import { formatThousands } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
 import { type CheckOptions, firstTimedOption, judgeOptions } from './checkOptions.ts'

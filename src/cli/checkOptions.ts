@@ -70,7 +70,15 @@ const MODEL_ALIASES: Readonly<Record<string, ModelName>> = {
   'txn-rw-register': 'register',
   'txn-list-append': 'append',
 }
-const UNSUPPORTED_MODELS: readonly string[] = ['set', 'set-full', 'counter', 'bank', 'long-fork', 'queue', 'fifo-queue']
+const UNSUPPORTED_MODELS: readonly string[] = [
+  'set',
+  'set-full',
+  'counter',
+  'bank',
+  'long-fork',
+  'queue',
+  'fifo-queue',
+]
 
 function modelNamed(name: string): ModelName {
   if (UNSUPPORTED_MODELS.includes(name))

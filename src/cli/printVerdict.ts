@@ -2,11 +2,11 @@
 
 import type { HistoryOperation } from '../check/history.ts'
 import { describeAnomaly, isIsolationLevel } from '../check/isolation/levels.ts'
+import { renderCheckMessage } from '../check/messages.ts'
 import type { ReadHistory } from '../check/read/readHistory.ts'
 import type { Report } from '../check/report.ts'
 import { textOf } from '../check/values.ts'
 import type { Broken, LongestOrder } from '../check/verdict.ts'
-import { renderCheckMessage } from '../check/messages.ts'
 import { pluralize } from '../kit/system/words.ts'
 
 const MAX_ORDER_LINES = 10

@@ -13,7 +13,7 @@ import { eventsOf } from '../lab/explain/export/events.ts'
 import { createInterventionLookup } from '../lab/run/words/narrate.ts'
 import { untilUs } from './choices.ts'
 import { accountOf, printAccount, printEvents, printReport, reportOf } from './report.ts'
-import { noticesOf, loadRunDocument, specOf } from './source.ts'
+import { loadRunDocument, noticesOf, specOf } from './source.ts'
 
 export interface RunOptions {
   readonly cluster?: string
@@ -36,7 +36,10 @@ export async function run(name: string, options: RunOptions): Promise<number> {
 
   const report = reportOf(sim, scenario, document.seed, world)
   if (options.json) {
-    const interventionOf = createInterventionLookup(interventionsOf(document, scenario), scenario.interventions)
+    const interventionOf = createInterventionLookup(
+      interventionsOf(document, scenario),
+      scenario.interventions,
+    )
     const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
     const components = designsOf(sim)?.listComponents(scenario, world.truth)
     const notices = document.grammar === undefined ? undefined : noticesOf(document)

@@ -8,7 +8,7 @@ export interface SweepHarm {
   readonly firstSeed: string
 }
 
-export interface SweepViolation {
+interface SweepViolation {
   readonly invariant: string
   readonly seeds: number
   readonly firstSeed: string

@@ -46,7 +46,11 @@ function checkName(name: string): string | null {
 }
 
 /** Appends a component, so that it is the last one in the result. */
-export function addComponent(design: Design, kind: Kind, name: string = kindSpecOf(kind).name): DesignEditResult {
+export function addComponent(
+  design: Design,
+  kind: Kind,
+  name: string = kindSpecOf(kind).name,
+): DesignEditResult {
   const free = findFreeName(design, toName(name))
   const problem =
     design.components.length >= MAX_NODES ? `A design can have ${MAX_NODES} components` : checkName(free)
@@ -166,14 +170,21 @@ export function setDistance(design: Design, a: string, b: string, us: number | n
 
 export function setSlice(design: Design, slice: number): DesignEditResult {
   const isValid = Number.isInteger(slice) && slice >= 1 && slice <= MAX_SLICE
-  return isValid ? accept({ ...design, slice }) : refuse(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`)
+  return isValid
+    ? accept({ ...design, slice })
+    : refuse(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`)
 }
 
 /** Mutually exclusive options: setting one clears the other. */
 const EXCLUSIVE_OPTIONS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
 
 /** Sets an option of a component. Null restores the default. */
-export function setOption(design: Design, name: string, key: string, value: OptionValue | null): DesignEditResult {
+export function setOption(
+  design: Design,
+  name: string,
+  key: string,
+  value: OptionValue | null,
+): DesignEditResult {
   const component = findComponent(design, name)
   if (component === undefined) return refuse(`There is no component named ${name}`)
   const problem = checkOption(componentOptions(component), name, key, value)

@@ -3,7 +3,14 @@
 
 export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
 export { createDrillId } from '../kit/challenge/drillId.ts'
-export type { Grader, Measurement, ScoredRequirement, Submission, Trial, TrialResult } from '../kit/challenge/grader.ts'
+export type {
+  Grader,
+  Measurement,
+  ScoredRequirement,
+  Submission,
+  Trial,
+  TrialResult,
+} from '../kit/challenge/grader.ts'
 export type { Cost, Figure } from '../kit/challenge/score.ts'
 export { distanceBetween, locatedIn } from '../kit/cluster/distances.ts'
 export { type Notice, note, warning } from '../kit/topology/grammar.ts'
@@ -11,7 +18,7 @@ export { BETWEEN_ZONES_US, defaultDistanceUs, isUnnamedZone, pairsOf } from '../
 export type { NodesReading, Refusal, TextReading } from '../kit/topology/topology.ts'
 export { formatThousands, type Result } from '../kit/util/result.ts'
 export { completeDesign } from './complete.ts'
-export { type Database, databaseOf, type Replication } from './database.ts'
+export { databaseOf, type Replication } from './database.ts'
 export {
   type Component,
   type Connection,
@@ -26,13 +33,12 @@ export {
 } from './design.ts'
 export {
   connect,
-  disconnect,
   type DesignEditResult,
+  disconnect,
   findFreeName,
   renameComponent,
   setCount,
   setOption,
-  setSlice,
 } from './edit.ts'
 export { isCacheKind, isQueueKind, isRouterKind, type Kind, nounOf, wordsOf } from './kinds.ts'
 export { type ParsedDesign, parseDesign } from './legacy/grammar2/parse.ts'

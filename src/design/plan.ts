@@ -6,7 +6,7 @@ import type { NodeId, Plan, Settings } from '../kit/index.ts'
 export type Choice = 'turns' | 'random' | 'two' | 'least' | 'key'
 export type LimiterKind = 'bucket' | 'gcra' | 'leaky' | 'fixed' | 'sliding' | 'log'
 
-export type CacheCall = {
+type CacheCall = {
   /**
    * With `lookaside`, the caller reads the origin on a miss. With `inline`, the cache does, and the caller reads the
    * origin only while the cache is down.
@@ -104,7 +104,7 @@ export interface CallPlan {
 }
 
 /** Admission options: the rate limit and the queue. */
-export interface AdmissionPlan {
+interface AdmissionPlan {
   /** Requests per second, or 0 for no limit. */
   readonly limit: number
   readonly burst: number

@@ -12,11 +12,11 @@ import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { checkRule, checkSetting, startSettings, worldSpec } from '../kit/system/worldSpec.ts'
 import { LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
-import { formatThousands, summarizeProblems, quoted, type Result } from '../kit/util/result.ts'
+import { formatThousands, quoted, type Result, summarizeProblems } from '../kit/util/result.ts'
 import { nearest } from '../kit/util/suggestions.ts'
 import { linePart, lineProblem, type Place, placeOf } from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
-import { schemaErrorText, documentSchema, parseIntervention } from './schema.ts'
+import { documentSchema, parseIntervention, schemaErrorText } from './schema.ts'
 
 /** An edit to one of the scenario's interventions: null removes it, and an object moves it. */
 export type PlannedEdit = null | { readonly atUs: number; readonly after?: number }

@@ -3,7 +3,7 @@
 
 import * as v from 'valibot'
 import type { Result } from '../kit/util/result.ts'
-import { schemaErrorText, MAX_RUN_TIME_US } from './schema.ts'
+import { MAX_RUN_TIME_US, schemaErrorText } from './schema.ts'
 import { STORY_LIMITS } from './storyLimits.ts'
 
 /** A position in a run. It is a time rather than a trace row, so that it stays in place when the run changes. */

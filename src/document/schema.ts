@@ -76,7 +76,7 @@ const distribution: v.GenericSchema<unknown, Distribution> = v.variant('kind', [
 const onNode = { node: name }
 const kind = <K extends string>(value: K) => v.literal(value)
 
-export const commandSchema = v.variant('kind', [
+const commandSchema = v.variant('kind', [
   v.strictObject({ kind: kind('crash'), ...onNode, loseDisk: v.exactOptional(v.literal(true)) }),
   v.strictObject({ kind: kind('restart'), ...onNode }),
   v.strictObject({ kind: kind('pause'), ...onNode }),
@@ -171,5 +171,7 @@ export function parseIntervention(value: unknown): v.SafeParseResult<typeof inte
 
 // Compile-time check that the schemas' output types are assignable to the engine's types.
 type Accepts<Output extends Expected, Expected> = Output
+/** @public Unused at run time: it makes the compiler check the schema. */
 export type SchemaMatchesCommand = Accepts<v.InferOutput<typeof commandSchema>, Command>
+/** @public Unused at run time: it makes the compiler check the schema. */
 export type SchemaMatchesIntervention = Accepts<v.InferOutput<typeof interventionSchema>, Intervention>

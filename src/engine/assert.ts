@@ -8,8 +8,3 @@ export function assert(condition: unknown, message: string): asserts condition {
 export function fail(message: string): never {
   throw new Error(`assertion failed: ${message}`)
 }
-
-/** Exhaustiveness check for a switch over a union. */
-export function unreachable(value: never): never {
-  throw new Error(`assertion failed: unreachable ${JSON.stringify(value)}`)
-}

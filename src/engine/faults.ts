@@ -1,7 +1,7 @@
 // Applies interventions to the world. Each intervention is an event with its own trace row and impact counters.
 
 import { FREED, flushInbox, HELD, SERVED } from './deferred.ts'
-import { freshDisk, losePower, copyDiskRecord } from './disk.ts'
+import { copyDiskRecord, freshDisk, losePower } from './disk.ts'
 import { DELIVER, LOSE, ORDER, TIMER, VOID, WALL } from './eventQueue.ts'
 import { countMessage, countTimer, countUnsent, countWrites } from './faultImpact.ts'
 import { faultsAfter, isOn } from './faultsInForce.ts'
@@ -13,7 +13,7 @@ import type { Message, NodeId } from './process.ts'
 import { createStreams } from './random.ts'
 import { armTimer } from './timers.ts'
 import { ROW_INTERVENTION } from './trace.ts'
-import { launch, linkBetween, lose, middleUs, refreshLinks, linkMessageCounts } from './transport.ts'
+import { launch, linkBetween, linkMessageCounts, lose, middleUs, refreshLinks } from './transport.ts'
 import type { DeferredOrder, World } from './world.ts'
 
 type Of<K extends Command['kind']> = Extract<Command, { kind: K }>

@@ -25,7 +25,10 @@ export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervent
       return [...faults, newActiveFault(id, atUs, command)]
     default:
       if (!PERSISTENT.has(command.kind)) return faults
-      return [...without(faults, (fault) => isSameFaultTarget(fault.command, command)), newActiveFault(id, atUs, command)]
+      return [
+        ...without(faults, (fault) => isSameFaultTarget(fault.command, command)),
+        newActiveFault(id, atUs, command),
+      ]
   }
 }
 

@@ -1,7 +1,7 @@
 // The checkpoint representation of state: a deep copy in which long lists are split into chunks. A chunk of frozen
 // items is shared between all copies that contain it. Logs and histories grow by appending, so most chunks are shared.
 
-import { isMutable, copyFields, copyItems } from './clone.ts'
+import { copyFields, copyItems, isMutable } from './clone.ts'
 
 const CHUNK = 128
 

@@ -12,7 +12,7 @@ export interface StateSize {
 
 const MB = 1_000_000
 /** Two worlds of this size fit in a 512 MB heap. */
-export const MAX_STATE_BYTES = 200 * MB
+const MAX_STATE_BYTES = 200 * MB
 /** A trace lives outside the heap, but takes gigabytes at this length. */
 export const MAX_TRACE_ROWS = 50_000_000
 

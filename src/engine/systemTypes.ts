@@ -19,7 +19,7 @@ export interface SystemTypes {
 }
 
 /** The parameters of a note or violation: positional in `params` (in recording order) and named in `fields`. */
-export interface Signature {
+interface Signature {
   readonly params: readonly (Scalar | undefined)[]
   readonly fields: object
 }

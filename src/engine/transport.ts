@@ -6,7 +6,14 @@ import { farUs } from './distance.ts'
 import { sample } from './distribution.ts'
 import { DELIVER, LOSE, WALL } from './eventQueue.ts'
 import { countMessage } from './faultImpact.ts'
-import { configureLink, drawExtraUs, drawFor, type LinkState, openLink, type LinkMessageCounts } from './network.ts'
+import {
+  configureLink,
+  drawExtraUs,
+  drawFor,
+  type LinkMessageCounts,
+  type LinkState,
+  openLink,
+} from './network.ts'
 import type { Flight, Node } from './node.ts'
 import type { Message, NodeId } from './process.ts'
 import { batchedItems } from './stateSize.ts'

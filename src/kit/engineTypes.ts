@@ -4,7 +4,6 @@ export type { Distribution } from '../engine/distribution.ts'
 export type {
   ActiveFault,
   Command,
-  CommandKind,
   FaultImpact,
   Intervention,
   Link,
@@ -13,16 +12,11 @@ export type {
   MessageRef,
 } from '../engine/intervention.ts'
 export type { Json, Scalar } from '../engine/json.ts'
-export type { NodeView, Observer, Operation, Report, Violation, WorldView } from '../engine/observer.ts'
+export type { NodeView, Operation, Violation } from '../engine/observer.ts'
 export type {
-  Ctx,
   Message,
   NodeId,
-  NodeState,
   Order,
   Outcome,
-  Plan,
-  Process,
-  Request,
   Settings,
 } from '../engine/process.ts'

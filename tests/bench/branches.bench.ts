@@ -2,8 +2,8 @@
 // another, and what all of them hold in memory.
 
 import { findPlace } from '../../src/document/document.ts'
-import type { Session } from '../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../src/lab/session/session.ts'
 import { sim } from '../sims/raft/whole.ts'
 import { below, type Figure, fractions, quantile, told, usedMb } from './measure.ts'
 

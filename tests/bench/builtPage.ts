@@ -39,7 +39,7 @@ export interface Wanted {
   readonly line?: Line
 }
 
-export interface Line {
+interface Line {
   readonly kbitPerSecond: number
   /** From a request to the first byte of its answer. */
   readonly latencyMs: number

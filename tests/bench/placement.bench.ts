@@ -31,7 +31,9 @@ export async function measure(): Promise<readonly Figure[]> {
   const keys = keysFor(KEYS)
   const rates = ratesOf(
     `Lookup of a hashed key, ${NODES} nodes`,
-    SCHEMES.map((scheme) => lookups(scheme.id, keys, computePlacement(scheme, nodes(NODES), OPTIONS).placement.owner)),
+    SCHEMES.map((scheme) =>
+      lookups(scheme.id, keys, computePlacement(scheme, nodes(NODES), OPTIONS).placement.owner),
+    ),
     'lookups',
   )
   besidePackages(keys)

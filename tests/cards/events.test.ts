@@ -87,7 +87,10 @@ test.each([
   ['events/offset-first', /^skipped #\d+ \(x\+\d+\)$/],
   ['events/offset-after', /^applied #\d+ \(x\+\d+\) twice$/],
 ])('%s ends with the wrong deposit named on the read model’s card', (id, status) => {
-  const session = createDefaultSession([sim], { sim, scenario: sim.scenarios.find((each) => each.id === id)! })
+  const session = createDefaultSession([sim], {
+    sim,
+    scenario: sim.scenarios.find((each) => each.id === id)!,
+  })
   session.seek({ to: 'end' })
   const broken = session.state.frame.cluster.nodes.filter(
     ({ glyph, isBroken }) => isBroken && glyph !== 'client',

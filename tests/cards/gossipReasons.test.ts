@@ -1,7 +1,8 @@
 // The reasons on the stage of the gossip cluster.
 
 import { expect, test } from 'vitest'
-import { between, cutInboundLinks } from '../../src/kit/index.ts'
+import { cutInboundLinks } from '../../src/kit/chaos/partitions.ts'
+import { between } from '../../src/kit/index.ts'
 import { crash, expectNoReasons, reasonsAfter } from './experiment.ts'
 
 const LINK = '#/gossip/sandbox?dice=2&v=3'
@@ -37,7 +38,9 @@ test.each([
 })
 
 test('a false death is traced to the member that first declared it, until it is refuted', async () => {
-  const steps = [[2_900, { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }]] as const
+  const steps = [
+    [2_900, { kind: 'cut', ...cutInboundLinks('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }],
+  ] as const
   const link = `${LINK}&set=suspicionUs:0`
   const early = await reasonsAfter(link, steps, 5_900)
   expect(early).toContain(

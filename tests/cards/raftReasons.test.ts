@@ -1,15 +1,16 @@
 // The reasons on the stage of Raft.
 
 import { expect, test } from 'vitest'
-import { between } from '../../src/kit/chaos/partitions.ts'
-import { cutInboundLinks } from '../../src/kit/index.ts'
+import { between, cutInboundLinks } from '../../src/kit/chaos/partitions.ts'
 import { crash, expectNoReasons, reasonsAfter, restart, type Step } from './experiment.ts'
 
 const LINK = '#/raft/sandbox-2?dice=2&v=3'
 
 const cut = (a: string[], b: string[]) => ({ kind: 'cut', name: 'partition', links: between(a, b) }) as const
 
-const DEAF_LEADER: Step[] = [[2_400, { kind: 'cut', ...cutInboundLinks('n1', ['n1', 'n2', 'n3', 'n4', 'n5']) }]]
+const DEAF_LEADER: Step[] = [
+  [2_400, { kind: 'cut', ...cutInboundLinks('n1', ['n1', 'n2', 'n3', 'n4', 'n5']) }],
+]
 const SPLIT: Step[] = [[2_400, cut(['n1', 'n2', 'Alice'], ['n3', 'n4', 'n5', 'Bob'])]]
 const CRASH: Step[] = [[2_400, crash('n1')]]
 

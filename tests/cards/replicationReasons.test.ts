@@ -1,8 +1,7 @@
 // The reasons on the stage of primary-backup replication.
 
 import { expect, test } from 'vitest'
-import { between } from '../../src/kit/chaos/partitions.ts'
-import { cutInboundLinks } from '../../src/kit/index.ts'
+import { between, cutInboundLinks } from '../../src/kit/chaos/partitions.ts'
 import { crash, expectNoReasons, frameAfter, reasonsAfter, restart, type Step } from './experiment.ts'
 
 const LINK = '#/replication/sandbox-2?dice=2&v=3'

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { recover } from '../../sims/transactions/protocol/recovery.ts'
-import type { RequestRecord, Memory, Saga, Transaction } from '../../sims/transactions/protocol/state.ts'
+import type { Memory, RequestRecord, Saga, Transaction } from '../../sims/transactions/protocol/state.ts'
 import type { Oracle } from './oracle.ts'
 
 type Args = Parameters<Oracle>

@@ -68,7 +68,9 @@ function expectTight(
 ): void {
   const ids = operations.map(({ id }) => id)
   const withOnly = (chosen: readonly number[]) =>
-    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each)))
+    history.map((each) =>
+      each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each),
+    )
   expect(naive(withOnly(ids))).toBe(false)
   for (const left of ids) expect(naive(withOnly(ids.filter((id) => id !== left)))).toBe(true)
 }

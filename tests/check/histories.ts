@@ -85,7 +85,7 @@ function someOf(values: readonly Value[], answer: number): Value {
 }
 
 /** Calls in the order given; an operation ends after so many further calls, but before its process calls again. */
-export function inTime(drawn: readonly (Asked & Pick<Draw, 'process' | 'outcome' | 'lasts'>)[]): History {
+function inTime(drawn: readonly (Asked & Pick<Draw, 'process' | 'outcome' | 'lasts'>)[]): History {
   const moments = drawn.flatMap(({ process, lasts }, index) => {
     const again = drawn.findIndex((other, later) => later > index && other.process === process)
     const latest = again < 0 ? Number.POSITIVE_INFINITY : again - 0.5

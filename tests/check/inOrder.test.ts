@@ -107,7 +107,9 @@ function expectEvidence(
   const { operations, longest, isShortest, isTight } = verdict.evidence
   const ids = operations.map(({ id }) => id)
   const withOnly = (chosen: readonly number[]) =>
-    history.map((each) => (each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each)))
+    history.map((each) =>
+      each.outcome === 'fail' || chosen.includes(each.id) ? each : withUnknownOutcome(each),
+    )
   expect(naive(withOnly(ids), initial)).toBe(false)
   for (const left of ids)
     expect(naive(withOnly(ids.filter((id) => id !== left)), initial), `without ${left}`).toBe(true)

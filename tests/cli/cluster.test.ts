@@ -30,7 +30,9 @@ test('run, verify, replay and sweep agree', async () => {
 })
 
 test('a cluster that cannot run is bad input', async () => {
-  await expect(loadRunDocument('raft', { cluster: 'eu[n1]; asia[n9]' })).rejects.toThrow('--cluster: n9 is in asia')
+  await expect(loadRunDocument('raft', { cluster: 'eu[n1]; asia[n9]' })).rejects.toThrow(
+    '--cluster: n9 is in asia',
+  )
   await expect(loadRunDocument('raft/figure-8', { cluster: LINE })).rejects.toThrow('try raft/own')
 })
 
@@ -58,5 +60,7 @@ test('an error comes with the corrected text', async () => {
   await expect(loadRunDocument('load', { cluster: 'users(500) -> api' })).rejects.toThrow(
     '\nTry: users(500 req/s) -> api',
   )
-  await expect(loadRunDocument('load/own', { grammar: '3' })).rejects.toThrow('--grammar 3: it must be 1 or 2')
+  await expect(loadRunDocument('load/own', { grammar: '3' })).rejects.toThrow(
+    '--grammar 3: it must be 1 or 2',
+  )
 })

@@ -1,7 +1,7 @@
 // Random run documents over the lab's small sim: everything a person could have done to a run.
 import fc from 'fast-check'
 import { type RunDocument, stockDocument, withoutPlayhead } from '../../src/document/document.ts'
-import type { LinkBranchTree, LinkBranch } from '../../src/document/links/branchTree.ts'
+import type { LinkBranch, LinkBranchTree } from '../../src/document/links/branchTree.ts'
 import { userInterventionId } from '../../src/document/links/pack.ts'
 import type { DiceVersion } from '../../src/engine/dice.ts'
 import type { Command, Distribution, Intervention, Link, Links } from '../../src/kit/engineTypes.ts'

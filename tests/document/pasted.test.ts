@@ -86,7 +86,9 @@ test('an arrow that was escaped for HTML is restored', () => {
 })
 
 test('a closing angle bracket after another parameter is not an arrow', () => {
-  expect(normalizePastedText('<#/load/own?line=users->api&seed=a->')).toBe('<#/load/own?line=users->api&seed=a-')
+  expect(normalizePastedText('<#/load/own?line=users->api&seed=a->')).toBe(
+    '<#/load/own?line=users->api&seed=a-',
+  )
 })
 
 test('the system and what is on show are found in it too', async () => {

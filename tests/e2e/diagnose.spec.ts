@@ -2,8 +2,8 @@
 
 import type { Page } from '@playwright/test'
 import { SYSTEMS } from '../../src/app/systems.ts'
-import { requestIncident } from '../../src/lab/tools/pool/requestSearch.ts'
 import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
+import { requestIncident } from '../../src/lab/tools/pool/requestSearch.ts'
 import { findings } from './axe.ts'
 import { expect, sentence, test } from './page.ts'
 

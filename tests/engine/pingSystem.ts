@@ -3,19 +3,19 @@
 import type { Process } from '../../src/engine/process.ts'
 import { createWorld, type World, type WorldOptions, type WorldSpec } from '../../src/engine/world.ts'
 
-export type Ping =
+type Ping =
   | { readonly type: 'Ping'; readonly count: number }
   | { readonly type: 'Pong'; readonly count: number }
-export interface PingDisk {
+interface PingDisk {
   sent: number
   log: number[]
 }
-export interface PingMemory {
+interface PingMemory {
   pongs: number
   heard: string[]
 }
 
-export const pingProcess: Process<PingDisk, PingMemory, Ping> = {
+const pingProcess: Process<PingDisk, PingMemory, Ping> = {
   name: 'ping',
   format: () => ({ sent: 0, log: [] }),
   boot(_disk, ctx) {

@@ -74,7 +74,7 @@ export class Driver {
 }
 
 /** The first answer that is not nothing. */
-export async function patiently<T>(what: string, look: () => Promise<T>): Promise<NonNullable<T>> {
+async function patiently<T>(what: string, look: () => Promise<T>): Promise<NonNullable<T>> {
   const endMs = Date.now() + PATIENCE_MS
   while (Date.now() < endMs) {
     const found = await look()

@@ -6,8 +6,8 @@ import { SIMS } from '../../src/app/registry.ts'
 import type { RunDocument } from '../../src/document/document.ts'
 import { markedAt } from '../../src/document/links/marks.ts'
 import { userInterventionId } from '../../src/document/links/pack.ts'
-import { readViewParameters } from '../../src/document/links/viewParameters.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
+import { readViewParameters } from '../../src/document/links/viewParameters.ts'
 import { LATEST_DICE } from '../../src/engine/dice.ts'
 import { chaos } from '../../src/kit/chaos/chaos.ts'
 import type { Command, Intervention } from '../../src/kit/engineTypes.ts'
@@ -162,7 +162,9 @@ test('100 faults, on a branch beside another, with marks and a view, fit into 2,
     const lab = await open('raft/leader-dies')
     await lab.inject({ kind: 'pause', node: 'n4' })
     await lab.branch('main')
-    await lab.setInterventions(list.map((one, i) => ({ ...one, id: userInterventionId(i + 1), do: numbered(one, list) })))
+    await lab.setInterventions(
+      list.map((one, i) => ({ ...one, id: userInterventionId(i + 1), do: numbered(one, list) })),
+    )
     await lab.seek({ us: list.at(-1)!.atUs })
     await lab.compare({ branch: 'b1' })
     const link = await lab.link({ see })

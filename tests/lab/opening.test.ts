@@ -4,8 +4,8 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { findPlace } from '../../src/document/document.ts'
-import type { Session } from '../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../src/lab/session/session.ts'
 
 const opened = (scenario: string): Session => createDefaultSession(SIMS, findPlace(SIMS, scenario)!)
 

@@ -1,7 +1,7 @@
 // The playback machine as a table: events in, state and cursor out. No clock, no lab.
 import { describe, expect, test } from 'vitest'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { createPlayback, connectPlayback, type PlaybackEvent } from '../../src/lab/remote/playback.ts'
+import { connectPlayback, createPlayback, type PlaybackEvent } from '../../src/lab/remote/playback.ts'
 import { pingSim } from './pingSim.ts'
 
 function after(events: readonly PlaybackEvent[]) {

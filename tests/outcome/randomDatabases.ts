@@ -1,6 +1,7 @@
 // Random designs with replicated databases, in grammar 2. The sweep's own generator has released seeds, so it cannot draw them.
 
-import { type RandomSource, createRandomSource } from '../../src/kit/index.ts'
+import { createRandomSource } from '../../src/kit/chaos/random.ts'
+import type { RandomSource } from '../../src/kit/index.ts'
 
 export function drawDatabaseDesign(seed: string): string {
   const dice = createRandomSource(seed, 'database design')

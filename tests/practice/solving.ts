@@ -7,7 +7,7 @@ import type { Change } from '../../src/kit/story/scenario.ts'
 import { applyContrast } from '../../src/lab/run/document/contrast.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import type { PracticePicture } from '../../src/lab/session/practice/picture.ts'
-import { practiceOf, createTaskDocument } from '../../src/lab/session/practice/practice.ts'
+import { createTaskDocument, practiceOf } from '../../src/lab/session/practice/practice.ts'
 
 type Judged = NonNullable<PracticePicture['current']>
 

@@ -16,8 +16,8 @@ import { createWorld, type World } from '../../src/engine/world.ts'
 import { percentile } from '../../src/kit/metrics/metric.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { RuleSwitch, Sim } from '../../src/kit/system/sim.ts'
-import { requestSearch } from '../../src/lab/tools/pool/requestSearch.ts'
 import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
+import { requestSearch } from '../../src/lab/tools/pool/requestSearch.ts'
 import type { Failure, SearchRequest, SearchResult, TargetId } from '../../src/lab/tools/search/types.ts'
 
 export interface Measurement {

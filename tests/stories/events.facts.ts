@@ -146,7 +146,8 @@ export const facts: Readonly<Record<string, Facts>> = {
     '{node} drops its read model, and replays the log up to event {upTo}.': (m) =>
       disk(m, m.told.node!).stopAt === said(m, 0),
     '{node} stops there: after {offset:events} x was {balance}.': (m) =>
-      foldEvents(log(m).slice(0, Number(said(m, 0)))).x === said(m, 1) && shown(m, m.told.node!) === said(m, 1),
+      foldEvents(log(m).slice(0, Number(said(m, 0)))).x === said(m, 1) &&
+      shown(m, m.told.node!) === said(m, 1),
     '{node} reads the historical balance from {server}: {key} was {value}.': (m) =>
       isTold(m, m.told.node!, said(m, 1)) &&
       log(m).some((_, i) => (foldEvents(log(m).slice(0, i)).x ?? 0) === said(m, 1)),

@@ -3,7 +3,7 @@
 
 import type { NodeView, Operation } from '../../src/engine/observer.ts'
 import type { Trace } from '../../src/engine/trace.ts'
-import type { Story, StoryNote, NarratedMoment } from '../../src/kit/story/scenario.ts'
+import type { NarratedMoment, Story, StoryNote } from '../../src/kit/story/scenario.ts'
 
 /** The run at the moment at which a sentence is told: just after the event. */
 export interface Moment {

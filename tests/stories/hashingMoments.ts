@@ -41,7 +41,7 @@ export function moved(before: Layout, after: Layout): (readonly [from: string, t
   })
 }
 
-export const ANSWERS = ['hasIt', 'wroteIt', 'found', 'wrote', 'foundNothing']
+const ANSWERS = ['hasIt', 'wroteIt', 'found', 'wrote', 'foundNothing']
 
 /** Whole percent of all answers in a stretch of time that the busiest node gave; what clients remember counts as well. */
 export function busiest({ story }: Moment, fromMs: number, untilMs: number): number {

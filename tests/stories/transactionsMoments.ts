@@ -31,7 +31,7 @@ export function isFree(m: Moment, tx = 'c1.1', sites = SITES): boolean {
 }
 
 /** All sites have done their part of it. */
-export function isWorked({ story, row }: Moment, tx: string): boolean {
+function isWorked({ story, row }: Moment, tx: string): boolean {
   const done = ({ code, params, row: at }: StoryNote) =>
     ['worked', 'workedFreely'].includes(code) && params[0] === tx && at <= row
   return story.notes.filter(done).length >= SITES.length

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../src/engine/observer.ts'
 import { momentOf } from '../../src/kit/story/narration.ts'
-import type { Row, Scenario, Story, NarratedMoment } from '../../src/kit/story/scenario.ts'
+import type { NarratedMoment, Row, Scenario, Story } from '../../src/kit/story/scenario.ts'
 import { storyOf } from '../../src/kit/story/story.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { Timeline } from '../../src/lab/run/timeline/timeline.ts'

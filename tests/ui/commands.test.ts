@@ -175,12 +175,12 @@ describe('words', () => {
   })
 
   it('list names as people do', () => {
-    expect([formatNameList([]), formatNameList(['a']), formatNameList(['a', 'b']), formatNameList(['a', 'b', 'c'])]).toEqual([
-      '',
-      'a',
-      'a and b',
-      'a, b and c',
-    ])
+    expect([
+      formatNameList([]),
+      formatNameList(['a']),
+      formatNameList(['a', 'b']),
+      formatNameList(['a', 'b', 'c']),
+    ]).toEqual(['', 'a', 'a and b', 'a, b and c'])
   })
 
   it('take a place as it is printed', () => {

@@ -14,7 +14,7 @@ import type {
   WallPicture,
 } from '../../src/kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../src/kit/pictures/tablePicture.ts'
-import type { Landmark, RunInfo } from '../../src/lab/run/frame.ts'
+import type { RunInfo } from '../../src/lab/run/frame.ts'
 
 export const AT_US = 1_412_000
 
@@ -35,7 +35,7 @@ export function aNode(id: string, more: Partial<NodePicture> = {}): NodePicture 
   }
 }
 
-export function aClient(id: string, more: Partial<NodePicture> = {}): NodePicture {
+function aClient(id: string, more: Partial<NodePicture> = {}): NodePicture {
   return aNode(id, { glyph: 'client', letter: 'c', hue: null, caption: 'client', ...more })
 }
 
@@ -61,7 +61,7 @@ export function aFlight(from: string, to: string, more: Partial<FlightPicture> =
   }
 }
 
-export function allLinks(
+function allLinks(
   ids: readonly string[],
   more: (a: string, b: string) => Partial<LinkPicture> = () => ({}),
 ): LinkPicture[] {
@@ -71,7 +71,7 @@ export function allLinks(
 }
 
 /** A cut of every link between two sides. */
-export function aWall(
+function aWall(
   first: readonly string[],
   second: readonly string[],
   more: Partial<WallPicture> = {},
@@ -130,53 +130,6 @@ export const mockCluster: ClusterPicture = {
       arrivesUs: 1_419_000,
     }),
   ],
-}
-
-/** `count` healthy servers and `clients`, the first leading, heartbeats out and replies back. */
-export function healthy(count: number, clients: number): ClusterPicture {
-  const servers = Array.from({ length: count }, (_, i) => `n${i + 1}`)
-  const others = servers.slice(1)
-  const all = Array.from({ length: clients }, (_, i) => `c${i + 1}`)
-  return {
-    nodes: [
-      aNode('n1', { glyph: 'leader', letter: 'L', caption: 'leader, term 3' }),
-      ...others.map((id) => aNode(id, {})),
-      ...all.map((id) => aClient(id, { caption: 'x=7: OK' })),
-    ],
-    links: [
-      ...allLinks(servers),
-      ...all.flatMap((a) => servers.map((b) => ({ a, b, cut: 'none' as const, disturbed: null }))),
-    ],
-    walls: [],
-    flights: [
-      ...others.map((id, i) =>
-        aFlight('n1', id, {
-          type: 'AppendEntries',
-          label: 'AppendEntries',
-          mark: i % 3 === 2 ? 'heartbeat' : 'request',
-          hue: 3,
-          sentUs: 1_400_000,
-          arrivesUs: 1_418_000 + i * 2_000,
-        }),
-      ),
-      aFlight('n3', 'n1', {
-        type: 'AppendEntriesReply',
-        label: 'accepted',
-        mark: 'reply',
-        hue: 3,
-        sentUs: 1_405_000,
-        arrivesUs: 1_422_000,
-      }),
-      aFlight('n2', 'n1', {
-        type: 'AppendEntriesReply',
-        label: 'refused',
-        mark: 'refusal',
-        hue: 3,
-        sentUs: 1_405_000,
-        arrivesUs: 1_424_000,
-      }),
-    ],
-  }
 }
 
 const cell = (tag: string, text: string, more: Partial<CellPicture> = {}): CellPicture => ({
@@ -301,18 +254,6 @@ export const mockTruth: readonly TruthPicture[] = [
   { key: 'x', text: 'x=7', fromUs: us(1150) },
 ]
 
-export const mockLandmarks: readonly Landmark[] = [
-  { row: 10, atUs: us(420), kind: 'election', hue: 3 },
-  { row: 60, atUs: us(1158), kind: 'commit', hue: 3 },
-  { row: 90, atUs: us(1284), kind: 'violation', hue: null },
-  { row: 120, atUs: us(1392), kind: 'election', hue: 4 },
-]
-
-export const mockBands: RunInfo['bands'] = [
-  { fromUs: us(420), untilUs: us(1392), hue: 3, label: 'term 3, led by n1' },
-  { fromUs: us(1392), untilUs: us(1412), hue: 4, label: 'term 4' },
-]
-
 export const mockFaultSpans: RunInfo['faultSpans'] = [
   { fromUs: us(1157), untilUs: null, title: 'n5 cut off', node: null },
   { fromUs: us(1200), untilUs: null, title: 'n1 crashed', node: 'n1' },
@@ -350,24 +291,3 @@ export const paperChart: ChartPicture = {
     ...mockChart.arrows.slice(3).map((arrow) => ({ ...arrow, isLast: false })),
   ],
 }
-
-export const isolateCluster: ClusterPicture = (() => {
-  const base = healthy(5, 2)
-  return {
-    ...base,
-    links: base.links.map((link) =>
-      link.a === 'n1' && link.b === 'n4'
-        ? { ...link, cut: 'forth' as const }
-        : link.a === 'n3' && link.b === 'n4'
-          ? { ...link, disturbed: 'latency 80 ms' }
-          : link,
-    ),
-    walls: [
-      { fault: 'f2', name: 'n1 to n4 cut', sides: [['n1'], ['n4']], isOneWay: true, links: [['n1', 'n4']] },
-    ],
-    flights: [
-      ...base.flights,
-      aFlight('c1', 'n1', { label: 'x=9', mark: 'request', hue: null, isHeld: true }),
-    ],
-  }
-})()

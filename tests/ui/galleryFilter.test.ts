@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { GallerySection, ScenarioCard, SimCard } from '../../src/lab/session/state.ts'
-import { searchGallery, findMatchingLessons } from '../../src/ui/features/gallery/galleryFilter.ts'
+import { findMatchingLessons, searchGallery } from '../../src/ui/features/gallery/galleryFilter.ts'
 
 const card = (id: string, title: string, blurb: string) =>
   ({ id, title, blurb, question: '' }) as ScenarioCard

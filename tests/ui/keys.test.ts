@@ -1,7 +1,7 @@
 // Keys have one spelling, and a name that is shown reads as it is printed on the keyboard.
 
 import { describe, expect, it } from 'vitest'
-import { keyName, formatShortcut } from '../../src/ui/base/keys.ts'
+import { formatShortcut, keyName } from '../../src/ui/base/keys.ts'
 
 function pressed(key: string, held: Partial<KeyboardEvent> = {}): string {
   return keyName({ key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...held })

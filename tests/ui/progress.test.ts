@@ -7,8 +7,8 @@ import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { outcomeOf } from '../../src/ui/state/progress/completion.ts'
 import {
   countOf,
-  merge,
   EMPTY_PROGRESS,
+  merge,
   type Outcome,
   type Progress,
   parse,
@@ -52,7 +52,9 @@ test('of what was damaged the rest is kept', () => {
 
 test('the latest answer counts, and skipping the question takes none back', () => {
   const after = (...outcomes: Outcome[]) =>
-    outcomes.reduce((progress, outcome) => recordOutcome(progress, 'a/b', outcome), EMPTY_PROGRESS).stories['a/b']
+    outcomes.reduce((progress, outcome) => recordOutcome(progress, 'a/b', outcome), EMPTY_PROGRESS).stories[
+      'a/b'
+    ]
   expect(after('played')).toBe('played')
   expect(after('wrong', 'right')).toBe('right')
   expect(after('right', 'wrong')).toBe('wrong')

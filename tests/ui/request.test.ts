@@ -102,7 +102,9 @@ it('what became of it is told in words', () => {
   expect(requestSummaryText(GAVE_UP, 0)).toBe(
     'The request failed after 200 ms: the call timed out. db wasted 10 ms on abandoned work.',
   )
-  expect(requestSummaryText({ ...GAVE_UP, failure: null, tries: [] }, 0)).toBe('The request succeeded after 200 ms.')
+  expect(requestSummaryText({ ...GAVE_UP, failure: null, tries: [] }, 0)).toBe(
+    'The request succeeded after 200 ms.',
+  )
   expect(requestSummaryText({ ...GAVE_UP, endedUs: null, tries: [] }, 5 * MS)).toBe(
     'The request has been pending for 5 ms.',
   )

@@ -5,7 +5,7 @@ import { nodeNamed, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
 import { balanceIn, effectOf, eventAt } from '../protocol/log.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { checkShown, logIn, expectedBalances } from './modelChecks.ts'
+import { checkShown, expectedBalances, logIn } from './modelChecks.ts'
 import type { ClientMemo, Truth } from './truth.ts'
 
 export function watchClient(truth: Truth, world: WorldView, view: NodeView<'client'>, report: Report): void {
@@ -58,7 +58,13 @@ function onReadServed(
   }
 }
 
-function onAcknowledged(truth: Truth, world: WorldView, offset: number, memo: ClientMemo, report: Report): void {
+function onAcknowledged(
+  truth: Truth,
+  world: WorldView,
+  offset: number,
+  memo: ClientMemo,
+  report: Report,
+): void {
   memo.own = Math.max(memo.own, offset)
   if (offset > truth.length) report.violate('noLostWrite', offset)
   else if (truth.told[offset - 1]! < 0) truth.told[offset - 1] = world.nowUs

@@ -1,8 +1,15 @@
 // Checks each read model against the log, for missing events, events applied twice, and balances that are not the fold
 // of its events.
 
-import { type Balances, type Event, eventsFrom, foldEvents, areBalancesEqual, EMPTY_BALANCES } from '../protocol/log.ts'
-import { rangesAppliedSince, flawsOf, type ReadModel, type EventRange } from '../protocol/readModel.ts'
+import {
+  areBalancesEqual,
+  type Balances,
+  EMPTY_BALANCES,
+  type Event,
+  eventsFrom,
+  foldEvents,
+} from '../protocol/log.ts'
+import { type EventRange, flawsOf, type ReadModel, rangesAppliedSince } from '../protocol/readModel.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { freshModel, type ModelMemo, type Truth } from './truth.ts'
@@ -78,7 +85,8 @@ function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadMod
   memo.made = made
   if (events === null) return report.violate('isFold', id, upTo)
   memo.expected = foldEvents(events, isKept ? memo.expected : EMPTY_BALANCES)
-  if (!areBalancesEqual(memo.expected, balances)) report.violate(generation === 0 ? 'isFold' : 'rebuildsSame', id, upTo)
+  if (!areBalancesEqual(memo.expected, balances))
+    report.violate(generation === 0 ? 'isFold' : 'rebuildsSame', id, upTo)
 }
 
 /** The log's events in these ranges, or null if any range extends past the end of the log. */

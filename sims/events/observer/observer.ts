@@ -1,6 +1,6 @@
 // Checks the guarantees after every event: the log and the writer's state, each read model, and the replies to clients.
 
-import { balanceIn, effectOf, areBalancesEqual, EMPTY_BALANCES } from '../protocol/log.ts'
+import { areBalancesEqual, balanceIn, EMPTY_BALANCES, effectOf } from '../protocol/log.ts'
 import type { WriterDisk } from '../protocol/writer.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { watchClient } from './clientChecks.ts'

@@ -47,7 +47,7 @@ export interface ClientMemo {
   floor: number
 }
 
-export interface BadRead extends WrongAnswer {
+interface BadRead extends WrongAnswer {
   readonly operation: number
 }
 

@@ -2,8 +2,8 @@
 // writer. On timeout it retries with the same request number, because it cannot tell whether the request or the reply
 // was lost.
 
+import type { Completion } from '../../../src/kit/client/retryingClient.ts'
 import {
-  type Completion,
   drawOperation,
   type IsAnswer,
   type NodeId,

@@ -1,7 +1,7 @@
 // A read model: the account balances, and the events that produced them. It is a single record on the projector's disk,
 // so the balances and the number of the last applied event are always written atomically.
 
-import { type Balances, type Event, foldEvents, EMPTY_BALANCES } from './log.ts'
+import { type Balances, EMPTY_BALANCES, type Event, foldEvents } from './log.ts'
 
 /** An inclusive range of event numbers. */
 export type EventRange = readonly [from: number, to: number]
@@ -45,7 +45,10 @@ export function countApplications({ made }: Pick<ReadModel, 'made'>, n: number):
  * The ranges applied between the `before` and `now` states of a model. Null if the model was rebuilt or rolled back in
  * between.
  */
-export function rangesAppliedSince(before: readonly EventRange[], now: readonly EventRange[]): readonly EventRange[] | null {
+export function rangesAppliedSince(
+  before: readonly EventRange[],
+  now: readonly EventRange[],
+): readonly EventRange[] | null {
   const last = before.length - 1
   if (last < 0) return now
   const isKept = before.every(([from, to], i) => {

@@ -14,17 +14,17 @@ import type { Ctx, Process } from '../system.ts'
 import {
   type Balances,
   balanceIn,
+  EMPTY_BALANCES,
   type Event,
   eventAt,
   eventsFrom,
   eventText,
   foldEvents,
-  EMPTY_BALANCES,
 } from './log.ts'
 import type { Command, Fetch, Read } from './messages.ts'
 
 /** A client's last command, and the log offset of its event. */
-export interface LastCommand {
+interface LastCommand {
   readonly request: number
   readonly offset: number
 }

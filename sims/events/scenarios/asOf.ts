@@ -3,15 +3,15 @@
 import { withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestNoteOf,
   balanceAt,
   balanceInLog,
   deposit,
+  guaranteesHold,
   logOf,
   MS,
   operation,
-  guaranteesHold,
   read,
+  requestNoteOf,
   STEADY_LATENCY,
   shownAt,
   tell,
@@ -54,9 +54,13 @@ export const asOf: Scenario = {
   opensAt: (story) => story.intervention('e1'),
   press: { label: 'Append four events', does: 'next' },
   beats: [
-    { at: (story) => requestNoteOf(story, 'e1'), say: '{node} deposits {amount}. This will be event 1 of the log.' },
     {
-      at: (story) => (hasExpectedLog(story) ? story.first('appends', ({ fields }) => fields.offset === 4) : null),
+      at: (story) => requestNoteOf(story, 'e1'),
+      say: '{node} deposits {amount}. This will be event 1 of the log.',
+    },
+    {
+      at: (story) =>
+        hasExpectedLog(story) ? story.first('appends', ({ fields }) => fields.offset === 4) : null,
       show: 'log',
       say: 'Four events have changed x: +100, −30, +200 and −150. It is 120 now.',
     },

@@ -3,7 +3,7 @@
 
 import { count, duration, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { logOf, MS, offsetAt, guaranteesHold, STEADY_LATENCY, tookUs, topology } from './cluster.ts'
+import { guaranteesHold, logOf, MS, offsetAt, STEADY_LATENCY, tookUs, topology } from './cluster.ts'
 import { staleReads } from './tradeoffs.ts'
 
 const BURST_END_MS = 800
@@ -38,7 +38,9 @@ export const burst: Scenario = {
   topology: topology(1, 4),
   settings: { ...STEADY_LATENCY, batch: 1, applyUs: 2 * MS, workloadEveryUs: 15 * MS, workloadReads: 0.2 },
   rules: [],
-  interventions: [{ id: 'over', atUs: BURST_END_MS * MS, do: { kind: 'set', key: 'workloadEveryUs', value: 0 } }],
+  interventions: [
+    { id: 'over', atUs: BURST_END_MS * MS, do: { kind: 'set', key: 'workloadEveryUs', value: 0 } },
+  ],
   durationUs: 4_000 * MS,
   opensAt: (story) => story.at(0),
   press: { label: 'Start the burst', does: 'next', when: (story) => writesOf(story).length > 0 },

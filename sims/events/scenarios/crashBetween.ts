@@ -5,18 +5,18 @@
 import { type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
 import {
-  requestNoteOf,
   balanceAt,
   balanceInLog,
   breaks,
   by,
   crash,
   deposit,
+  guaranteesHold,
   MS,
   offsetAt,
   progressAt,
-  guaranteesHold,
   read,
+  requestNoteOf,
   restart,
   SLOW_DISK,
   shownAt,

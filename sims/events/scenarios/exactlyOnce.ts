@@ -3,15 +3,15 @@
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestNoteOf,
   breaks,
   by,
   deposit,
   drop,
+  guaranteesHold,
   isOk,
   logOf,
   MS,
-  guaranteesHold,
+  requestNoteOf,
   STEADY_LATENCY,
   topology,
 } from './cluster.ts'
@@ -74,7 +74,8 @@ export const exactlyOnce: Scenario = {
     {
       at: (story) => {
         const [one, two] = [story.first('retries', by('c1')), story.first('retries', by('c2'))]
-        if (one === null || two === null || !hasTimedOut(story, 'c1') || !hasTimedOut(story, 'c2')) return null
+        if (one === null || two === null || !hasTimedOut(story, 'c1') || !hasTimedOut(story, 'c2'))
+          return null
         return one.row > two.row ? one : two
       },
       show: 'sequence',
@@ -94,7 +95,8 @@ export const exactlyOnce: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (hasTimedOut(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null),
+    at: (story) =>
+      hasTimedOut(story, 'c2') && isInLog(story, 'c2') ? story.intervention('answer-lost') : null,
     question: 'Neither client gets a response. Which one can tell whether its deposit succeeded?',
     options: [
       { text: 'c1', feedback: 'For a client, a lost request and a lost response look the same.' },

@@ -3,14 +3,14 @@
 import { duration } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestNoteOf,
   balanceInLog,
   deposit,
+  guaranteesHold,
   isOk,
   MS,
   operation,
-  guaranteesHold,
   read,
+  requestNoteOf,
   STEADY_LATENCY,
   tookUs,
   topology,

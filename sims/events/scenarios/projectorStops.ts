@@ -2,14 +2,14 @@
 
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
-  requestNoteOf,
   balanceInLog,
   deposit,
+  guaranteesHold,
   isOk,
   MS,
   operation,
-  guaranteesHold,
   read,
+  requestNoteOf,
   STEADY_LATENCY,
   shownAt,
   tell,

@@ -4,14 +4,14 @@
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestNoteOf,
   by,
   deposit,
+  guaranteesHold,
   history,
   MS,
   operation,
-  guaranteesHold,
   read,
+  requestNoteOf,
   STEADY_LATENCY,
   shownAt,
   tell,

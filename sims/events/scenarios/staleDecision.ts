@@ -3,16 +3,16 @@
 import { count, type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
-  requestNoteOf,
   balanceAt,
   breaks,
   deposit,
+  guaranteesHold,
   isOk,
   logOf,
   MS,
   operation,
-  guaranteesHold,
   read,
+  requestNoteOf,
   STEADY_LATENCY,
   shownAt,
   tell,

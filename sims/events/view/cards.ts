@@ -1,13 +1,13 @@
 // The cards of the writer and the read models: balances, the tail of the log, and each model's progress.
 
 import {
-  pluralize,
   counterPart,
   type DrawnNode,
   logPart,
   type NodePart,
   type PartValue,
   PLAIN_NODE,
+  pluralize,
   queuePart,
 } from '../../../src/kit/index.ts'
 import { flawsNow } from '../observer/modelChecks.ts'

@@ -4,7 +4,7 @@
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'
 import { type Balances, balanceIn } from '../protocol/log.ts'
-import { type EventRange, countApplications } from '../protocol/readModel.ts'
+import { countApplications, type EventRange } from '../protocol/readModel.ts'
 import { servedModelOf } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 

@@ -1,6 +1,13 @@
 // This system's metrics: read model lag, read staleness, events lost or applied twice, and rebuild time.
 
-import { responseTimesOf, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
+import {
+  count,
+  duration,
+  harm,
+  latencyPercentile,
+  type Metric,
+  responseTimesOf,
+} from '../../../src/kit/index.ts'
 import { lostCommands } from '../observer/commands.ts'
 import type { Truth } from '../observer/truth.ts'
 import { isAnswered } from '../protocol/client.ts'

@@ -1,6 +1,12 @@
 // Draws the system: cards for the writer, the read models and the clients, and the log table.
 
-import { CLIENT, type DrawnNode, type Operation, lastResultCaption, waitingCaption } from '../../../src/kit/index.ts'
+import {
+  CLIENT,
+  type DrawnNode,
+  lastResultCaption,
+  type Operation,
+  waitingCaption,
+} from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { drawProjector, drawWriter } from './cards.ts'
@@ -32,7 +38,10 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNod
   if (memory === null) return CLIENT
   const { task, operation, finished, queue } = memory
   if (task === null) return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer) }
-  return { ...CLIENT, caption: waitingCaption(label(view.history[operation]!), operation, queue.length, view) }
+  return {
+    ...CLIENT,
+    caption: waitingCaption(label(view.history[operation]!), operation, queue.length, view),
+  }
 }
 
 interface Asked {

@@ -1,6 +1,6 @@
 // Explains why a read model is stale or wrong, or why the writer lacks events, while the condition lasts.
 
-import { unavailabilityReason, canTalk, pluralize } from '../../../src/kit/index.ts'
+import { canTalk, pluralize, unavailabilityReason } from '../../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
 import { isAtStop } from '../protocol/state.ts'

@@ -1,7 +1,7 @@
 // Checks that no member keeps a wrong entry for longer than the protocol allows. Time counts from the last change to
 // that entry or the last intervention. The check is skipped while any fault other than a crash is active.
 
-import { withMaxLatency, nodesRunning } from '../../../src/kit/index.ts'
+import { nodesRunning, withMaxLatency } from '../../../src/kit/index.ts'
 import type { Report, World } from '../system.ts'
 import type { Truth } from './observer.ts'
 

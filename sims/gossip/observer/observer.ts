@@ -19,7 +19,7 @@ interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodC
 /**
  * A crash and its detection. The delays count from the crash, and are null until detection or dissemination completes.
  */
-export interface Crash {
+interface Crash {
   readonly member: kit.NodeId
   readonly atUs: number
   /** The number of running members that list the crashed member as dead. */

@@ -17,7 +17,10 @@ export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
 
 export function describeOperation({ f, outcome, result }: kit.Operation): ReturnType<kit.Sim['operation']> {
   if (outcome !== 'ok') return { label: f, answer: outcome === 'pending' ? 'no reply yet' : 'timed out' }
-  return { label: f, answer: f === 'lookup' ? kit.pluralize(Number(result), 'instance') : `OK from ${result}` }
+  return {
+    label: f,
+    answer: f === 'lookup' ? kit.pluralize(Number(result), 'instance') : `OK from ${result}`,
+  }
 }
 
 function membershipTable({ nodes }: PictureView): kit.TablePicture {

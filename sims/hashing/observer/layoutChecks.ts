@@ -93,7 +93,12 @@ function checkLoadLimits(now: Layout, asked: PlacementSettings, report: Report):
 }
 
 /** Checks that a key's replicas are in different failure domains, as far as there are enough domains. */
-function checkFailureDomains(now: Layout, keys: readonly string[], asked: PlacementSettings, report: Report): void {
+function checkFailureDomains(
+  now: Layout,
+  keys: readonly string[],
+  asked: PlacementSettings,
+  report: Report,
+): void {
   const copies = copiesIn(now)
   if (!asked.isSpread || copies < 2) return
   const domainOf = Object.fromEntries(

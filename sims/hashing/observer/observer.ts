@@ -1,16 +1,11 @@
 // Checks the guarantees after every event: acknowledged writes against the disks, and each announced view against the
 // guarantees of its placement scheme.
 
-import {
-  ALL_COPIES_LOST,
-  allowedBecause,
-  Fingerprint,
-  markWrong,
-  type Operation,
-} from '../../../src/kit/index.ts'
+import { Fingerprint } from '../../../src/engine/fingerprint.ts'
+import { ALL_COPIES_LOST, allowedBecause, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { whyNotFresh } from '../guaranteeLimits.ts'
 import type { Finished, Task } from '../protocol/clientState.ts'
-import { isMember, hasOverlappingQuorums, keysOf, canLocateKeys, type View } from '../protocol/layout.ts'
+import { canLocateKeys, hasOverlappingQuorums, isMember, keysOf, type View } from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'
 import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
@@ -18,10 +13,10 @@ import { checkLayout } from './layoutChecks.ts'
 import { listLostKeys } from './lostKeys.ts'
 import {
   type Acked,
-  type PlacementSettings,
   type ClientMemo,
   emptyTally,
   type NodeMemo,
+  type PlacementSettings,
   type Tally,
   type Truth,
 } from './truth.ts'
@@ -320,7 +315,12 @@ function markStale(truth: Truth, world: WorldView, { id, result }: Operation, ex
  * Whether this read is guaranteed to see the write: every layout since had overlapping quorums, no disk was lost, and
  * no setting weakens freshness.
  */
-function isFreshnessGuaranteed(truth: Truth, world: WorldView, { invokedUs }: Operation, floor: Acked): boolean {
+function isFreshnessGuaranteed(
+  truth: Truth,
+  world: WorldView,
+  { invokedUs }: Operation,
+  floor: Acked,
+): boolean {
   const { clientCacheUs } = world.settings
   const isLoose = truth.layout === null || !hasOverlappingQuorums(truth.layout) || truth.loose !== floor.loose
   return (

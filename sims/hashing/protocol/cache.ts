@@ -5,11 +5,11 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Get, Loaded, Put } from './messages.ts'
-import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './rateCounter.ts'
+import { EMPTY_RATE_COUNTER, incrementRate, type RateCounter } from './rateCounter.ts'
 import { countServed, type Rec, recordOf } from './state.ts'
 
 /** A client request that is waiting for the database. */
-export interface Miss {
+interface Miss {
   readonly op: number
   readonly request: Get | Put
 }

@@ -2,9 +2,9 @@
 // time, and retries with the same request number. A write first reads the latest version, then writes the next version
 // with a unique tag. A retry is therefore idempotent, and a delayed duplicate cannot overwrite a later write.
 
-import { type NodeId, type Order, uniqueWriteValue, scheduleNextOperation } from '../../../src/kit/index.ts'
+import { type NodeId, type Order, scheduleNextOperation, uniqueWriteValue } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import type { ClientCtx, ClientMemory, CachedRead, ClientState as State, Task } from './clientState.ts'
+import type { CachedRead, ClientCtx, ClientMemory, ClientState as State, Task } from './clientState.ts'
 import { withoutTable } from './directory.ts'
 import { MAX_SALTS, pairName, pairOf, type QueryBy, saltedName, userOf } from './keys.ts'
 import { nodesFor, type View } from './layout.ts'

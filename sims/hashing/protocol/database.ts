@@ -4,7 +4,7 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Load, Save } from './messages.ts'
-import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './rateCounter.ts'
+import { EMPTY_RATE_COUNTER, incrementRate, type RateCounter } from './rateCounter.ts'
 import { INITIAL_RECORD, type Rec, recordOf } from './state.ts'
 
 export interface DatabaseDisk {

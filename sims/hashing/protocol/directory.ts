@@ -192,7 +192,12 @@ function addMember(state: State, id: NodeId, ctx: DirectoryCtx): void {
 }
 
 /** Removes members, unless that would leave fewer members than the replication factor. */
-function removeMembers(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx: DirectoryCtx): void {
+function removeMembers(
+  state: State,
+  ids: readonly NodeId[],
+  why: 'wish' | 'silent',
+  ctx: DirectoryCtx,
+): void {
   const { view } = state.disk
   if (view === null) return
   const left = view.now.members.filter(({ id }) => !ids.includes(id))

@@ -19,7 +19,7 @@ export function postName(index: number): string {
 }
 
 /** The number of a post. A salted name has the number of its original post. */
-export function postIndex(key: string): number {
+function postIndex(key: string): number {
   return Number(key.slice(5, 8))
 }
 
@@ -64,7 +64,7 @@ export function userOf(key: string): string {
   return `user:${String(Math.floor(postIndex(key) / POSTS_PER_USER)).padStart(2, '0')}`
 }
 
-export function regionOf(key: string): string {
+function regionOf(key: string): string {
   return regionOfUser(userOf(key))
 }
 
@@ -77,7 +77,7 @@ export function regionOfUser(user: string): string {
 }
 
 /** The day on which a post was written: one of ten, with today last. */
-export function dayOf(key: string, posts: number): string {
+function dayOf(key: string, posts: number): string {
   return `day:${Math.min(DAYS - 1, Math.floor((postIndex(key) * DAYS) / posts))}`
 }
 

@@ -12,10 +12,16 @@ import {
   type QueryBy,
   regionOfUser,
 } from './keys.ts'
-import { type FailureDomainLevel, copiesOf } from './placement/copies.ts'
+import { copiesOf, type FailureDomainLevel } from './placement/copies.ts'
 import { murmur3 } from './placement/hash.ts'
 import { type Moves, movesOf } from './placement/measure.ts'
-import type { PartitionAssignment, Member, Placement, PlacementOptions, SchemeId } from './placement/placement.ts'
+import type {
+  Member,
+  PartitionAssignment,
+  Placement,
+  PlacementOptions,
+  SchemeId,
+} from './placement/placement.ts'
 import { rangeOf } from './placement/ranges.ts'
 import { schemeOf } from './placement/schemes.ts'
 
@@ -167,7 +173,7 @@ export function fencingQuorumOf(was: Layout): number {
  * Whether replicas that keep a key must catch up too. True if the old write quorum allowed more stale replicas than the
  * new one does.
  */
-export function mustAllCatchUp(was: Layout, now: Layout): boolean {
+function mustAllCatchUp(was: Layout, now: Layout): boolean {
   const lacking = (layout: Layout) => copiesIn(layout) - quorumSizeOf(layout.writes, copiesIn(layout))
   return lacking(was) > lacking(now)
 }

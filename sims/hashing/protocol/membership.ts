@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View } from './layout.ts'
 import type { ReplicaMessage, Scan, StoreMessage } from './messages.ts'
-import { INITIAL_RECORD, storeNewerRecords, type State, type StoreCtx } from './state.ts'
+import { INITIAL_RECORD, type State, type StoreCtx, storeNewerRecords } from './state.ts'
 
 /** The retry interval for membership requests. */
 const MEMBERSHIP_RETRY_US = 150_000
@@ -38,7 +38,7 @@ export function onViewTimer(state: State, ctx: StoreCtx): void {
 }
 
 /** Asks the directory to add or remove this node, and retries until the view reflects that. */
-export function requestMembershipChange({ disk }: State, ctx: StoreCtx): void {
+function requestMembershipChange({ disk }: State, ctx: StoreCtx): void {
   const wants = disk.hasLeft ? 'out' : 'in'
   ctx.note('wishes', wants)
   ctx.send(directoryOf(ctx), { type: 'Wish', wants })

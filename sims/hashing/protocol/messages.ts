@@ -14,28 +14,28 @@ export interface ViewMessage {
   readonly view: View
 }
 
-export interface ViewSeen {
+interface ViewSeen {
   readonly type: 'ViewSeen'
   readonly epoch: number
 }
 
 /** Requests a view newer than `epoch`. */
-export interface AskView {
+interface AskView {
   readonly type: 'AskView'
   readonly epoch: number
 }
 
 /** A node's request to join or leave the cluster. */
-export interface Wish {
+interface Wish {
   readonly type: 'Wish'
   readonly wants: 'in' | 'out'
 }
 
-export interface Ping {
+interface Ping {
   readonly type: 'Ping'
 }
 
-export interface Pong {
+interface Pong {
   readonly type: 'Pong'
 }
 

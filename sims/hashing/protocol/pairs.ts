@@ -6,7 +6,10 @@ import type { NodeView } from '../system.ts'
 import { pairOf } from './keys.ts'
 
 /** The abandoned two-key writes that were applied to exactly one of their keys. */
-export function listPartialWrites(nodes: readonly NodeView[], history: readonly Operation[]): readonly Operation[] {
+export function listPartialWrites(
+  nodes: readonly NodeView[],
+  history: readonly Operation[],
+): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
   // An acknowledged pair was fully written, even if one of its keys has been overwritten since.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'

@@ -30,7 +30,10 @@ export function recentCountOf(pace: RateCounter, nowUs: number): number {
 }
 
 /** The number of requests that a node served recently. 0 if it is down, because a crash clears its memory. */
-export function recentlyServedCount(memory: { readonly servedPace: RateCounter } | null, nowUs: number): number {
+export function recentlyServedCount(
+  memory: { readonly servedPace: RateCounter } | null,
+  nowUs: number,
+): number {
   return memory === null ? 0 : recentCountOf(memory.servedPace, nowUs)
 }
 

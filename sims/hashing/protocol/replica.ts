@@ -4,7 +4,15 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isOfEpoch } from './membership.ts'
 import type { Read, Store } from './messages.ts'
-import { dataAt, storeNewerRecords, EMPTY_RECORD, persist, recordOf, type State, type StoreCtx } from './state.ts'
+import {
+  dataAt,
+  EMPTY_RECORD,
+  persist,
+  recordOf,
+  type State,
+  type StoreCtx,
+  storeNewerRecords,
+} from './state.ts'
 
 export function onRead(state: State, from: NodeId, m: Read, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return

@@ -5,21 +5,21 @@
 // under either layout.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { allOwners, isOwner, type Layout, quorumSizeOf, ownersOf, type View } from './layout.ts'
+import { allOwners, isOwner, type Layout, ownersOf, quorumSizeOf, type View } from './layout.ts'
 import { isWaitingForTransfer, park } from './membership.ts'
 import type { Get, Put, ReadReply, Stored } from './messages.ts'
 import {
   countServed,
   dataAt,
-  isNewer,
-  storeNewerRecords,
   EMPTY_RECORD,
+  isNewer,
   type Op,
   persist,
   type Rec,
   recordOf,
   type State,
   type StoreCtx,
+  storeNewerRecords,
 } from './state.ts'
 
 /** Limits forwarding, so that nodes with different views cannot bounce a request forever. */
@@ -74,7 +74,7 @@ function replyFromLocalData(state: State, request: Get | Put, ctx: StoreCtx): vo
 }
 
 /** Starts a quorum operation, with this node as the coordinator. */
-export function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx): void {
+function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx): void {
   const { memory } = state
   const { key } = request
   const op: Op = {

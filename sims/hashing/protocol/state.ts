@@ -4,7 +4,7 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
 import type { Get, Item, Put, StoreMessage } from './messages.ts'
-import { incrementRate, type RateCounter, EMPTY_RATE_COUNTER } from './rateCounter.ts'
+import { EMPTY_RATE_COUNTER, incrementRate, type RateCounter } from './rateCounter.ts'
 
 /** An immutable record for a key. The higher version is newer, and the tag breaks ties. */
 export interface Rec {
@@ -65,7 +65,7 @@ export interface Pull {
 }
 
 /** A held message: one from a later epoch that waits for its view, or a request that waits for its key. */
-export interface ParkedMessage<M = StoreMessage> {
+interface ParkedMessage<M = StoreMessage> {
   readonly from: NodeId
   readonly message: M
 }

@@ -27,7 +27,14 @@ import type { Process } from '../system.ts'
 import { onHintStored, onHintsTimer, onOpsTimer } from './hints.ts'
 import { matchesQuery } from './keys.ts'
 import { ownersOf } from './layout.ts'
-import { begin, receiveView, isOfEpoch, onViewTimer, onMembershipOrder, sendViewIfNewer } from './membership.ts'
+import {
+  begin,
+  isOfEpoch,
+  onMembershipOrder,
+  onViewTimer,
+  receiveView,
+  sendViewIfNewer,
+} from './membership.ts'
 import type { Scan, StoreMessage, ViewMessage } from './messages.ts'
 import { onRead, onStore } from './replica.ts'
 import { answerWaiting, onReadReply, onRequest, onStored, restartOps } from './requests.ts'

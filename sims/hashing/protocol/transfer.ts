@@ -6,18 +6,26 @@
 // replicas have sent their digests, every acknowledged write is either on one of them or also goes to the new replicas.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { copiesIn, fencingQuorumOf, isMember, isOwedKeys, type Layout, takesOver, type View } from './layout.ts'
+import {
+  copiesIn,
+  fencingQuorumOf,
+  isMember,
+  isOwedKeys,
+  type Layout,
+  takesOver,
+  type View,
+} from './layout.ts'
 import { directoryOf, isOfEpoch, sendViewIfNewer } from './membership.ts'
 import type { Ask, Data, Digest, Item, Want } from './messages.ts'
 import {
   dataAt,
   isNewer,
-  storeNewerRecords,
   type Pull,
   recordOf,
   type Source,
   type State,
   type StoreCtx,
+  storeNewerRecords,
 } from './state.ts'
 
 /**

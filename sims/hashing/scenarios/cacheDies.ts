@@ -1,9 +1,9 @@
 // One of six caches fails and is removed. With hash mod N, nearly every key maps to a different cache and misses. With
 // a ring, only the failed cache's keys do. The misses all go to the database.
 
-import { crash, isWaiting, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, isWaiting, MS, percent, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { cacheTopology, orderDirectory, momentWithValues } from './cluster.ts'
+import { cacheTopology, momentWithValues, orderDirectory } from './cluster.ts'
 import { keysMoved, routingEntries } from './tradeoffs.ts'
 
 const GONE_MS = 800
@@ -35,7 +35,10 @@ export const cacheDies: Scenario = {
     workloadReads: 1,
   },
   rules: [],
-  interventions: [crash('crash', GONE_MS - 5, 'n3'), orderDirectory('remove', GONE_MS, 'remove', { node: 'n3' })],
+  interventions: [
+    crash('crash', GONE_MS - 5, 'n3'),
+    orderDirectory('remove', GONE_MS, 'remove', { node: 'n3' }),
+  ],
   durationUs: 1_100 * MS,
   opensAt: (story) => story.at(760 * MS),
   press: { label: 'Crash n3', does: 'next' },

@@ -1,6 +1,6 @@
 // A hot key. Virtual nodes do not help, because a single key always maps to a single node.
 
-import { count, MS, nodeNamed, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, MS, nodeNamed, percent, share } from '../../../src/kit/index.ts'
 import { evenness } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, momentWithValues, newOwners, set, topology, viewOf } from './cluster.ts'

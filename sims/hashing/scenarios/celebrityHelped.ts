@@ -2,7 +2,7 @@
 // cache.
 
 import type { NarratedMoment } from '../../../src/kit/index.ts'
-import { MS, percent, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, momentWithValues, set, topology } from './cluster.ts'
 

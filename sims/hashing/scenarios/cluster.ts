@@ -3,11 +3,11 @@
 import {
   type Intervention,
   MS,
+  type NarratedMoment,
   nodeNamed,
   numberedNodes,
   type Operation,
   type ScenarioNode,
-  type NarratedMoment,
   tell,
 } from '../../../src/kit/index.ts'
 import type { KnownNode } from '../protocol/directory.ts'
@@ -29,7 +29,11 @@ export interface Cluster {
 
 /** Storage nodes, the directory and clients. */
 export function topology(cluster: Cluster): ScenarioNode[] {
-  return [...dataNodes(cluster, 'store'), directory(cluster), ...numberedNodes('c', cluster.clients, 'client')]
+  return [
+    ...dataNodes(cluster, 'store'),
+    directory(cluster),
+    ...numberedNodes('c', cluster.clients, 'client'),
+  ]
 }
 
 /** Caches, the directory, the database behind them, and clients. */
@@ -143,7 +147,11 @@ export function newOwners(story: Story, fromMs: number): StoryNote<'changesHands
 }
 
 /** The moment at `atMs`, with `values` as the caption's parameters. Null if any value is not finite. */
-export function momentWithValues(story: Story, atMs: number, ...values: readonly number[]): NarratedMoment | null {
+export function momentWithValues(
+  story: Story,
+  atMs: number,
+  ...values: readonly number[]
+): NarratedMoment | null {
   return values.every(Number.isFinite) ? { row: story.at(atMs * MS), params: values } : null
 }
 

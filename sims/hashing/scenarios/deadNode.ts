@@ -1,7 +1,7 @@
 // A node fails and is removed. With one token per node, its successor takes over all its keys. With 100 tokens, they
 // spread over the other nodes.
 
-import { crash, MS, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Flow } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -44,7 +44,10 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
       bytesPerSecond: 50_000_000,
     },
     rules: [],
-    interventions: [crash('crash', DIE_MS, node), orderDirectory('remove', DIE_MS + 60, 'remove', { node: node })],
+    interventions: [
+      crash('crash', DIE_MS, node),
+      orderDirectory('remove', DIE_MS + 60, 'remove', { node: node }),
+    ],
     durationUs: 1_100 * MS,
     opensAt: (story) => story.at((DIE_MS - 10) * MS),
     press: { label: 'Crash the node', does: 'next' },
@@ -69,7 +72,10 @@ function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'que
         at: (story) => {
           const settled = story.first('settles', undefined, (DIE_MS + 60) * MS)
           const [heir] = takeoverFlows(story, node)
-          return settled === null || heir === undefined || !isPlain(story) || takeoverFlows(story, node).length > 1
+          return settled === null ||
+            heir === undefined ||
+            !isPlain(story) ||
+            takeoverFlows(story, node).length > 1
             ? null
             : { ...settled, params: [heir.to, heir.keys, node] }
         },

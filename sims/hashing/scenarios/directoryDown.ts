@@ -1,7 +1,7 @@
 // A directory can place any key anywhere, but clients must look up its location. While the directory is down, new
 // lookups fail. With computed placement, clients do not notice the outage.
 
-import { count, crash, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { count, crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { latencies, topology } from './cluster.ts'
 import { RING, routingEntries } from './tradeoffs.ts'

@@ -1,10 +1,10 @@
 // Most requests go to the latest posts, and range sharding puts those on one node. Splitting that range in the middle
 // only moves the hot spot. The split must divide the hot keys.
 
-import { count, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
 import { nodesFor } from '../protocol/layout.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { busiestShare, orderDirectory, momentWithValues, topology, viewOf } from './cluster.ts'
+import { busiestShare, momentWithValues, orderDirectory, topology, viewOf } from './cluster.ts'
 import { HASH_SHARDING, RANGE_SHARDING } from './tradeoffs.ts'
 
 const FIRST_MS = 400

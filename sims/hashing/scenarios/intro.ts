@@ -2,12 +2,12 @@
 
 import {
   count,
-  MS,
-  percent,
   guaranteesHold,
+  MS,
+  type NarratedMoment,
+  percent,
   read,
   share,
-  type NarratedMoment,
   withFields,
 } from '../../../src/kit/index.ts'
 import { NAMED_KEYS_PLAN } from '../protocol/keys.ts'

@@ -1,8 +1,8 @@
 // A node joins at peak load. Each key transfer occupies both nodes, and client requests queue up meanwhile.
 
-import { duration, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { duration, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { momentWithValues, join, latencies, mean, topology } from './cluster.ts'
+import { join, latencies, mean, momentWithValues, topology } from './cluster.ts'
 
 const JOIN_MS = 400
 
@@ -80,6 +80,9 @@ export const joinAtPeak: Scenario = {
   },
   claims: [
     guaranteesHold,
-    { text: 'While keys move, answers take more than twice as long', holds: (story) => latencyRatio(story) > 2 },
+    {
+      text: 'While keys move, answers take more than twice as long',
+      holds: (story) => latencyRatio(story) > 2,
+    },
   ],
 }

@@ -1,7 +1,7 @@
 // A query for the latest posts. Hashing spreads them over all nodes, so the query must visit every shard. Range
 // sharding keeps them together.
 
-import { MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { topology } from './cluster.ts'
 import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from './tradeoffs.ts'

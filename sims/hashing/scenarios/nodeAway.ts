@@ -1,7 +1,7 @@
 // Hinted handoff: while a node is down, coordinators store the writes it misses and deliver them when it returns.
 
 import type { Row } from '../../../src/kit/index.ts'
-import { count, crash, duration, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { count, crash, duration, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { latencies, mean, set, topology, viewOf } from './cluster.ts'

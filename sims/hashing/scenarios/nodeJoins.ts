@@ -1,7 +1,7 @@
 // A sixth node joins while clients read and write. The keys in its arcs move to it in small batches. No other key
 // moves, and no read is stale meanwhile.
 
-import { MS, nodeNamed, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
 import { movesOfLayouts, placementOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, newOwners, topology, viewOf } from './cluster.ts'

@@ -1,7 +1,7 @@
 // A read of a key that is being moved. The new owner can fetch it from the old owner, wait for it, or wrongly report it
 // as missing.
 
-import { count, isWaiting, MS, guaranteesHold, type Row } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, isWaiting, MS, type Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, latencies, topology } from './cluster.ts'
 

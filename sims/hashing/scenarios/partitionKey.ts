@@ -1,7 +1,7 @@
 // Three shard keys, tried in sequence in one run. For queries by user, region is too coarse, post is too fine, and user
 // fits. A different query would need a different key.
 
-import { MS, percent, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import type { Scenario, Story } from '../system.ts'
 import { momentWithValues, set, topology, viewOf } from './cluster.ts'

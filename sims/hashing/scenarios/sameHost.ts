@@ -1,7 +1,7 @@
 // Eight nodes on three hosts, with three replicas per key. One host fails with all its disks. Whether a key survives
 // depends on whether replica placement took hosts into account.
 
-import { breaks, count, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { breaks, count, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'

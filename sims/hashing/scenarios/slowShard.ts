@@ -1,9 +1,9 @@
 // One of six nodes is slow. A point read hits it one time in six, but a scatter-gather query hits it every time.
 
 import type { Operation } from '../../../src/kit/index.ts'
-import { MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { momentWithValues, latencies, slow, topology } from './cluster.ts'
+import { latencies, momentWithValues, slow, topology } from './cluster.ts'
 import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from './tradeoffs.ts'
 
 const SLOW_MS = 300

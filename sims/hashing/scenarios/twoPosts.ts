@@ -2,7 +2,7 @@
 // that is either up or down, both succeed or both fail.
 
 import type { Intervention } from '../../../src/kit/index.ts'
-import { count, crash, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { count, crash, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import { postName } from '../protocol/keys.ts'
 import { listPartialWrites } from '../protocol/pairs.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,7 +1,8 @@
 // A node joins, and one client misses the new cluster map. The two clients route the same key to different nodes. Both
 // get replies, because a node forwards requests for keys it does not own.
 
-import { isolate, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { isolate } from '../../../src/kit/chaos/partitions.ts'
+import { guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
 import { join, topology } from './cluster.ts'
 

@@ -1,6 +1,6 @@
 // Ten nodes with one token each. Hashing places the tokens at random, so the arcs are uneven.
 
-import { count, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import { placementOf } from '../protocol/layout.ts'
 import { evenness } from '../protocol/placement/measure.ts'
 import { isRing, ringShares } from '../protocol/placement/ring.ts'

@@ -1,10 +1,20 @@
 // One of five machines is much slower but owns as many keys as the others. Lowering its weight moves keys off it, and
 // no other keys move.
 
-import { duration, MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { duration, guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
-import { orderDirectory, momentWithValues, latencies, mean, newOwners, shareOf, slow, topology, viewOf } from './cluster.ts'
+import {
+  latencies,
+  mean,
+  momentWithValues,
+  newOwners,
+  orderDirectory,
+  shareOf,
+  slow,
+  topology,
+  viewOf,
+} from './cluster.ts'
 import { keysMoved } from './tradeoffs.ts'
 
 const WEIGH_MS = 600
@@ -36,7 +46,10 @@ export const weights: Scenario = {
   topology: topology({ nodes: 5, clients: 4 }),
   settings: { workloadEveryUs: 10 * MS, bytesPerSecond: 50_000_000, clientTimeoutUs: 1_000 * MS },
   rules: [],
-  interventions: [slow('old', 0, 'n1', 20), orderDirectory('weigh', WEIGH_MS, 'weigh', { node: 'n1', weight: 0.1 })],
+  interventions: [
+    slow('old', 0, 'n1', 20),
+    orderDirectory('weigh', WEIGH_MS, 'weigh', { node: 'n1', weight: 0.1 }),
+  ],
   durationUs: END_MS * MS,
   opensAt: (story) => story.at((WEIGH_MS - 10) * MS),
   press: { label: 'Give n1 a tenth of the weight', does: 'next' },

@@ -1,10 +1,10 @@
 // Nine nodes in three zones, with each key replicated on three hosts. Those three hosts can still be in the same zone.
 
-import { MS, percent, guaranteesHold, share } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
 import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
-import { momentWithValues, loseDisk, topology, viewOf } from './cluster.ts'
+import { loseDisk, momentWithValues, topology, viewOf } from './cluster.ts'
 import { failedRequests } from './tradeoffs.ts'
 
 const DIE_MS = 300

@@ -1,7 +1,15 @@
 // Finds the keys that no request can read or write under the current faults.
 
-import { pluralize, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
-import { allOwners, copiesIn, keysOf, type Layout, quorumSizeOf, ownersOf, type View } from '../protocol/layout.ts'
+import { listNodes, type NodeId, nodesRunning, pluralize } from '../../../src/kit/index.ts'
+import {
+  allOwners,
+  copiesIn,
+  keysOf,
+  type Layout,
+  ownersOf,
+  quorumSizeOf,
+  type View,
+} from '../protocol/layout.ts'
 import { countReached, listEntryNodes } from '../reach.ts'
 import type { PictureView } from '../system.ts'
 

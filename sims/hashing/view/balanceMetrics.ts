@@ -4,8 +4,8 @@ import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
 import { listLostKeys } from '../observer/lostKeys.ts'
 import { totalOf } from '../observer/observer.ts'
 import { keysOf, type Layout, movesOfLayouts, ownersOf, type View } from '../protocol/layout.ts'
+import { type Evenness, evenness, leastMoved, maxTakeoverShare } from '../protocol/placement/measure.ts'
 import { recentlyServedCount } from '../protocol/rateCounter.ts'
-import { type Evenness, evenness, maxTakeoverShare, leastMoved } from '../protocol/placement/measure.ts'
 import type { PictureView } from '../system.ts'
 import { isDataNode } from './picture.ts'
 
@@ -54,7 +54,10 @@ function takeoverMetrics({ before, now }: Change): readonly Metric[] {
   if (before === null || went.length === 0) return []
   const moved = movesOfLayouts(before, now)
   return [
-    share('largest share taken over by one node', Math.max(...went.map(({ id }) => maxTakeoverShare(moved, id)))),
+    share(
+      'largest share taken over by one node',
+      Math.max(...went.map(({ id }) => maxTakeoverShare(moved, id))),
+    ),
   ]
 }
 
@@ -67,13 +70,19 @@ export function spreadMetrics(layout: Layout): readonly Metric[] {
   ]
 }
 
-const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set(['ring', 'modulo', 'rendezvous', 'jump', 'maglev'])
+const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set([
+  'ring',
+  'modulo',
+  'rendezvous',
+  'jump',
+  'maglev',
+])
 
 /**
  * The expected stddev/mean of key counts. Beta(v, (n-1)v) ring shares contribute (n-1)/(nv+1) to its square, and
  * sampling K keys adds (n-1)/K. Null if shares are assigned rather than random, or are uneven by design.
  */
-export function expectedSpread(
+function expectedSpread(
   { scheme, members, tokens, partitionBy }: Pick<Layout, 'scheme' | 'members' | 'tokens' | 'partitionBy'>,
   keys: number,
 ): number | null {

@@ -1,16 +1,14 @@
 // Compares all schemes on the same keys and the same change, at cluster sizes and key counts beyond those of a run.
 // Every key is placed by the same functions that the simulated nodes use, so nothing is estimated.
 
-import {
-  type ArcsPicture,
-  hueOf,
-  MAX_PLACEMENT_QUERY,
-  type PlacementSimulator,
-  type PlacementQuery,
-  type PlacingPicture,
-  type RingNodePicture,
-  type RingPicture,
-} from '../../../src/kit/index.ts'
+import { hueOf } from '../../../src/kit/index.ts'
+import type { ArcsPicture, RingNodePicture, RingPicture } from '../../../src/kit/pictures/picture.ts'
+import type {
+  PlacementQuery,
+  PlacementSimulator,
+  PlacingPicture,
+} from '../../../src/kit/pictures/placement.ts'
+import { MAX_PLACEMENT_QUERY } from '../../../src/kit/pictures/placement.ts'
 import { evenStarts } from '../protocol/keys.ts'
 import { keysOf, type Layout, optionsOf, placedText } from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'
@@ -253,7 +251,10 @@ function idsOf(before: readonly Member[], after: readonly Member[]): readonly st
 }
 
 /** The largest fraction of the departed nodes' keys that any single node takes over. Null if they held none. */
-function maxTakeoverShareOf({ moves, membersBefore, keysBefore }: Moved, stays: readonly boolean[]): number | null {
+function maxTakeoverShareOf(
+  { moves, membersBefore, keysBefore }: Moved,
+  stays: readonly boolean[],
+): number | null {
   const gone = membersBefore.filter((node) => !stays[node])
   const total = gone.reduce((sum, node) => sum + keysBefore[node]!, 0)
   if (total === 0) return null

@@ -1,6 +1,6 @@
 // How each message is drawn and described.
 
-import { pluralize, describeMessages, type NodeId } from '../../../src/kit/index.ts'
+import { describeMessages, type NodeId, pluralize } from '../../../src/kit/index.ts'
 import type { Store, StoreMessage } from '../protocol/messages.ts'
 
 type Batch = Extract<StoreMessage, { type: 'Digest' | 'Want' | 'Data' }>

@@ -1,21 +1,21 @@
 // The store's metrics: balance, key movement, misses, query fan-out and latency.
 
 import {
-  type ResponseTimes,
   answeredMetric,
-  responseTimesOf,
   count,
   harm,
-  isDone,
+  latencyPercentile,
   type Metric,
   type Operation,
+  type ResponseTimes,
+  responseTimesOf,
   share,
-  latencyPercentile,
 } from '../../../src/kit/index.ts'
+import { isDone } from '../../../src/kit/outcome/requests.ts'
 import { totalOf } from '../observer/observer.ts'
 import type { CacheMemory } from '../protocol/cache.ts'
-import { recentCountOf, perSecond } from '../protocol/rateCounter.ts'
 import { listPartialWrites } from '../protocol/pairs.ts'
+import { perSecond, recentCountOf } from '../protocol/rateCounter.ts'
 import type { PictureView } from '../system.ts'
 import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './balanceMetrics.ts'
 import { viewIn } from './picture.ts'
@@ -104,7 +104,10 @@ function queries(view: PictureView): readonly Metric[] {
 
 function latencies(view: PictureView): readonly Metric[] {
   const answers = recentAnswers(view, () => true)
-  return [latencyPercentile(`latency p50, ${LATENCY_WINDOW_LABEL}`, 0.5, answers), latencyPercentile(`latency p99, ${LATENCY_WINDOW_LABEL}`, 0.99, answers)]
+  return [
+    latencyPercentile(`latency p50, ${LATENCY_WINDOW_LABEL}`, 0.5, answers),
+    latencyPercentile(`latency p99, ${LATENCY_WINDOW_LABEL}`, 0.99, answers),
+  ]
 }
 
 /** Reply statistics for the matching operations that ended within the window or are still pending. */
@@ -112,7 +115,8 @@ function recentAnswers(
   { history, nowUs }: PictureView,
   isMeant: (operation: Operation) => boolean,
 ): ResponseTimes {
-  const isLate = ({ completedUs }: Operation) => completedUs === null || completedUs > nowUs - LATENCY_WINDOW_US
+  const isLate = ({ completedUs }: Operation) =>
+    completedUs === null || completedUs > nowUs - LATENCY_WINDOW_US
   return responseTimesOf(
     history.filter((operation) => isMeant(operation) && isLate(operation)),
     nowUs,

@@ -2,18 +2,18 @@
 
 import {
   CLIENT,
-  pluralize,
   counterPart,
   type DrawnNode,
   type Hue,
   hueOf,
+  lastResultCaption,
   type NodeId,
   nodesRunning,
   type Operation,
   PLAIN_NODE,
+  pluralize,
   type TablePicture,
   type TableRowPicture,
-  lastResultCaption,
   waitingCaption,
 } from '../../../src/kit/index.ts'
 import { namedKeys } from '../protocol/keys.ts'
@@ -150,7 +150,8 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView, latestEpo
   if (memory === null) return CLIENT
   const { task, finished } = memory
   const detail = describeClientStatus(memory, latestEpoch)
-  if (task !== null) return { ...CLIENT, caption: waitingCaption(label(task), task.operation, 0, view), detail }
+  if (task !== null)
+    return { ...CLIENT, caption: waitingCaption(label(task), task.operation, 0, view), detail }
   return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer), detail }
 }
 

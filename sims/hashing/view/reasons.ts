@@ -2,12 +2,12 @@
 
 import {
   canTalk,
-  pluralize,
   isCut,
   listNodes,
   milliseconds,
   type NodeId,
   nodesRunning,
+  pluralize,
 } from '../../../src/kit/index.ts'
 import { copiesIn, fencingQuorumOf, isMember, type View } from '../protocol/layout.ts'
 import { listEntryNodes } from '../reach.ts'

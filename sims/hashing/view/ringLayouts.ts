@@ -1,7 +1,7 @@
 // Derives the ring picture from the layouts before and after the latest change: arc ownership, moved keys, and how each
 // other scheme would handle the same keys and the same change.
 
-import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/index.ts'
+import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/pictures/picture.ts'
 import { evenStarts } from '../protocol/keys.ts'
 import {
   hashOf,
@@ -42,10 +42,17 @@ export type RingLayoutParts = Pick<
 > & { readonly keys: readonly Omit<RingPicture['keys'][number], 'held'>[] }
 
 // Layouts are immutable, so the result is memoized for each pair.
-const LAYOUT_PARTS_CACHE = new WeakMap<Layout, { readonly before: Layout | null; readonly laid: RingLayoutParts }>()
+const LAYOUT_PARTS_CACHE = new WeakMap<
+  Layout,
+  { readonly before: Layout | null; readonly laid: RingLayoutParts }
+>()
 
 /** `ids` lists the nodes in the order in which the picture shows them. */
-export function ringLayoutPartsOf(before: Layout | null, now: Layout, ids: readonly string[]): RingLayoutParts {
+export function ringLayoutPartsOf(
+  before: Layout | null,
+  now: Layout,
+  ids: readonly string[],
+): RingLayoutParts {
   const known = LAYOUT_PARTS_CACHE.get(now)
   if (known !== undefined && known.before === before) return known.laid
   const laid = layOut(before, now, ids)

@@ -6,7 +6,7 @@ import type {
   RingFlightPicture,
   RingNodePicture,
   RingPicture,
-} from '../../../src/kit/index.ts'
+} from '../../../src/kit/pictures/picture.ts'
 import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { recentlyServedCount } from '../protocol/rateCounter.ts'
@@ -15,7 +15,7 @@ import { findOutage, type Outage } from './availability.ts'
 import { verdictsOf } from './copies.ts'
 import { describeLookup, describeRule } from './lookup.ts'
 import { hueOfNode, isDataNode } from './picture.ts'
-import { type RingLayoutParts, ringLayoutPartsOf, loadLimitShareOf } from './ringLayouts.ts'
+import { loadLimitShareOf, type RingLayoutParts, ringLayoutPartsOf } from './ringLayouts.ts'
 
 type DataNode = NodeView<'store' | 'cache'>
 

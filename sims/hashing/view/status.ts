@@ -1,6 +1,6 @@
 // The last line of each card: what the node is waiting for, or what is wrong with its data.
 
-import { pluralize, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { listNodes, type NodeId, pluralize } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/clientState.ts'
 import { allOwners, isMember, type View } from '../protocol/layout.ts'
 import { targetOf } from '../protocol/routing.ts'

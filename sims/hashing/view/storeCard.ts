@@ -1,7 +1,6 @@
 // A store's card: the keys on its disk and those that it lacks, by name or as counts.
 
 import {
-  pluralize,
   counterPart,
   type DrawnNode,
   type Hue,
@@ -9,6 +8,7 @@ import {
   type PartValue,
   PLAIN_NODE,
   percent,
+  pluralize,
   queuePart,
 } from '../../../src/kit/index.ts'
 import { isMember, type Layout, ownersOf, placementOf } from '../protocol/layout.ts'

@@ -84,7 +84,8 @@ function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fa
   if (halt !== null) return { holds: false, text: `${id}, which has ${names[0] ?? 'some of it'}, ${halt}` }
   if (isDisconnected(view, client, id)) return { holds: false, text: `${client} is cut off from ${id}` }
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
-  if (isMessageInFlight(view, id, client, isIts)) return { holds: true, text: `The reply from ${id} is in flight` }
+  if (isMessageInFlight(view, id, client, isIts))
+    return { holds: true, text: `The reply from ${id} is in flight` }
   const waiting = view.inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < view.nowUs).length
   if (waiting > 1) return { holds: false, text: `${waiting} messages are queued at ${id}` }
   return { holds: true, text: `${id} is up and can be reached` }

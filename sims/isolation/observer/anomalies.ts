@@ -52,7 +52,10 @@ interface ChangedRead {
 /**
  * Whether `reader` missed a write of `writer`, and so must precede it in any serial order (a read-write dependency).
  */
-export function misses({ reads }: Pick<CommittedTransaction, 'reads'>, writer: CommittedTransaction): boolean {
+export function misses(
+  { reads }: Pick<CommittedTransaction, 'reads'>,
+  writer: CommittedTransaction,
+): boolean {
   return reads.some((read) => read.asOf < writer.position && writer.writes.some(([key]) => covers(read, key)))
 }
 
@@ -66,7 +69,10 @@ export function buildsOn(later: CommittedTransaction, earlier: CommittedTransact
 }
 
 /** Two SELECTs of one transaction that disagree about a key, because `writer` committed between them. */
-export function findChangedRead({ reads }: CommittedTransaction, writer: CommittedTransaction): ChangedRead | null {
+export function findChangedRead(
+  { reads }: CommittedTransaction,
+  writer: CommittedTransaction,
+): ChangedRead | null {
   for (const [key] of writer.writes) {
     const selects = reads.filter((read) => read.rows !== null && covers(read, key))
     const first = selects.findLast(({ asOf }) => asOf < writer.position)
@@ -121,7 +127,10 @@ function findPath(
 }
 
 /** Drops the commits that no future cycle can reach. Open transactions see at least the first `oldestAsOf` commits. */
-export function trimWindow(window: readonly CommittedTransaction[], oldestAsOf: number): CommittedTransaction[] {
+export function trimWindow(
+  window: readonly CommittedTransaction[],
+  oldestAsOf: number,
+): CommittedTransaction[] {
   let horizon = oldestAsOf + 1
   let start = window.length
   for (; start > 0 && window[start - 1]!.position >= horizon; start--)

@@ -2,7 +2,14 @@
 
 import { pluralize } from '../../../src/kit/index.ts'
 import { covers, formatRange, nameRange } from '../protocol/sql.ts'
-import { type Anomaly, buildsOn, type CommittedTransaction, findChangedRead, type Read, type Write } from './anomalies.ts'
+import {
+  type Anomaly,
+  buildsOn,
+  type CommittedTransaction,
+  findChangedRead,
+  type Read,
+  type Write,
+} from './anomalies.ts'
 
 const MAX_EDGES = 3
 
@@ -85,7 +92,10 @@ function findDependency(earlier: CommittedTransaction, later: CommittedTransacti
 }
 
 /** The first read that missed a write, and the key of that write. */
-function findMissed({ reads }: CommittedTransaction, { position, writes }: CommittedTransaction): { read: Read; key: string } {
+function findMissed(
+  { reads }: CommittedTransaction,
+  { position, writes }: CommittedTransaction,
+): { read: Read; key: string } {
   return reads
     .filter(({ asOf }) => asOf < position)
     .flatMap((read) => writes.flatMap(([key]) => (covers(read, key) ? [{ read, key }] : [])))[0]!

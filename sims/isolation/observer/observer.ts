@@ -167,7 +167,12 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
 }
 
 /** Explains a wait, an abort or a read of an old version. Null for a routine effect. */
-function explainEffect(truth: Truth, open: ObservedTransaction, effect: Effect, { history }: WorldView): string | null {
+function explainEffect(
+  truth: Truth,
+  open: ObservedTransaction,
+  effect: Effect,
+  { history }: WorldView,
+): string | null {
   const { xid, waiting, level, start } = open
   const listCommits = () => truth.window.filter(({ position }) => position > start!.asOf)
   if (effect.kind === 'executed') {
@@ -194,7 +199,10 @@ function onAbort(truth: Truth, { xid, writeRequests }: ObservedTransaction): voi
   for (const { waiting } of truth.open) if (waiting?.holder === xid) waiting.hasAborted = true
 }
 
-function explainResumed(xid: number, { holder, hasAborted }: NonNullable<ObservedTransaction['waiting']>): string {
+function explainResumed(
+  xid: number,
+  { holder, hasAborted }: NonNullable<ObservedTransaction['waiting']>,
+): string {
   const ending = hasAborted
     ? `T${holder} later aborted, which undid its writes and released the lock, so T${xid} went ahead`
     : `T${holder} later committed and released the lock, so T${xid} went ahead with the latest committed version`

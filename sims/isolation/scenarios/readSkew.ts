@@ -1,6 +1,6 @@
 // A transfer commits between the two reads of a report. Every value that the report reads is committed, yet the total is wrong.
 
-import { count, type Metric, guaranteesHold } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, type Metric } from '../../../src/kit/index.ts'
 import { replyOf } from '../outcome.ts'
 import { isVisible } from '../protocol/store/mvcc.ts'
 import type { Scenario, Story } from '../system.ts'

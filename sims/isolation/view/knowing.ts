@@ -3,9 +3,9 @@
 import {
   CLIENT,
   hueOf,
-  type LocalViewRenderer,
   type KnownNode,
   type LocalHistory,
+  type LocalViewRenderer,
   PLAIN_NODE,
   queuePart,
   type RowPicture,

@@ -2,15 +2,17 @@
 
 import {
   CLIENT,
-  type DatabasePicture,
   type DrawnNode,
   hueOf,
   type Operation,
   PLAIN_NODE,
   type Sim,
-  type StatementPicture,
-  type VersionedRowPicture,
 } from '../../../src/kit/index.ts'
+import type {
+  DatabasePicture,
+  StatementPicture,
+  VersionedRowPicture,
+} from '../../../src/kit/pictures/databasePicture.ts'
 import { replyOf } from '../outcome.ts'
 import { statementOf } from '../protocol/client.ts'
 import { formatReply, formatRows, formatStatement, LEVEL_NAMES } from '../protocol/sql.ts'
@@ -101,7 +103,13 @@ function drawNode(
   { level, sessions, statements }: DatabasePicture,
 ): DrawnNode {
   if (process === 'database')
-    return { ...PLAIN_NODE, glyph: 'follower', letter: 'D', role: 'database', caption: up ? level : 'crashed' }
+    return {
+      ...PLAIN_NODE,
+      glyph: 'follower',
+      letter: 'D',
+      role: 'database',
+      caption: up ? level : 'crashed',
+    }
   const last = statements.findLast(({ node }) => node === id)
   const { status } = sessions.find(({ node }) => node === id)!
   return up ? { ...CLIENT, caption: status, detail: last?.state === 'blocked' ? last.reply : null } : CLIENT

@@ -1,7 +1,7 @@
 // Explains a statement's result, and keeps explaining lost commits and anomalies after their statements have scrolled
 // out of view.
 
-import { pluralize, type Operation } from '../../../src/kit/index.ts'
+import { type Operation, pluralize } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
 import { replyOf } from '../outcome.ts'
 import type { PictureView } from '../system.ts'

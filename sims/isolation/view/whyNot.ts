@@ -27,12 +27,14 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const holder = findBlocker(server.memory?.store, operation)
   if (holder !== undefined)
     return [`T${holder} holds the row lock on ${key} until it commits or aborts`, false]
-  if (isMessageInFlight(view, server.id, client, isIts)) return [`The reply from ${server.id} is in flight`, true]
+  if (isMessageInFlight(view, server.id, client, isIts))
+    return [`The reply from ${server.id} is in flight`, true]
   const halted = [server.id, client].find((node) => haltText(view, node) !== null)
   if (halted !== undefined) return [`${halted} ${haltText(view, halted)}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
     return [`${server.id} replies when the commit record is on disk`, true]
   if (isDisconnected(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
-  if (isMessageInFlight(view, client, server.id, isIts)) return [`The statement is on its way to ${server.id}`, true]
+  if (isMessageInFlight(view, client, server.id, isIts))
+    return [`The statement is on its way to ${server.id}`, true]
   return ['The statement or its reply was lost, so the client will retransmit it', false]
 }

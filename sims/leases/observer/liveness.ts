@@ -14,7 +14,7 @@ const MAX_WRITES = 3
  * The longest acceptable wait for a grant: twice a lease, the lock-delay and a whole job, plus message delays and
  * slack.
  */
-export function maxGrantWaitUs(settings: LeaseSettings): number {
+function maxGrantWaitUs(settings: LeaseSettings): number {
   const { ttlUs, lockDelayUs, askEveryUs, workUs, gapUs, retryUs, diskSyncUs } = settings
   const messageUs = Math.max(settings.latencyMinUs, settings.latencyMaxUs) + diskSyncUs
   const jobUs = MAX_WRITES * (workUs + gapUs + retryUs)

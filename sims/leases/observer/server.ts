@@ -3,7 +3,7 @@
 
 import type { LockDisk, ServerAction } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { openSpan, closeSpans, recordGrant, grantOf, type Truth } from './truth.ts'
+import { closeSpans, grantOf, openSpan, recordGrant, type Truth } from './truth.ts'
 
 export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock'>, report: Report): void {
   const { memory } = node
@@ -13,10 +13,17 @@ export function watchServer(truth: Truth, world: WorldView, node: NodeView<'lock
   }
   const fresh = memory.saidCount - Math.max(0, truth.heard)
   truth.heard = memory.saidCount
-  for (const said of fresh > 0 ? memory.said.slice(-fresh) : []) onServerAction(truth, world, node, said, report)
+  for (const said of fresh > 0 ? memory.said.slice(-fresh) : [])
+    onServerAction(truth, world, node, said, report)
 }
 
-function onServerAction(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
+function onServerAction(
+  truth: Truth,
+  world: WorldView,
+  node: NodeView<'lock'>,
+  said: ServerAction,
+  report: Report,
+): void {
   switch (said.what) {
     case 'starts':
       return onStart(truth, node.disk, said)
@@ -45,7 +52,13 @@ function dropExpiredLeases(truth: Truth, nowUs: number, clockUs: number): void {
   for (const { token, untilUs } of truth.inForce) if (untilUs <= clockUs) close(truth, token, nowUs, 'ranOut')
 }
 
-function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
+function onGrant(
+  truth: Truth,
+  world: WorldView,
+  node: NodeView<'lock'>,
+  said: ServerAction,
+  report: Report,
+): void {
   const { worker, token } = said
   dropExpiredLeases(truth, world.nowUs, said.atUs)
   if (token <= truth.newestToken) {
@@ -66,7 +79,13 @@ function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: S
 }
 
 /** After a restart, the newest lease can be restored even if it had expired. */
-function onRenewal(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: ServerAction, report: Report): void {
+function onRenewal(
+  truth: Truth,
+  world: WorldView,
+  node: NodeView<'lock'>,
+  said: ServerAction,
+  report: Report,
+): void {
   const { worker, token, untilUs } = said
   dropExpiredLeases(truth, world.nowUs, said.atUs)
   checkSingleLease(truth, said, report)

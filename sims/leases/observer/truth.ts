@@ -7,7 +7,7 @@ import type { Phase } from '../protocol/worker.ts'
 import type { Ledger } from './ledger.ts'
 
 /** A lease that is valid according to the lock server and its clock. */
-export interface ValidLease {
+interface ValidLease {
   readonly worker: NodeId
   readonly token: number
   untilUs: number
@@ -53,7 +53,7 @@ export interface WorkerMemo {
   asksSinceUs: number
 }
 
-export interface Wrong {
+interface Wrong {
   readonly operation: number
   readonly word: string
   readonly truth: string

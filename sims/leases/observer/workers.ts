@@ -3,7 +3,7 @@
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { openSpan, closeSpans, grantOf, type Truth, type WorkerMemo, recordWait } from './truth.ts'
+import { closeSpans, grantOf, openSpan, recordWait, type Truth, type WorkerMemo } from './truth.ts'
 
 export function watchWorker(
   truth: Truth,
@@ -44,7 +44,11 @@ function watchAsking(
 
 function watchHolding(truth: Truth, nowUs: number, node: string, memo: WorkerMemo, token: number): void {
   if (memo.token > 0)
-    closeSpans(truth, nowUs, (span) => span.node === node && (span.kind === 'holds' || span.kind === 'believes'))
+    closeSpans(
+      truth,
+      nowUs,
+      (span) => span.node === node && (span.kind === 'holds' || span.kind === 'believes'),
+    )
   if (token > 0) openSpan(truth, { node, kind: 'holds', token, fromUs: nowUs })
 }
 
@@ -95,6 +99,7 @@ export function watchBelief(truth: Truth, nowUs: number): void {
   for (const { node, kind, token } of truth.open.filter((span) => span.kind === 'holds')) {
     const isSo = truth.inForce.some((lease) => lease.token === token && lease.worker === node)
     const isKnown = truth.open.some((span) => span.kind === 'believes' && span.node === node)
-    if (kind === 'holds' && !isSo && !isKnown) openSpan(truth, { node, kind: 'believes', token, fromUs: nowUs })
+    if (kind === 'holds' && !isSo && !isKnown)
+      openSpan(truth, { node, kind: 'believes', token, fromUs: nowUs })
   }
 }

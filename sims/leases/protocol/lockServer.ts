@@ -22,7 +22,7 @@ export interface LockDisk {
   readonly ttlUs: number
 }
 
-export interface Lease {
+interface Lease {
   readonly worker: NodeId
   /** The number of the request that this lease was granted for. */
   readonly n: number
@@ -59,7 +59,7 @@ export interface LockMemory {
   pending: Lease[]
 }
 
-export type LockState = NodeState<LockDisk, LockMemory>
+type LockState = NodeState<LockDisk, LockMemory>
 type LockCtx = Ctx<LockDisk>
 
 export const lock: Process<LockDisk, LockMemory> = {
@@ -133,7 +133,12 @@ function open(memory: LockMemory, ctx: LockCtx): void {
   recordAction(memory, 'opens', null, ctx)
 }
 
-function recordAction(memory: LockMemory, what: ServerAction['what'], lease: Lease | null, ctx: LockCtx): void {
+function recordAction(
+  memory: LockMemory,
+  what: ServerAction['what'],
+  lease: Lease | null,
+  ctx: LockCtx,
+): void {
   const { worker, token, untilUs } = lease ?? { worker: '', token: 0, untilUs: 0 }
   memory.said.push({ what, worker, token, untilUs, atUs: clockUs(ctx) })
   memory.saidCount++
@@ -204,7 +209,12 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
  * Restores a lease that was lost in a crash, or returns null. A worker that presents the newest token was the last
  * holder, and the lock has not been granted during the wait after the restart.
  */
-function restoreLease({ disk, memory }: LockState, worker: NodeId, token: number, ctx: LockCtx): Lease | null {
+function restoreLease(
+  { disk, memory }: LockState,
+  worker: NodeId,
+  token: number,
+  ctx: LockCtx,
+): Lease | null {
   if (memory.closedFor !== 'restart' || token !== disk.token) return null
   ctx.note('knowsAgain', worker, token)
   const untilUs = memory.closedUntilUs

@@ -11,7 +11,7 @@ export interface Job {
   readonly count: number
 }
 
-export interface Done {
+interface Done {
   readonly type: 'Done'
   readonly n: number
   readonly value: number

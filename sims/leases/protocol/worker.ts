@@ -16,7 +16,7 @@ import type { Granted, Held, Job, LeaseMessage, Lost, Refused, Renewed, Value, W
 export type Phase = 'idle' | 'asks' | 'reads' | 'works' | 'poised' | 'writes'
 
 /** The lease that the worker believes it holds. */
-export interface HeldLease {
+interface HeldLease {
   readonly token: number
   /** The expiry time, on the worker's own clock. */
   readonly untilUs: number

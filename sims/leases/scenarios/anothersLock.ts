@@ -8,12 +8,12 @@ import {
   bothCounted,
   breaks,
   enforceRule,
-  incrementRequestBeat,
-  MS,
-  noteAbout,
-  nodeCommand,
   faultOnHolder,
   guaranteesHold,
+  incrementRequestBeat,
+  MS,
+  nodeCommand,
+  noteAbout,
   STEADY_LATENCY,
   topology,
 } from './cluster.ts'
@@ -53,7 +53,8 @@ export const anothersLock: Scenario = {
       say: '{node} holds the lock with token {token}, and is paused.',
     },
     {
-      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
+      at: (story) =>
+        story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
       say: 'w1’s lease has expired. {node} acquires the lock with token {token}, and starts working.',
     },
     {
@@ -66,7 +67,11 @@ export const anothersLock: Scenario = {
     },
     {
       at: (story) =>
-        story.first('holds', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row), RESUME_MS * MS),
+        story.first(
+          'holds',
+          ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row),
+          RESUME_MS * MS,
+        ),
       say: '{node} acquires the lock with token {token}, while w2 is still working. Both believe that they hold it.',
     },
     {

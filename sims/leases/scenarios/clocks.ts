@@ -8,14 +8,14 @@ import {
   believesItHoldsLock,
   bothCounted,
   breaks,
+  faultOnHolder,
   finalFileValue,
+  guaranteesHold,
   incrementRequestBeat,
   lostUpdate,
   MS,
-  noteAbout,
   nodeCommand,
-  faultOnHolder,
-  guaranteesHold,
+  noteAbout,
   STEADY_LATENCY,
   topology,
   waitUs,
@@ -71,7 +71,8 @@ export const lookAtTheClock: Scenario = {
       say: 'Before it can write, w1 is paused.',
     },
     {
-      at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
+      at: (story) =>
+        story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
       say: 'w1’s lease has expired, and {node} acquires the lock with token {token}.',
     },
     {
@@ -79,7 +80,8 @@ export const lookAtTheClock: Scenario = {
       say: '{worker} checks its lease and writes {value}.',
     },
     {
-      at: (story) => (isBetweenCheckAndWrite(story, 'resume') ? noteAbout(story, 'writes', 'w1', RESUME_MS * MS) : null),
+      at: (story) =>
+        isBetweenCheckAndWrite(story, 'resume') ? noteAbout(story, 'writes', 'w1', RESUME_MS * MS) : null,
       say: '{node} resumes after its check, and writes {value} with token {token}.',
     },
     {
@@ -187,7 +189,8 @@ export const clockIsSet: Scenario = {
       say: 'The lock server expires {worker}’s lease after {lastedUs:ms} instead of {ttlUs:ms}.',
     },
     {
-      at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
+      at: (story) =>
+        story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
       say: '{node} checks its own clock: its lease is valid for {leftUs:ms} more. But w2 holds the lock by now.',
     },
     {
@@ -200,7 +203,8 @@ export const clockIsSet: Scenario = {
     },
   ],
   predict: {
-    at: (story) => story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
+    at: (story) =>
+      story.first('looks', ({ node, row }) => node === 'w1' && believesItHoldsLock(story, 'w2', row)),
     question: 'w1 has checked its clock, and writes with token {token}. What does the storage do?',
     options: [
       {
@@ -231,7 +235,10 @@ export const clockIsSet: Scenario = {
   claims: [
     guaranteesHold,
     bothCounted,
-    { text: 'w1 found its lock good for more than 100 ms', holds: (story) => leaseLeftAtCheckUs(story) > 100 * MS },
+    {
+      text: 'w1 found its lock good for more than 100 ms',
+      holds: (story) => leaseLeftAtCheckUs(story) > 100 * MS,
+    },
     { text: 'and was rejected', holds: (story) => noteAbout(story, 'isFenced', 'w1')?.fields.token === 33 },
   ],
 }

@@ -4,11 +4,11 @@ import {
   type Intervention,
   isOk,
   MS,
+  type NarratedMoment,
   nodeNamed,
   numberedNodes,
   type Row,
   type ScenarioNode,
-  type NarratedMoment,
   tell,
   withFields,
 } from '../../../src/kit/index.ts'
@@ -16,7 +16,7 @@ import type { LockDisk } from '../protocol/lockServer.ts'
 import { fileValueOf } from '../protocol/storage.ts'
 import type { Beat, LeasesSystem, NoteCode, Story, StoryNote } from '../system.ts'
 
-export { breaks, isOk, MS, nodeNamed, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+export { breaks, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 
 /** The lock server's initial disk. The next tokens are 33 and 34, as in Kleppmann's fencing diagram. */
 const INITIAL_LOCK_DISK: LockDisk = { token: 32, ttlUs: 0 }

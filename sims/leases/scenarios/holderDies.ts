@@ -5,13 +5,13 @@ import { by, count, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
   add,
+  faultOnHolder,
+  guaranteesHold,
   incrementRequestBeat,
   isOk,
   MS,
-  noteAbout,
   nodeCommand,
-  faultOnHolder,
-  guaranteesHold,
+  noteAbout,
   STEADY_LATENCY,
   topology,
   waitUs,
@@ -75,7 +75,8 @@ export const holderDies: Scenario = {
       say: '{worker} requests the lock and is told that {holder} holds it. A crashed holder looks like a slow one.',
     },
     {
-      at: (story) => (faultOnHolder(story, 'crash', 'w1') === null ? null : noteAbout(story, 'runsOut', 'w1')),
+      at: (story) =>
+        faultOnHolder(story, 'crash', 'w1') === null ? null : noteAbout(story, 'runsOut', 'w1'),
       say: '{worker}’s lease expires, and the lock is free. No crash detection was needed.',
     },
     {

@@ -8,16 +8,16 @@ import {
   believesItHoldsLock,
   bothCounted,
   breaks,
-  finalFileValue,
   enforceRule,
+  faultOnHolder,
+  finalFileValue,
+  guaranteesHold,
   incrementRequestBeat,
   isOk,
   lostUpdate,
   MS,
-  noteAbout,
   nodeCommand,
-  faultOnHolder,
-  guaranteesHold,
+  noteAbout,
   STEADY_LATENCY,
   topology,
 } from './cluster.ts'
@@ -52,7 +52,11 @@ const doubleHolderClaim = {
   text: 'w1 still believes it holds the lock, and sends its write',
   holds: (story: Story) => {
     const second = noteAbout(story, 'holds', 'w2')
-    return second !== null && noteAbout(story, 'holds', 'w1') !== null && second.atUs < (lateWrite(story)?.atUs ?? 0)
+    return (
+      second !== null &&
+      noteAbout(story, 'holds', 'w1') !== null &&
+      second.atUs < (lateWrite(story)?.atUs ?? 0)
+    )
   },
 }
 
@@ -78,7 +82,8 @@ const beatsBeforeLateWrite: readonly Beat[] = [
     say: '{worker}’s lease expires. The lock server cannot tell a pause from a crash, so it frees the lock.',
   },
   {
-    at: (story) => story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
+    at: (story) =>
+      story.first('holds', ({ node, row }) => node === 'w2' && believesItHoldsLock(story, 'w1', row)),
     say: '{node} acquires the lock with token {token}. Now two workers believe that they hold it.',
   },
   {

@@ -7,11 +7,11 @@ import {
   add,
   bothCounted,
   breaks,
+  guaranteesHold,
   incrementRequestBeat,
   MS,
-  noteAbout,
   nodeCommand,
-  guaranteesHold,
+  noteAbout,
   STEADY_LATENCY,
   topology,
   waitUs,
@@ -105,7 +105,8 @@ export const serverRestarts: Scenario = {
       breaks('oneLease', 'w2 acquires the lock while w1 holds it'),
       {
         text: 'The storage rejects w1’s write, so w1 must redo its work',
-        holds: (story) => (waitUs(story, 'w2') ?? 0) < 100 * MS && noteAbout(story, 'isFenced', 'w1') !== null,
+        holds: (story) =>
+          (waitUs(story, 'w2') ?? 0) < 100 * MS && noteAbout(story, 'isFenced', 'w1') !== null,
       },
     ],
     tradeoff: {
@@ -119,11 +120,13 @@ export const serverRestarts: Scenario = {
     bothCounted,
     {
       text: 'w1 is not disturbed',
-      holds: (story) => noteAbout(story, 'isFenced', 'w1') === null && noteAbout(story, 'hearsLost', 'w1') === null,
+      holds: (story) =>
+        noteAbout(story, 'isFenced', 'w1') === null && noteAbout(story, 'hearsLost', 'w1') === null,
     },
     {
       text: 'w2 acquires the lock only after w1 has released it',
-      holds: (story) => releaseTimeUs(story) > 0 && (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) > releaseTimeUs(story),
+      holds: (story) =>
+        releaseTimeUs(story) > 0 && (noteAbout(story, 'holds', 'w2')?.atUs ?? 0) > releaseTimeUs(story),
     },
     {
       text: 'That is sooner than a whole TTL after the restart',

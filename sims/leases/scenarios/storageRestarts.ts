@@ -2,7 +2,18 @@
 // on disk, like the file itself.
 
 import type { Scenario, Story } from '../system.ts'
-import { add, bothCounted, breaks, MS, noteAbout, nodeCommand, faultOnHolder, guaranteesHold, STEADY_LATENCY, topology } from './cluster.ts'
+import {
+  add,
+  bothCounted,
+  breaks,
+  faultOnHolder,
+  guaranteesHold,
+  MS,
+  nodeCommand,
+  noteAbout,
+  STEADY_LATENCY,
+  topology,
+} from './cluster.ts'
 import { fencedWrites, increments } from './tradeoffs.ts'
 
 const RESUME_MS = 900

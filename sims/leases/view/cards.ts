@@ -1,12 +1,12 @@
 // The cards of the lock server, the workers and the storage. Each shows the lease as that node sees it, on its own clock.
 
 import {
-  pluralize,
   counterPart,
   type DrawnNode,
   hueOf,
   type NodePart,
   PLAIN_NODE,
+  pluralize,
   type RowPicture,
   timerPart,
 } from '../../../src/kit/index.ts'

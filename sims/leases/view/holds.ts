@@ -27,6 +27,11 @@ export function holdsOf({ truth }: PictureView): readonly HoldPicture[] {
 function hold({ node, kind, token, fromUs, untilUs }: Span): HoldPicture {
   return {
     ...{ node, of: kind === 'asks' ? 'no token yet' : `token ${token}`, fromUs },
-    ...{ untilUs: untilUs < 0 ? null : untilUs, style: STYLES[kind], hue: hueOf(token), text: SPAN_LABELS[kind] },
+    ...{
+      untilUs: untilUs < 0 ? null : untilUs,
+      style: STYLES[kind],
+      hue: hueOf(token),
+      text: SPAN_LABELS[kind],
+    },
   }
 }

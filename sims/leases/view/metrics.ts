@@ -1,8 +1,15 @@
 // Metrics of the lock: time with two holders, lost updates, lock wait times, and how long the lock goes unused after
 // its holder crashes.
 
-import { type ResponseTimes, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
-import { totalDurationUs, type Truth } from '../observer/truth.ts'
+import {
+  count,
+  duration,
+  harm,
+  latencyPercentile,
+  type Metric,
+  type ResponseTimes,
+} from '../../../src/kit/index.ts'
+import { type Truth, totalDurationUs } from '../observer/truth.ts'
 import { outcome } from '../outcome.ts'
 import type { PictureView } from '../system.ts'
 
@@ -22,7 +29,12 @@ export function metrics(view: PictureView): readonly Metric[] {
 }
 
 /** The total duration of `times` periods. The last one may still be in progress. */
-function totalDurationMetric(title: string, times: number, stretch: Truth['overlap' | 'idle'], nowUs: number): Metric {
+function totalDurationMetric(
+  title: string,
+  times: number,
+  stretch: Truth['overlap' | 'idle'],
+  nowUs: number,
+): Metric {
   const metric = duration(title, times === 0 ? null : totalDurationUs(stretch, nowUs))
   return stretch.sinceUs < 0 ? metric : { ...metric, isSoFar: true }
 }

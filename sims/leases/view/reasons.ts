@@ -1,6 +1,6 @@
 // Explains each unusual state of the lock server, a worker or the storage for as long as that state lasts.
 
-import { canTalk, pluralize, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, isCut, milliseconds, type NodeId, pluralize } from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
 import type { PictureView } from '../system.ts'
 

@@ -124,7 +124,10 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     }
   }
   if (closedFor === null)
-    return { ...singleFactAnswer('The lock is free, and its request is in flight or was lost', true), facts: again }
+    return {
+      ...singleFactAnswer('The lock is free, and its request is in flight or was lost', true),
+      facts: again,
+    }
   const say =
     closedFor === 'restart'
       ? `${server} was down and has forgotten the holder, so it waits for a whole TTL`
@@ -153,7 +156,10 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
   const file = idOf(view, 'storage')
   const isWaiting = memory.phase === 'reads' || memory.phase === 'writes'
   if (!isWaiting)
-    return singleFactAnswer(`${id} is working on it: ${memory.k} of ${memory.job.count} writes are done`, true)
+    return singleFactAnswer(
+      `${id} is working on it: ${memory.k} of ${memory.job.count} writes are done`,
+      true,
+    )
   const fileHalt = haltText(view, file)
   if (fileHalt !== null) return singleFactAnswer(`${id} waits for ${file}, which ${fileHalt}`)
   if (isDisconnected(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)

@@ -1,7 +1,8 @@
 // Finds growing backlogs, and ranks components by how well they explain an overload.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import { type ComponentLoad, type LoadPoint, MAX_ERROR_RATE } from '../../../src/kit/index.ts'
+import type { ComponentLoad, LoadPoint } from '../../../src/kit/metrics/knee.ts'
+import { MAX_ERROR_RATE } from '../../../src/kit/metrics/knee.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, gaugeOffsetsOf } from '../view/gauges.ts'

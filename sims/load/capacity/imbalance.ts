@@ -1,6 +1,6 @@
 // Finds the servers that carry most of a component's load: a hot shard, or a primary beside idle replicas.
 
-import type { ComponentLoad } from '../../../src/kit/index.ts'
+import type { ComponentLoad } from '../../../src/kit/metrics/knee.ts'
 import { leaderTitle, listShards } from '../database/status.ts'
 import type { NodeView } from '../system.ts'
 import type { Usage } from './resources.ts'

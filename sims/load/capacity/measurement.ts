@@ -1,8 +1,8 @@
 // Measures a run over one window. Counters are read at both ends, and values without a counter are sampled.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { LoadRun } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
+import type { LoadRun } from '../../../src/kit/metrics/knee.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'

@@ -1,7 +1,7 @@
 // How close each resource of each server came to running out.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { ComponentLoad } from '../../../src/kit/index.ts'
+import type { ComponentLoad } from '../../../src/kit/metrics/knee.ts'
 import { isQueue } from '../parts/roles.ts'
 import { boxBetween, gaugeOffsetsOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'

@@ -2,7 +2,7 @@
 
 import { type ScalerPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 
 type Nodes = readonly ScenarioNode[]
 

@@ -1,6 +1,7 @@
 // Measures a design's steady state at a given request rate.
 
-import type { ComponentLoad, LoadPoint, ScenarioNode, CapacityModel } from '../../../src/kit/index.ts'
+import type { ScenarioNode } from '../../../src/kit/index.ts'
+import type { CapacityModel, ComponentLoad, LoadPoint } from '../../../src/kit/metrics/knee.ts'
 import { noLatencies, percentileUs } from '../parts/latency.ts'
 import { recommendCount } from '../protocol/scaler/recommendation.ts'
 import { gaugeOffsetsOf, usersBetween } from '../view/gauges.ts'
@@ -47,6 +48,7 @@ function withAutoscaling(component: ComponentLoad, nodes: readonly ScenarioNode[
   const { id } = nodes.find(({ plan }) => plan?.box === component.box)!
   const scaler = scalersOf(nodes).find(({ to }) => to.includes(id))
   if (scaler === undefined) return component
-  const isAboveTarget = recommendCount(1, { busy: [component.busy], starting: 0, missing: 0 }, scaler.target) > 1
+  const isAboveTarget =
+    recommendCount(1, { busy: [component.busy], starting: 0, missing: 0 }, scaler.target) > 1
   return { ...component, autoscaling: { servers: scaler.to.length, isAboveTarget } }
 }

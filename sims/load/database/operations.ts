@@ -1,11 +1,12 @@
 // Turns a request that a worker has processed into operations of the protocol, and their replies into the response.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import type { HostedReply, HostedRequest, NodeState } from '../../../src/kit/index.ts'
-import { isWrite } from '../parts/requestMetadata.ts'
+import type { NodeState } from '../../../src/kit/index.ts'
+import type { HostedReply, HostedRequest } from '../../../src/kit/system/hosted.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import { addReceipt } from '../parts/receipts.ts'
+import { isWrite } from '../parts/requestMetadata.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'
 import { finishRequest } from '../protocol/components/service.ts'
 import { countRequest, keyField, passesFence } from '../protocol/components/store.ts'

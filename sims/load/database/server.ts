@@ -2,11 +2,11 @@
 // Behind that it runs the unmodified process of a replication protocol, which owns the disk.
 
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
-import { answerProbe, type Leadership, noLeadership, setTerm, redirectCaller } from '../parts/leadership.ts'
+import { answerProbe, type Leadership, noLeadership, redirectCaller, setTerm } from '../parts/leadership.ts'
 import { type DataReceipt, noReceipts, type Proposal, type Receipts } from '../parts/receipts.ts'
 import { advanceJob } from '../protocol/call/call.ts'
 import type { LoadCtx, Versions } from '../protocol/call/callState.ts'
-import { type ServiceMemory, defineService } from '../protocol/components/service.ts'
+import { defineService, type ServiceMemory } from '../protocol/components/service.ts'
 import type { DatabaseName, Process } from '../system.ts'
 import { fail, type Host, needsLeader, type Operation, onReply, startOperation } from './operations.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'

@@ -29,7 +29,7 @@ import {
   TAKE_DEFAULTS,
 } from '../../../src/design/legacy/grammar1/options.ts'
 import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts'
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { carriesRequests, downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
 /** Options whose plan field has another name. Released run files contain these fields, so they cannot be renamed. */

@@ -8,7 +8,7 @@ import {
   isQueueKind,
   type Options,
 } from '../../../src/design/index.ts'
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { mix } from '../parts/hash.ts'
 import { countUnits, isReplicated, writeDelayUs } from './databases.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, roundTripUs, type Wired } from './defaults.ts'

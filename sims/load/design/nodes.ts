@@ -150,7 +150,7 @@ function buildGroups(wire: Wire, { design }: Wired): GroupPlan[] {
   })
 }
 
-export function callKeyOf({ targets }: Wire): string {
+function callKeyOf({ targets }: Wire): string {
   return targets.map(({ name }) => name).join('/')
 }
 

@@ -5,8 +5,8 @@ import {
   componentOptions,
   connect,
   type Design,
-  disconnect,
   type DesignEditResult,
+  disconnect,
   findFreeName,
   formatOption,
   formatThousands,
@@ -17,7 +17,7 @@ import {
   setCount,
   setOption,
 } from '../../../src/design/index.ts'
-import { MAX_NODES } from '../../../src/kit/index.ts'
+import { MAX_NODES } from '../../../src/kit/topology/topology.ts'
 import { countNodes, listNodes } from './databases.ts'
 import { isAutoscaled, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'

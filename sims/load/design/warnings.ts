@@ -12,7 +12,8 @@ import {
   regionsOf,
   warning,
 } from '../../../src/design/index.ts'
-import { exp, S } from '../../../src/kit/index.ts'
+import { exp } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'

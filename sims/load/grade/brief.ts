@@ -115,7 +115,10 @@ function describeServer(challenge: Challenge, kind: Kind & keyof typeof UNIT_COS
     placement: [],
     options: serverOptionsOf(challenge, kind),
   }
-  const { workers, serviceUs, capacity } = optionsInEffect(server, { design: parseChallengeDesign('users'), wires: [] })
+  const { workers, serviceUs, capacity } = optionsInEffect(server, {
+    design: parseChallengeDesign('users'),
+    wires: [],
+  })
   const options = { ...server.options, workers: workers!, serviceUs: serviceUs! }
   return `${UNIT_COSTS[kind].title}: ${describeOptions({ ...server, options })} (${formatThousands(Math.round(Number(capacity)))} req/s)`
 }

@@ -53,7 +53,7 @@ export type Selector = Role | { readonly name: string }
 export type Operation = 'reads' | 'writes'
 
 /** A request filter. An omitted field matches all requests. */
-export interface Requests {
+interface Requests {
   readonly users?: string
   readonly only?: Operation
 }

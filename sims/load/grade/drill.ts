@@ -1,10 +1,12 @@
 // Runs one drill on one seed: warm-up, faults, and time for the last requests to finish.
 
-import { type Command, createWorld, type Link, S, type World } from '../../../src/kit/index.ts'
+import type { Link } from '../../../src/engine/intervention.ts'
+import { type Command, createWorld, type World } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
 import type { Drill } from './challenge.ts'
-import { findTarget, planFaultInjection, type InjectedFault } from './faults.ts'
+import { findTarget, type InjectedFault, planFaultInjection } from './faults.ts'
 import { type GradedDesign, selectComponents } from './roles.ts'
 import { Run } from './run.ts'
 

@@ -2,7 +2,8 @@
 
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { joinWithAnd, S } from '../../../src/kit/index.ts'
+import { joinWithAnd } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { type Fact, type LedgerEntry, unpack } from '../ledger/entries.ts'
 import { requestKey } from '../parts/receipts.ts'
 import type { Limit } from './challenge.ts'
@@ -66,7 +67,9 @@ export function measureActiveServers(span: Span, { component = '' }: Limit): Mea
     .filter(({ box, busyUs }, i) => isSameName(box, component) && busyUs > from.servers[i]!.busyUs)
     .map(({ id }) => id)
   const text =
-    active.length === 0 ? `No server of ${component} did any work.` : `The work ran on ${joinWithAnd(active)}.`
+    active.length === 0
+      ? `No server of ${component} did any work.`
+      : `The work ran on ${joinWithAnd(active)}.`
   return { value: active.length, atUs: to.atUs, ...withCause(span, text, component) }
 }
 

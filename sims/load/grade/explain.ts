@@ -2,7 +2,8 @@
 
 import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
-import { pluralize, percent, S } from '../../../src/kit/index.ts'
+import { percent, pluralize } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { explainOutage } from '../database/findings.ts'
 import { countNeeded, listShards, type ShardStatus } from '../database/status.ts'
 import { countNodes, isReplicated } from '../design/databases.ts'

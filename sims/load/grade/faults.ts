@@ -1,7 +1,8 @@
 // Turns a drill's faults into commands for a design's servers, at the time each fault is injected.
 
 import { type Component, findComponent, regionsOf } from '../../../src/design/index.ts'
-import { type Command, formatThousands, type Link, type NodeId } from '../../../src/kit/index.ts'
+import type { Link } from '../../../src/engine/intervention.ts'
+import { type Command, formatThousands, type NodeId } from '../../../src/kit/index.ts'
 import { findLeader, listShards } from '../database/status.ts'
 import { listNodes } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
@@ -38,7 +39,12 @@ export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Co
 }
 
 /** The commands that inject the fault, or null if the design has no matching target. */
-export function planFaultInjection(graded: GradedDesign, fault: Fault, turn: number, run: Run): InjectedFault | null {
+export function planFaultInjection(
+  graded: GradedDesign,
+  fault: Fault,
+  turn: number,
+  run: Run,
+): InjectedFault | null {
   if (fault.kind === 'region') return loseRegion(graded, turn)
   if (fault.kind === 'traffic') return changeTraffic(graded, fault)
   if (fault.kind === 'poison') {

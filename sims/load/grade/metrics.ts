@@ -2,7 +2,8 @@
 
 import { findComponent, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { pluralize, formatThousands, type Incidents, S } from '../../../src/kit/index.ts'
+import { formatThousands, type Incidents, pluralize } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { Limit, Metric } from './challenge.ts'

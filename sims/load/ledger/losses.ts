@@ -39,7 +39,9 @@ function logStatus(node: NodeView<'log'>): (job: QueuedJob) => Status {
   const lengths = new Array<number>(partitions).fill(0)
   const offsets = disk.jobs.map((record) => lengths[partitionOf(record, partitions)]!++)
   return ({ at, group }) =>
-    offsets[at]! < committedOffsetOf(disk, groups[group] ?? '', partitionOf(disk.jobs[at]!, partitions)) ? 'gone' : 'waiting'
+    offsets[at]! < committedOffsetOf(disk, groups[group] ?? '', partitionOf(disk.jobs[at]!, partitions))
+      ? 'gone'
+      : 'waiting'
 }
 
 function jobsHeldBy({ process, memory }: NodeView): readonly string[] {

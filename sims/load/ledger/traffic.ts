@@ -5,13 +5,13 @@ import {
   type EventRef,
   type Incidents,
   incidentsAt,
-  MIN_SILENCE_US,
   noIncidents,
   type Plan,
   recordIncident,
-  type Silence,
-  type Traffic,
 } from '../../../src/kit/index.ts'
+import type { Silence } from '../../../src/kit/outcome/stalls.ts'
+import { MIN_SILENCE_US } from '../../../src/kit/outcome/stalls.ts'
+import type { Traffic } from '../../../src/kit/outcome/traffic.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { addLatency, latencyAtUs } from './histogram.ts'
 import { dropGapsBefore, noOutages, type Outages, recordAnswer, recordBadWait } from './outages.ts'

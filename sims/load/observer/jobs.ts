@@ -6,7 +6,7 @@ import { markField } from '../parts/epochs.ts'
 import { add, has, isMarked, withMark } from '../parts/marks.ts'
 import { isQueue } from '../parts/roles.ts'
 import { committedOffsetOf, type LogDisk } from '../protocol/components/log.ts'
-import { idOf, queueOf, jobIndexOf, queuesOf as queuesIn } from '../protocol/queue/ids.ts'
+import { idOf, jobIndexOf, queueOf, queuesOf as queuesIn } from '../protocol/queue/ids.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 export interface ObservedJobs {

@@ -4,7 +4,8 @@
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
-import { MS, S } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { Limits } from '../parts/limits.ts'
 
 export interface Level {

@@ -6,13 +6,13 @@ import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
-import { MILLITOKENS_PER_TOKEN, MAX_TOKENS } from '../protocol/call/callState.ts'
+import { MAX_TOKENS, MILLITOKENS_PER_TOKEN } from '../protocol/call/callState.ts'
 import { activeRequestCount } from '../protocol/components/service.ts'
 import type { NodeView, Observer, Report, ServerName, WorldView } from '../system.ts'
-import { checkFreshness, type Freshness, emptyFreshness } from './freshness.ts'
-import { checkJobs, type ObservedJobs, emptyObservedJobs } from './jobs.ts'
-import { resetLevels, type Level, raiseLevel } from './levels.ts'
-import { type Recovery, checkRecovery, initialRecovery } from './recovery.ts'
+import { checkFreshness, emptyFreshness, type Freshness } from './freshness.ts'
+import { checkJobs, emptyObservedJobs, type ObservedJobs } from './jobs.ts'
+import { type Level, raiseLevel, resetLevels } from './levels.ts'
+import { checkRecovery, initialRecovery, type Recovery } from './recovery.ts'
 import { afterScaler, type ObservedScaler } from './scaling.ts'
 
 /** The observer's own state for one server. */
@@ -126,7 +126,13 @@ function afterServer(truth: Truth, seen: ObservedServer, node: NodeView<ServerNa
   seen.passed = passed
 }
 
-function afterCall(seen: ObservedServer, world: WorldView, node: NodeView, index: number, report: Report): void {
+function afterCall(
+  seen: ObservedServer,
+  world: WorldView,
+  node: NodeView,
+  index: number,
+  report: Report,
+): void {
   const { id, memory } = node
   const call = memory!.calls[index]!
   const { box, active, again, earned, breakers, usable } = call

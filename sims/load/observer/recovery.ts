@@ -2,7 +2,7 @@
 // been healed for a while. The second rate must be at least half of the first. The guarantee does not apply if the load
 // has grown or the system's configuration has changed.
 
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
 
@@ -102,7 +102,12 @@ function needsMoreSamples({ before, lately, from }: Recovery, { memory }: NodeVi
   return share > 0 && share * (wanted - from.wanted) < MIN_EXPECTED_SUCCESSES
 }
 
-function recordDisturbance(recovery: Recovery, world: WorldView, users: NodeView<'users'>, burst: number): void {
+function recordDisturbance(
+  recovery: Recovery,
+  world: WorldView,
+  users: NodeView<'users'>,
+  burst: number,
+): void {
   const isFaulty = world.faults.length > 0
   if (recovery.stage === 'calm') recovery.before = measureBaseline(recovery, world, users, burst)
   else if (isFaulty) recovery.lately ??= healthyBaselineOf(recovery.faultless, world, users, burst)

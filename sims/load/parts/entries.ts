@@ -1,8 +1,8 @@
 // A cache's entries: versioned values with a TTL and LRU eviction. It also tracks a minimum version (floor) for each
 // key, so that a delayed reply cannot restore an older value.
 
-import type { FoundVersion } from './requestMetadata.ts'
 import { add, countOf, emptyLru, type Lru, remove, slotOf, touch } from './lru.ts'
+import type { FoundVersion } from './requestMetadata.ts'
 
 export interface Entry extends FoundVersion {
   /** The time it took to fetch the value. */

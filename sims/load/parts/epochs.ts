@@ -1,7 +1,7 @@
 // Call numbers start over after a crash, and job ids after a queue loses jobs from its disk. An epoch, which is the
 // node's boot time, distinguishes old ids from new ones. Epochs travel in `$meta`, which the fingerprint excludes.
 
-export interface Epochs {
+interface Epochs {
   /** The caller's epoch. The response echoes it. */
   readonly call: number
   /** The queue's epoch when it accepted the job. It is part of the job's idempotency key. */

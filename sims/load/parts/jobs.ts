@@ -2,9 +2,9 @@
 // Slots are reused.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { metadataOf, type FoundVersion } from './requestMetadata.ts'
 import { callEpoch } from './epochs.ts'
-import type { RequestMetadata, Ask, FailureReason } from './messages.ts'
+import type { Ask, FailureReason, RequestMetadata } from './messages.ts'
+import { type FoundVersion, metadataOf } from './requestMetadata.ts'
 
 export interface Job {
   readonly n: number
@@ -32,7 +32,7 @@ export interface Job {
   misses: Miss[] | null
 }
 
-export interface Miss {
+interface Miss {
   readonly call: number
   readonly server: NodeId
   /** The time of the miss, on the cache's clock. */

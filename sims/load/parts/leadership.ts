@@ -3,8 +3,8 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'
-import { replyTo } from './requestMetadata.ts'
 import type { Ask } from './messages.ts'
+import { replyTo } from './requestMetadata.ts'
 
 export interface Leadership {
   /** The term in which this server is the leader, or 0 if it cannot serve as the leader. */

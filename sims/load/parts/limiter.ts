@@ -3,7 +3,8 @@
 // and the time, so it can be tested one decision at a time.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
-import { MS, S } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 
 export interface LimitRule {
   readonly limiter: LimiterKind

@@ -62,18 +62,32 @@ export function isCountedElsewhere({ calls }: BoxPlan): boolean {
  * The limit key of a request: `who`, or one key per user at `who`. If the request names no user, its sender is the
  * user.
  */
-export function limitKeyOf(who: string, { byUser }: BoxPlan, about: RequestMetadata | null, from: NodeId): string {
+export function limitKeyOf(
+  who: string,
+  { byUser }: BoxPlan,
+  about: RequestMetadata | null,
+  from: NodeId,
+): string {
   return byUser ? `${about?.user ?? from} at ${who}` : who
 }
 
 /** The fields that a gateway sends to its shared counter. */
-export function buildSharedLimitRequest(plan: BoxPlan, about: RequestMetadata | null, from: NodeId): SharedLimitRequest {
+export function buildSharedLimitRequest(
+  plan: BoxPlan,
+  about: RequestMetadata | null,
+  from: NodeId,
+): SharedLimitRequest {
   const { box, limit, burst, limiter } = plan
   return { whose: limitKeyOf(box, plan, about, from), limit, burst, limiter }
 }
 
 /** The limit that a request asks to have counted, or null if it is not a request to a shared counter. */
-export function sharedLimitRequestOf({ whose, limit, burst, limiter }: RequestMetadata): SharedLimitRequest | null {
+export function sharedLimitRequestOf({
+  whose,
+  limit,
+  burst,
+  limiter,
+}: RequestMetadata): SharedLimitRequest | null {
   return whose === undefined || limit === undefined || burst === undefined || limiter === undefined
     ? null
     : { whose, limit, burst, limiter }

@@ -37,7 +37,7 @@ export type FailureReason =
   | 'fenced'
 
 /** Request tags, which are passed on unchanged from call to call. */
-export interface Tags {
+interface Tags {
   /** Distinguishes the jobs that one request creates. Unlike a job id, it stays the same if the request is retried. */
   readonly lineage?: number
   readonly fence?: { readonly name: string; readonly token: number }
@@ -110,7 +110,7 @@ export interface Alive {
 }
 
 /** Asks a server of a group for its role. Unlike a health check, it does not queue. */
-export interface Probe {
+interface Probe {
   readonly type: 'Probe'
 }
 

@@ -5,7 +5,7 @@ import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
-import type { RequestMetadata, Answer, Ask, FailureReason } from './messages.ts'
+import type { Answer, Ask, FailureReason, RequestMetadata } from './messages.ts'
 
 /** A key's version, and a time at which that version is known to have been current, on this node's clock. */
 export interface FoundVersion {

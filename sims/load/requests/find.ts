@@ -1,6 +1,7 @@
 // Finds the requests that can be inspected: those that ended in the last second, and the most recently started one.
 
-import type { NodeId, RequestQueryContext } from '../../../src/kit/index.ts'
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { RequestQueryContext } from '../../../src/kit/pictures/requestPicture.ts'
 import type { FailureReason } from '../parts/messages.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { readNote } from '../view/words.ts'
@@ -27,7 +28,13 @@ export function recentlyEndedRequests(look: RequestQueryContext): readonly Reque
   )
 }
 
-function request(users: NodeId, n: number, wantedUs: number, endedUs: number | null, why: FailureReason): Request {
+function request(
+  users: NodeId,
+  n: number,
+  wantedUs: number,
+  endedUs: number | null,
+  why: FailureReason,
+): Request {
   return { users, n, wantedUs, endedUs, why, size: null, hops: [] }
 }
 

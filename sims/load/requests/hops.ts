@@ -1,7 +1,8 @@
 // Reconstructs the path of each request from the messages that carry its number: which node called which, how long the
 // request was queued, and when it was processed.
 
-import type { Message, NodeId, RequestQueryContext, TimeInterval, Trace } from '../../../src/kit/index.ts'
+import type { Message, NodeId, Trace } from '../../../src/kit/index.ts'
+import type { RequestQueryContext, TimeInterval } from '../../../src/kit/pictures/requestPicture.ts'
 import type { Answer, Ask, FailureReason } from '../parts/messages.ts'
 import { timerOf } from '../parts/work.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
@@ -99,7 +100,12 @@ function belongsToRequest({ users, size: known }: Request, from: NodeId, size: n
   return known === null ? from === users : known === size
 }
 
-function isAnswerTo(m: TracedMessage, from: NodeId, to: NodeId, { node, from: asker, ask, answer }: Hop): boolean {
+function isAnswerTo(
+  m: TracedMessage,
+  from: NodeId,
+  to: NodeId,
+  { node, from: asker, ask, answer }: Hop,
+): boolean {
   if (answer !== null || node !== from || asker !== to) return false
   return 'c' in m ? 'c' in ask && ask.c === m.c : 'job' in m && 'job' in ask && ask.job === m.job
 }
@@ -127,7 +133,10 @@ function workBefore(trace: Trace, row: number): TimeInterval | null {
 }
 
 /** The processing interval of a hop that a worker is still processing at the playhead, or null. */
-function workInProgress({ view }: RequestQueryContext, { node, ask, answer, arrivedUs, asks }: Hop): TimeInterval | null {
+function workInProgress(
+  { view }: RequestQueryContext,
+  { node, ask, answer, arrivedUs, asks }: Hop,
+): TimeInterval | null {
   const box = view.nodes.find(({ id }) => id === node)
   const memory: ServiceMemory | null = box?.memory ?? null
   if (answer !== null || arrivedUs === null || asks.length > 0 || memory?.workers === undefined) return null
@@ -140,7 +149,11 @@ function workInProgress({ view }: RequestQueryContext, { node, ask, answer, arri
 }
 
 /** Reads from a row's notes when callers stopped waiting, and when a database began to wait for its replicas. */
-function readNotes({ trace }: RequestQueryContext, row: number, byNumber: ReadonlyMap<number, Request[]>): void {
+function readNotes(
+  { trace }: RequestQueryContext,
+  row: number,
+  byNumber: ReadonlyMap<number, Request[]>,
+): void {
   const end = trace.notesFrom(row + 1)
   for (let i = trace.notesFrom(row); i < end; i++) {
     if (!FOLLOWED_NOTES.has(trace.noteCodeAt(i))) continue

@@ -2,18 +2,15 @@
 // slow.
 
 import { boxPlan } from '../../../src/design/plan.ts'
-import {
-  type Fact,
-  milliseconds,
-  type NodeId,
-  type RequestQueryContext,
-  type RequestPicture,
-  type RequestStop,
-  type Requests,
-  type TimeShare,
-  type RequestSelector,
-  type WhyNotQuestion,
-} from '../../../src/kit/index.ts'
+import { type Fact, milliseconds, type NodeId, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import type {
+  RequestPicture,
+  RequestQueryContext,
+  RequestSelector,
+  RequestStop,
+  Requests,
+  TimeShare,
+} from '../../../src/kit/pictures/requestPicture.ts'
 import type { LoadSystem } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import { recentlyEndedRequests, requestOf } from './find.ts'
@@ -52,7 +49,11 @@ function bySpeed(ended: readonly Request[]): readonly Request[] {
 /** The failures that are rejections and not timeouts. */
 const REFUSALS: ReadonlySet<string> = new Set(['limit', 'full', 'open', 'pool', 'nobody'])
 
-function choose(look: RequestQueryContext, ended: readonly Request[], which: RequestSelector): Request | null {
+function choose(
+  look: RequestQueryContext,
+  ended: readonly Request[],
+  which: RequestSelector,
+): Request | null {
   switch (which) {
     case 'typical':
       return bySpeed(ended)[ended.length >> 1] ?? null

@@ -17,7 +17,12 @@ export function partsOf({ users, hops, wantedUs, endedUs }: Request, nowUs: numb
 }
 
 /** Breaks down an interval in which `node` waits for its downstream calls. */
-function downstreamWaitParts(asks: readonly Hop[], node: string, fromUs: number, untilUs: number): readonly Part[] {
+function downstreamWaitParts(
+  asks: readonly Hop[],
+  node: string,
+  fromUs: number,
+  untilUs: number,
+): readonly Part[] {
   const parts: Part[] = []
   let us = fromUs
   while (us < untilUs) {

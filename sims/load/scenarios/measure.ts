@@ -1,7 +1,8 @@
 // Helpers for the load lessons, whose captions and claims use measurements between two times of a run.
 
-import type { Intervention, Plan, Row, Scalar, NarratedMoment } from '../../../src/kit/index.ts'
-import { asProcess, S } from '../../../src/kit/index.ts'
+import type { Intervention, NarratedMoment, Plan, Row, Scalar } from '../../../src/kit/index.ts'
+import { asProcess } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import { busyUsAt } from '../parts/work.ts'
@@ -103,7 +104,11 @@ export function fewSucceed(story: Story, fromS: number, toS: number, most = 0.05
 // Story moments.
 
 /** A moment with the parameters of its caption, or null if the row or the parameters are missing. */
-export function captionMoment(row: Row | null, node: string, params: readonly Scalar[] | null): NarratedMoment | null {
+export function captionMoment(
+  row: Row | null,
+  node: string,
+  params: readonly Scalar[] | null,
+): NarratedMoment | null {
   return row === null || params === null ? null : { row, node, params }
 }
 

@@ -1,7 +1,7 @@
 // The starting point for the user's own design. It opens with the smallest system that is still instructive.
 
 import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../system.ts'
 import { mostSucceed } from './measure.ts'
 

@@ -1,7 +1,8 @@
 // Builds a benchmark world from topology text. The network and disks take no time, so only the components are measured.
 
 import { nodesFromLine } from '../../../src/design/legacy/grammar1/nodes.ts'
-import { type Command, createWorld, defaultSettings, type World, worldSpec } from '../../../src/kit/index.ts'
+import { type Command, createWorld, type World } from '../../../src/kit/index.ts'
+import { defaultSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
 import { sim } from '../sim.ts'
 
 export type TimedCommand = readonly [atUs: number, command: Command]

@@ -1,7 +1,8 @@
 // Measures cache hit rates under Zipf's law, and the effect of a hot key expiring. Hit rates are compared with the
 // characteristic time approximation, which is accurate to a fraction of a percent here.
 
-import { exp, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { exp, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
 import type { StoreMemory } from '../protocol/components/store.ts'
 import { bench, memoryOf } from './bench.ts'

@@ -2,7 +2,8 @@
 // compared with the rules of the real implementations.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
-import { MS, S } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { bench, memoryOf, type TimedCommand } from './bench.ts'

@@ -1,6 +1,7 @@
 // Compares measured queueing delays with exact results from queueing theory.
 
-import { exp, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { exp, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { activeJobCount } from '../parts/jobs.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'

@@ -1,6 +1,7 @@
 // Compares the measured cost and benefit of retries with calculated values.
 
-import { type Plan, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { type Plan, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { bench, memoryOf, type TimedCommand } from './bench.ts'

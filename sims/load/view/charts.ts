@@ -1,14 +1,9 @@
 // Goodput, errors, latency, queue length and retries over the course of the run.
 
-import {
-  type RecoveryGoal,
-  milliseconds,
-  S,
-  type Samples,
-  samplesPerPoint,
-  type TimeChart,
-  type TimeLine,
-} from '../../../src/kit/index.ts'
+import { milliseconds } from '../../../src/kit/index.ts'
+import type { RecoveryGoal, Samples, TimeChart, TimeLine } from '../../../src/kit/metrics/timeCharts.ts'
+import { samplesPerPoint } from '../../../src/kit/metrics/timeCharts.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { percentileUs } from '../parts/latency.ts'
 import type { LoadSettings } from '../settings.ts'
 import type { NodeView } from '../system.ts'
@@ -164,7 +159,9 @@ function pointOf(
 
 /** The highest read count of any cache. */
 function countReads({ rows }: Samples, nodes: readonly NodeView[]): number {
-  const totals = gaugeOffsetsOf(nodes).caches.flatMap(({ at }) => rows.map((row) => cacheBetween([], row, at)))
+  const totals = gaugeOffsetsOf(nodes).caches.flatMap(({ at }) =>
+    rows.map((row) => cacheBetween([], row, at)),
+  )
   return totals.reduce((max, { hits, misses }) => Math.max(max, hits + misses), 0)
 }
 

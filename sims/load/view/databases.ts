@@ -1,12 +1,10 @@
 // Replicated databases in the flow picture: the role and lag of each server, and what is wrong.
 
-import {
-  canTalk,
-  pluralize,
-  type FlowDatabase,
-  milliseconds,
-  type ReplicaPicture,
-} from '../../../src/kit/index.ts'
+import { canTalk, milliseconds, pluralize } from '../../../src/kit/index.ts'
+import type {
+  DatabasePicture as FlowDatabase,
+  ReplicaPicture,
+} from '../../../src/kit/pictures/flowPicture.ts'
 import { latestLeader, unreplicatedIn } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import {
@@ -78,7 +76,8 @@ function describeLag(
   const matching = countMatching(plan, leader, replica)
   const missing = log.entriesOn(leader.disk).length - matching
   const oldestUs = missing > 0 ? log.entriesOn(leader.disk)[matching]!.stampUs : nowUs
-  if (oldestUs === undefined) return missing < MIN_LAG_ENTRIES ? null : `${pluralize(missing, 'write')} behind`
+  if (oldestUs === undefined)
+    return missing < MIN_LAG_ENTRIES ? null : `${pluralize(missing, 'write')} behind`
   const lagUs = nowUs - oldestUs
   if (lagUs < MIN_LAG_US) return null
   return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : `${(lagUs / 1_000_000).toFixed(1)} s`} behind`

@@ -1,6 +1,6 @@
 // How each message is shown. Only retries have a hue.
 
-import { pluralize, describeMessages, hueOf, milliseconds } from '../../../src/kit/index.ts'
+import { describeMessages, hueOf, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import { withProtocolMessages } from '../database/protocols.ts'
 import type { Ask, LoadMessage } from '../parts/messages.ts'
 import { REASONS } from './words.ts'

@@ -1,7 +1,7 @@
 // Classifies how a run under load ended, by whether requests were succeeding again.
 
 import type { Sim } from '../../../src/kit/index.ts'
-import { S } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { gaugeOffsetsOf, usersBetween } from './gauges.ts'
 
 export const ending: NonNullable<Sim['ending']> = {

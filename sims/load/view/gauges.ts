@@ -101,7 +101,9 @@ export interface GaugeOffsets {
   }[]
 }
 
-export function gaugeOffsetsOf(nodes: readonly { readonly process: string; readonly plan: Plan }[]): GaugeOffsets {
+export function gaugeOffsetsOf(
+  nodes: readonly { readonly process: string; readonly plan: Plan }[],
+): GaugeOffsets {
   const users: { node: number; at: number }[] = []
   const boxes: { node: number; at: number }[] = []
   const caches: { node: number; at: number }[] = []
@@ -133,13 +135,15 @@ export function requestGauges(nodes: readonly NodeView[]) {
 type Row = readonly number[]
 
 /** The increase of a total between two rows. If a crash has reset the total, it counts from 0. */
-export function increaseOf(before: Row, now: Row, at: number): number {
+function increaseOf(before: Row, now: Row, at: number): number {
   const [from = 0, to = 0] = [before[at], now[at]]
   return to >= from ? to - from : to
 }
 
 export function usersBetween(before: Row, now: Row, at: number) {
-  const latencies = Array.from({ length: LATENCY_BUCKETS }, (_, i) => increaseOf(before, now, at + USERS.latencies + i))
+  const latencies = Array.from({ length: LATENCY_BUCKETS }, (_, i) =>
+    increaseOf(before, now, at + USERS.latencies + i),
+  )
   return {
     wanted: increaseOf(before, now, at + USERS.wanted),
     inTime: increaseOf(before, now, at + USERS.inTime),

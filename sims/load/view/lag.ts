@@ -16,7 +16,8 @@ export function groupLagsOf(log: NodeView<'log'>, nodes: readonly NodeView[]): r
   const { disk, memory } = log
   return (memory?.groups ?? []).map(({ box }) => {
     const next = memory!.parts.map((_, part) => committedOffsetOf(disk, box, part))
-    for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes)) next[part] = Math.max(next[part]!, offset)
+    for (const [part, offset] of consumerOffsetsOf(log.id, box, nodes))
+      next[part] = Math.max(next[part]!, offset)
     const byPart = memory!.parts.map((records, part) => records.length - next[part]!)
     return { box, byPart, all: byPart.reduce((sum, count) => sum + count, 0) }
   })

@@ -1,6 +1,7 @@
 // The picture of a log, showing its consumer lag.
 
-import { type BoxPicture, pluralize } from '../../../src/kit/index.ts'
+import { pluralize } from '../../../src/kit/index.ts'
+import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import type { NodeView } from '../system.ts'
 import { groupLagsOf } from './lag.ts'
 

@@ -1,19 +1,12 @@
 // Metrics for the load system. Rates and latencies cover the last second, and the rest cover the run so far.
 
-import {
-  count,
-  duration,
-  harm,
-  type Incidents,
-  longestWait,
-  type Metric,
-  share,
-} from '../../../src/kit/index.ts'
+import { count, duration, harm, type Incidents, type Metric, share } from '../../../src/kit/index.ts'
+import { longestWait } from '../../../src/kit/metrics/responses.ts'
 import { oldestPendingUs } from '../ledger/traffic.ts'
 import { outcome } from '../outcome.ts'
 import { percentileUs } from '../parts/latency.ts'
 import type { PictureView } from '../system.ts'
-import { boxBetween, gauges, gaugeOffsetsOf, usersBetween } from './gauges.ts'
+import { boxBetween, gaugeOffsetsOf, gauges, usersBetween } from './gauges.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   return [...recentMetrics(view), ...runMetrics(view)]

@@ -1,16 +1,10 @@
 // The flow picture: each server with its workers, queue and card, and each wire with its traffic.
 
 import { type BoxPlan, boxPlan, type CallPlan, scalerPlan } from '../../../src/design/plan.ts'
-import {
-  type BoxPicture,
-  type BoxShape,
-  type DrawnNode,
-  type FlowPicture,
-  type Glyph,
-  PLAIN_NODE,
-  S,
-  type WirePicture,
-} from '../../../src/kit/index.ts'
+import { type DrawnNode, PLAIN_NODE } from '../../../src/kit/index.ts'
+import type { BoxPicture, BoxShape, FlowPicture, WirePicture } from '../../../src/kit/pictures/flowPicture.ts'
+import type { Glyph } from '../../../src/kit/pictures/picture.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'
@@ -19,7 +13,7 @@ import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
 import { describeDatabases } from './databases.ts'
-import { boxBetween, cacheBetween, gauges, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
+import { boxBetween, cacheBetween, gaugeOffsetsOf, gauges, usersBetween, wireBetween } from './gauges.ts'
 import { logBox } from './logBox.ts'
 import { queueBox } from './queueBox.ts'
 import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
@@ -103,7 +97,7 @@ interface RecentGauges {
   readonly seconds: number
 }
 
-export function flowOf(view: PictureView): FlowPicture {
+function flowOf(view: PictureView): FlowPicture {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
   const lately = { before, now, seconds: Math.max(overUs, 1) / S }

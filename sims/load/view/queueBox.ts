@@ -1,7 +1,7 @@
 // The picture of a job queue: the waiting jobs with their attempt numbers, and the counts of in-flight and
 // dead-lettered jobs.
 
-import type { BoxPicture } from '../../../src/kit/index.ts'
+import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import type { NodeView } from '../system.ts'
 
 export function queueBox(

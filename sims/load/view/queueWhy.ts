@@ -1,6 +1,6 @@
 // Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
-import { pluralize, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
+import { milliseconds, pluralize, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { Cell } from '../protocol/queue/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 

@@ -3,17 +3,15 @@
 
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
-  unavailabilityReason,
-  type BoxPicture,
   canTalk,
-  pluralize,
-  type FlowPicture,
   listNodes,
   milliseconds,
   type NodeId,
   percent,
-  type WirePicture,
+  pluralize,
+  unavailabilityReason,
 } from '../../../src/kit/index.ts'
+import type { BoxPicture, FlowPicture, WirePicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import { isServer } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/callState.ts'

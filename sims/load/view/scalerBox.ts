@@ -1,7 +1,7 @@
 // The picture of an autoscaler, and the power state of its servers.
 
 import { scalerPlan } from '../../../src/design/plan.ts'
-import type { BoxPicture } from '../../../src/kit/index.ts'
+import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { NodeView } from '../system.ts'
 

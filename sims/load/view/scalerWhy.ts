@@ -2,7 +2,8 @@
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
-import { pluralize, S } from '../../../src/kit/index.ts'
+import { pluralize } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/util/time.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
@@ -54,7 +55,11 @@ function whyNotScaledUp(view: PictureView, scaler: PictureNode<'scaler'>): WhyNo
   }
 }
 
-function whyNotScaledDown({ nowUs }: PictureView, scaler: PictureNode<'scaler'>, needed: number): WhyNotQuestion {
+function whyNotScaledDown(
+  { nowUs }: PictureView,
+  scaler: PictureNode<'scaler'>,
+  needed: number,
+): WhyNotQuestion {
   const { servers, wishes } = scaler.memory!
   const { windowUs } = scalerPlan(scaler)
   const last = wishes.findLast((wish) => wish.servers >= servers)

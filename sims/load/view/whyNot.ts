@@ -2,10 +2,10 @@
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import {
-  pluralize,
   type Fact,
   milliseconds,
   nodesRunning,
+  pluralize,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'

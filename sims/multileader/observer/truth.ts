@@ -31,7 +31,7 @@ export interface RegionRecord {
 }
 
 /** An accepted write, and the request ids of the writes that its value was computed from. */
-export interface Lineage {
+interface Lineage {
   readonly write: Write
   readonly parents: readonly number[]
   /**

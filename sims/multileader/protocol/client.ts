@@ -1,6 +1,6 @@
 // A client uses the leader of its own region. It does not fail over, so that region alone deduplicates its retries.
 
-import { type Ctx, uniqueWriteValue, retryingClient } from '../../../src/kit/index.ts'
+import { type Ctx, retryingClient, uniqueWriteValue } from '../../../src/kit/index.ts'
 import { ITEMS, parseOrder } from '../actions.ts'
 import type { Message, System } from '../system.ts'
 import { formatTask } from './text.ts'

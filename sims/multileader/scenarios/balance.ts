@@ -1,18 +1,26 @@
 // A counter CRDT loses no update, but it cannot enforce a lower bound. That takes coordination.
 
-import { clientRows, count, heal, MS, guaranteesHold, requestLatencyRow, tell } from '../../../src/kit/index.ts'
+import {
+  clientRows,
+  count,
+  guaranteesHold,
+  heal,
+  MS,
+  requestLatencyRow,
+  tell,
+} from '../../../src/kit/index.ts'
 import { BALANCE } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
 import {
-  firstReplyNote,
   atIntervention,
   defineLesson,
-  forVariant,
-  laterMoment,
   firstChangeNote,
-  partition,
+  firstReplyNote,
+  forVariant,
   ifRegionsHold,
+  laterMoment,
   onlyWithResolution,
+  partition,
   usesResolution,
 } from './shared.ts'
 
@@ -22,7 +30,10 @@ const exchanged = (story: Story, eu: string, us: string, balance: string) =>
   isLocal(story)
     ? ifRegionsHold(
         story,
-        laterMoment(firstChangeNote(story, 'US', 'merges', `withdraw ${eu}`), firstChangeNote(story, 'EU', 'merges', `withdraw ${us}`)),
+        laterMoment(
+          firstChangeNote(story, 'US', 'merges', `withdraw ${eu}`),
+          firstChangeNote(story, 'EU', 'merges', `withdraw ${us}`),
+        ),
         BALANCE,
         balance,
       )
@@ -32,12 +43,15 @@ const summed = (story: Story) => exchanged(story, '$10', '$20', '$70')
 const aliceWithdrew = (story: Story) =>
   ifRegionsHold(story, firstReplyNote(story, 'Alice', 'withdraw $50'), BALANCE, '$20', '$70')
 const bobWithdrew = (story: Story) =>
-  aliceWithdrew(story) && ifRegionsHold(story, firstReplyNote(story, 'Bob', 'withdraw $60'), BALANCE, '$20', '$10')
+  aliceWithdrew(story) &&
+  ifRegionsHold(story, firstReplyNote(story, 'Bob', 'withdraw $60'), BALANCE, '$20', '$10')
 const overdrawn = (story: Story) => bobWithdrew(story) && exchanged(story, '$50', '$60', '−$40')
 const timedOut = (story: Story) =>
-  firstChangeNote(story, 'US', 'forwards', 'withdraw $60') && firstChangeNote(story, 'Bob', 'gaveUp', 'withdraw $60')
+  firstChangeNote(story, 'US', 'forwards', 'withdraw $60') &&
+  firstChangeNote(story, 'Bob', 'gaveUp', 'withdraw $60')
 const settled = (story: Story) =>
-  timedOut(story) && ifRegionsHold(story, firstChangeNote(story, 'US', 'merges', 'withdraw $50'), BALANCE, '$20')
+  timedOut(story) &&
+  ifRegionsHold(story, firstChangeNote(story, 'US', 'merges', 'withdraw $50'), BALANCE, '$20')
 
 const withdraw = (atMs: number, client: string, value: number) =>
   tell(`withdraw-${value}`, atMs, client, { name: 'withdraw', value })
@@ -70,7 +84,10 @@ export const balance = defineLesson('balance', {
         at: (story) =>
           ifRegionsHold(
             story,
-            laterMoment(firstReplyNote(story, 'Alice', 'withdraw $10'), firstReplyNote(story, 'Bob', 'withdraw $20')),
+            laterMoment(
+              firstReplyNote(story, 'Alice', 'withdraw $10'),
+              firstReplyNote(story, 'Bob', 'withdraw $20'),
+            ),
             BALANCE,
             '$90',
             '$80',
@@ -100,7 +117,8 @@ export const balance = defineLesson('balance', {
         },
         {
           at: (story) =>
-            firstChangeNote(story, 'US', 'forwards', 'withdraw $20') && firstReplyNote(story, 'Bob', 'withdraw $20'),
+            firstChangeNote(story, 'US', 'forwards', 'withdraw $20') &&
+            firstReplyNote(story, 'Bob', 'withdraw $20'),
           say: 'Bob gets his OK only after a round trip between the regions.',
         },
         {

@@ -1,18 +1,18 @@
 // The shopping cart of the Dynamo paper, §4.4: merging siblings by union brings a removed item back.
 
-import { by, clientRows, count, heal, MS, guaranteesHold, read, tell } from '../../../src/kit/index.ts'
+import { by, clientRows, count, guaranteesHold, heal, MS, read, tell } from '../../../src/kit/index.ts'
 import { CART } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
 import {
-  firstReplyNote,
   atIntervention,
   defineLesson,
-  forVariant,
-  laterMoment,
   firstChangeNote,
-  partition,
+  firstReplyNote,
+  forVariant,
   ifRegionsHold,
+  laterMoment,
   onlyWithResolution,
+  partition,
   usesResolution,
 } from './shared.ts'
 
@@ -26,13 +26,21 @@ const readAs = (story: Story, items: string) =>
 
 const united = (story: Story) =>
   diverged(story) &&
-  ifRegionsHold(story, laterMoment(story.first('unites', by('EU')), story.first('unites', by('US'))), CART, 'jam+tea')
+  ifRegionsHold(
+    story,
+    laterMoment(story.first('unites', by('EU')), story.first('unites', by('US'))),
+    CART,
+    'jam+tea',
+  )
 
 const merged = (story: Story) =>
   diverged(story) &&
   ifRegionsHold(
     story,
-    laterMoment(firstChangeNote(story, 'EU', 'merges', 'add jam'), firstChangeNote(story, 'US', 'merges', 'remove tea')),
+    laterMoment(
+      firstChangeNote(story, 'EU', 'merges', 'add jam'),
+      firstChangeNote(story, 'US', 'merges', 'remove tea'),
+    ),
     CART,
     'jam',
   )

@@ -1,34 +1,49 @@
 // Version vectors distinguish an overwrite from a conflict. Lamport timestamps treat both alike, and lose a write.
 
-import { by, clientRows, count, MS, guaranteesHold, read, write } from '../../../src/kit/index.ts'
+import { by, clientRows, count, guaranteesHold, MS, read, write } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
 import {
-  firstReplyNote,
   defineLesson,
-  forVariant,
-  laterMoment,
   firstChangeNote,
+  firstReplyNote,
+  forVariant,
   ifRegionsHold,
-  type TradeoffRow,
+  laterMoment,
   onlyWithResolution,
+  type TradeoffRow,
   usesResolution,
 } from './shared.ts'
 
-const ordered = (story: Story) => ifRegionsHold(story, firstChangeNote(story, 'EU', 'overwrites', 'x=2'), 'x', 'x=2')
+const ordered = (story: Story) =>
+  ifRegionsHold(story, firstChangeNote(story, 'EU', 'overwrites', 'x=2'), 'x', 'x=2')
 
 const diverged = (story: Story) =>
   ordered(story) &&
-  ifRegionsHold(story, laterMoment(firstReplyNote(story, 'Alice', 'x=3'), firstReplyNote(story, 'Bob', 'x=4')), 'x', 'x=3', 'x=4')
+  ifRegionsHold(
+    story,
+    laterMoment(firstReplyNote(story, 'Alice', 'x=3'), firstReplyNote(story, 'Bob', 'x=4')),
+    'x',
+    'x=3',
+    'x=4',
+  )
 
 const conflict = (story: Story) =>
   diverged(story) &&
-  ifRegionsHold(story, laterMoment(story.first('conflict', by('EU')), story.first('conflict', by('US'))), 'x', 'x=3|4')
+  ifRegionsHold(
+    story,
+    laterMoment(story.first('conflict', by('EU')), story.first('conflict', by('US'))),
+    'x',
+    'x=3|4',
+  )
 
 const tie = (story: Story) =>
   diverged(story) &&
   ifRegionsHold(
     story,
-    laterMoment(firstChangeNote(story, 'EU', 'breaksTie', 'x=4'), firstChangeNote(story, 'US', 'breaksTie', 'x=4')),
+    laterMoment(
+      firstChangeNote(story, 'EU', 'breaksTie', 'x=4'),
+      firstChangeNote(story, 'US', 'breaksTie', 'x=4'),
+    ),
     'x',
     'x=4',
   )
@@ -87,7 +102,9 @@ export const concurrent = defineLesson('concurrent', {
         say: 'Alice reads both values, and her application has to resolve the conflict.',
       },
       {
-        at: (story) => conflict(story) && ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=5'), 'x', 'x=5'),
+        at: (story) =>
+          conflict(story) &&
+          ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=5'), 'x', 'x=5'),
         show: 'sequence',
         say: 'She writes x=5. Its vector {stamp} includes both siblings, so it replaces them.',
       },

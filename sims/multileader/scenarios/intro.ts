@@ -3,16 +3,26 @@
 import {
   clientRows,
   count,
-  MS,
   guaranteesHold,
+  MS,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
-import { firstReplyNote, atIntervention, defineLesson, forVariant, firstChangeNote, ifRegionsHold, onlyWithResolution, usesResolution } from './shared.ts'
+import {
+  atIntervention,
+  defineLesson,
+  firstChangeNote,
+  firstReplyNote,
+  forVariant,
+  ifRegionsHold,
+  onlyWithResolution,
+  usesResolution,
+} from './shared.ts'
 
-const replicated = (story: Story) => ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=2'), 'x', 'x=2')
+const replicated = (story: Story) =>
+  ifRegionsHold(story, firstChangeNote(story, 'US', 'overwrites', 'x=2'), 'x', 'x=2')
 const isSkewed = (story: Story) => story.intervention('skew') !== null
 const discarded = (story: Story) => replicated(story) && firstChangeNote(story, 'US', 'discards', 'x=3')
 const readAs = (story: Story, value: string) =>
@@ -107,7 +117,10 @@ export const intro = defineLesson('intro', {
       },
     ],
     answer: (story) =>
-      usesResolution(story, 'wallClock') && discarded(story) && firstReplyNote(story, 'Bob', 'x=3') && readAs(story, 'x=2')
+      usesResolution(story, 'wallClock') &&
+      discarded(story) &&
+      firstReplyNote(story, 'Bob', 'x=3') &&
+      readAs(story, 'x=2')
         ? 1
         : null,
   },

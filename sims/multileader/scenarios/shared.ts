@@ -50,7 +50,10 @@ export function partition(atMs: number): kit.Intervention {
 
 /** Restricts the steps to runs that use this conflict resolution strategy and violate no guarantee. */
 export function onlyWithResolution(resolution: Resolution, beats: readonly Beat[]): Beat[] {
-  return beats.map((beat) => ({ ...beat, at: (story) => (usesResolution(story, resolution) ? beat.at(story) : null) }))
+  return beats.map((beat) => ({
+    ...beat,
+    at: (story) => (usesResolution(story, resolution) ? beat.at(story) : null),
+  }))
 }
 
 export function usesResolution(story: Story, resolution: Resolution): boolean {
@@ -74,7 +77,12 @@ type ChangeCode =
   | 'gaveUp'
 
 /** The first note of this kind that a node made about a change. */
-export function firstChangeNote<Code extends ChangeCode>(story: Story, node: string, code: Code, change: string) {
+export function firstChangeNote<Code extends ChangeCode>(
+  story: Story,
+  node: string,
+  code: Code,
+  change: string,
+) {
   const isMatch = (note: kit.StoryNote) => note.node === node && note.fields.change === change
   return story.first(code, isMatch)
 }
@@ -102,7 +110,10 @@ export function ifRegionsHold<Moment extends kit.NarratedMoment>(
 }
 
 /** The later of two moments, if both happened. */
-export function laterMoment<Moment extends kit.NarratedMoment>(a: Moment | null, b: Moment | null): Moment | null {
+export function laterMoment<Moment extends kit.NarratedMoment>(
+  a: Moment | null,
+  b: Moment | null,
+): Moment | null {
   return a && b && (a.row > b.row ? a : b)
 }
 

@@ -35,7 +35,8 @@ function drawClient({ memory }: ClientView, view: PictureView): kit.DrawnNode {
   if (memory === null) return kit.CLIENT
   const { task, operation, queue, region } = memory
   const node = { ...kit.CLIENT, detail: operation < 0 ? null : `via ${region}` }
-  if (task !== null) return { ...node, caption: kit.waitingCaption(formatTask(task), operation, queue.length, view) }
+  if (task !== null)
+    return { ...node, caption: kit.waitingCaption(formatTask(task), operation, queue.length, view) }
   const label = (each: kit.Operation) => describeOperation(each).label
   const answer = (each: kit.Operation) => describeOperation(each).answer.replace(`${each.key}=`, '')
   return { ...node, ...kit.lastResultCaption(operation, view, label, answer) }

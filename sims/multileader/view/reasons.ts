@@ -148,7 +148,9 @@ function explainRequest({ id, memory }: ClientView, view: PictureView): string |
       ? `Only the home region, ${home}, can approve a withdrawal, and its reply has not arrived`
       : `${id} uses only its own region, ${memory.region}, and does not fail over to another`
   }
-  const stale = kit.recentWrongAnswers(view, RECENT_US).find(({ operation }) => operation === memory.operation)
+  const stale = kit
+    .recentWrongAnswers(view, RECENT_US)
+    .find(({ operation }) => operation === memory.operation)
   return stale
     ? `${kit.describeStaleRead(stale.request, `“${stale.truth}”`)}: ${memory.region} answered from its own copy, without asking other regions`
     : null

@@ -149,7 +149,8 @@ function reportArrived(story: Story): kit.NarratedMoment | null {
 }
 
 const ACCEPTORS = ['a1', 'a2', 'a3']
-const restarted = (story: Story) => faultAfterAliceAck(story, 'p1-crashes') && interventionAt(story, 'power-returns')
+const restarted = (story: Story) =>
+  faultAfterAliceAck(story, 'p1-crashes') && interventionAt(story, 'power-returns')
 const recovered = (story: Story) => whileHeld(story, restarted(story), X1, ACCEPTORS.join())
 
 export const powerFailure: Scenario = {

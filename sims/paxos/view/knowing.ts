@@ -1,7 +1,7 @@
 // "See as one node": draws a node's card from its local state. An acceptor does not know whether its accepted value is
 // chosen.
 
-import { CLIENT, type LocalViewRenderer, type KnownNode, type LocalHistory } from '../../../src/kit/index.ts'
+import { CLIENT, type KnownNode, type LocalHistory, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'
 import { acceptorCard, proposerCard } from './cards.ts'
 import { describeOperation } from './picture.ts'

@@ -39,7 +39,10 @@ function drawClient({ memory }: Node<'client'>, view: PictureView): kit.DrawnNod
   const { operation, task, queue } = memory
   const label = (each: kit.Operation) => describeOperation(each).label
   if (task === null)
-    return { ...kit.CLIENT, ...kit.lastResultCaption(operation, view, label, (each) => describeOperation(each).answer) }
+    return {
+      ...kit.CLIENT,
+      ...kit.lastResultCaption(operation, view, label, (each) => describeOperation(each).answer),
+    }
   return {
     ...kit.CLIENT,
     caption: kit.waitingCaption(label(view.history[operation]!), operation, queue.length, view),

@@ -79,7 +79,9 @@ function explainConflict(key: string | null, { truth }: PictureView): string | n
 function explainUnreachable(id: kit.NodeId, view: PictureView): string | null {
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   if (!acceptors.some((each) => kit.isDisconnected(view, id, each.id))) return null
-  const reachable = acceptors.filter((each) => each.up && !each.paused && !kit.isDisconnected(view, id, each.id))
+  const reachable = acceptors.filter(
+    (each) => each.up && !each.paused && !kit.isDisconnected(view, id, each.id),
+  )
   const quorum = quorumSize(acceptors.length, view.broken)
   const reach = `${id} can reach ${reachable.length} of ${acceptors.length} acceptors`
   return reachable.length >= quorum

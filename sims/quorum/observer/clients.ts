@@ -6,14 +6,14 @@ import type { NodeId, Operation } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
 import type { Level } from '../protocol/messages.ts'
 import { quorumSizesOf, versionsAt } from '../protocol/state.ts'
-import { type ConflictMode, covers, hasAll, valueText, type Version } from '../protocol/versions.ts'
+import { type ConflictMode, covers, hasAll, type Version, valueText } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkLost } from './copies.ts'
-import { conflictsSince } from './visibility.ts'
 import { expectReadRepair } from './liveness.ts'
 import { judgeRead } from './reads.ts'
 import { sideOf } from './sides.ts'
-import { type ClientMemo, type WriteRecord, putOf, recordWrite, recordRead, type Truth } from './truth.ts'
+import { type ClientMemo, putOf, recordRead, recordWrite, type Truth, type WriteRecord } from './truth.ts'
+import { conflictsSince } from './visibility.ts'
 
 export function watchClient(
   truth: Truth,
@@ -66,7 +66,13 @@ function recordOperationEnd(
 }
 
 /** Builds the record of a write when the client sends its version. From then on, reads may return it. */
-function createWriteRecord(truth: Truth, world: WorldView, memory: ClientMemory, task: Task, version: Version): WriteRecord {
+function createWriteRecord(
+  truth: Truth,
+  world: WorldView,
+  memory: ClientMemory,
+  task: Task,
+  version: Version,
+): WriteRecord {
   const { operation, asked } = memory
   const read =
     task.merges === null ? null : truth.shown.findLast((each) => each.operation === task.merges?.read)
@@ -155,7 +161,8 @@ function checkCopies(
   const need = backing.isSloppy ? 0 : f === 'write' ? backing.need : stores
   for (const version of versions) {
     const holders = holdersOf(world, key, version, conflictsSince(truth, invokedRow)).length
-    if (holders < need) report.violate('onCopies', client, `${key}=${valueText(version.value)}`, holders, need)
+    if (holders < need)
+      report.violate('onCopies', client, `${key}=${valueText(version.value)}`, holders, need)
   }
 }
 

@@ -5,18 +5,18 @@ import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/inde
 import { type Disk, versionsAt } from '../protocol/state.ts'
 import {
   type ConflictMode,
-  covers,
   compareByStamp,
+  covers,
   isSameWrite,
-  versionName,
   replaces,
-  versionsText,
-  valueText,
   type Version,
+  valueText,
+  versionName,
+  versionsText,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
+import { isBefore, putOf, type ReplicaMemo, type Truth, type WriteRecord } from './truth.ts'
 import { conflictsSince } from './visibility.ts'
-import { isBefore, type WriteRecord, putOf, type ReplicaMemo, type Truth } from './truth.ts'
 
 export function watchReplica(
   truth: Truth,
@@ -102,7 +102,8 @@ function markVanished(truth: Truth, world: WorldView, put: WriteRecord, text: st
 
 function restoreVanished(truth: Truth, world: WorldView, key: string): void {
   for (const put of truth.vanished) {
-    if (put.key !== key || !versionsHeld(world, key).some((version) => isSameWrite(version, put.version))) continue
+    if (put.key !== key || !versionsHeld(world, key).some((version) => isSameWrite(version, put.version)))
+      continue
     truth.vanished = truth.vanished.filter((each) => each !== put)
     truth.live.push(put)
     markRecovered(truth, (operation) => operation === put.operation)
@@ -121,7 +122,13 @@ function versionsHeld({ nodes }: WorldView, key: string): readonly Version[] {
   })
 }
 
-function judgeLoss(truth: Truth, world: WorldView, put: WriteRecord, held: readonly Version[], report: Report): void {
+function judgeLoss(
+  truth: Truth,
+  world: WorldView,
+  put: WriteRecord,
+  held: readonly Version[],
+  report: Report,
+): void {
   const winner = [...held].sort(compareByStamp).at(-1)
   const text = `${put.key}=${valueText(put.version.value)}`
   if (winner !== undefined && conflictsSince(truth, put.sinceRow) === 'lww')

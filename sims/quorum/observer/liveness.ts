@@ -1,14 +1,14 @@
 // Liveness checks. After a long enough fault-free period, replicas that a read contacted must be repaired, and every
 // acknowledged write must be on all its replicas. Nothing is checked during a fault or shortly after one.
 
-import { withMaxLatency, nodesRunning } from '../../../src/kit/index.ts'
+import { nodesRunning, withMaxLatency } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { versionsAt } from '../protocol/state.ts'
-import { valueText, type Version } from '../protocol/versions.ts'
+import { type Version, valueText } from '../protocol/versions.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { reflectsVersion } from './visibility.ts'
 import type { RepairDeadline, Truth } from './truth.ts'
+import { reflectsVersion } from './visibility.ts'
 
 const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
@@ -22,7 +22,7 @@ function slackUs({ latencyMinUs, latencyMaxUs, diskSyncUs }: QuorumSettings): nu
  * The time within which anti-entropy must converge: long enough for every node to compare trees with each of its peers
  * in turn.
  */
-export function convergenceTimeUs(settings: QuorumSettings, nodes: number): number {
+function convergenceTimeUs(settings: QuorumSettings, nodes: number): number {
   return (nodes + 1) * settings.exchangeEveryUs + slackUs(settings)
 }
 
@@ -58,7 +58,8 @@ export function checkLiveness(truth: Truth, world: WorldView, report: Report): v
 
 function checkRepairDeadline(world: WorldView, { key, versions }: RepairDeadline, report: Report): void {
   const lacking = findStaleReplica(world, key, versions)
-  if (lacking !== null) report.violate('repairs', lacking.id, key, storedValuesText(lacking, key), valuesOf(versions))
+  if (lacking !== null)
+    report.violate('repairs', lacking.id, key, storedValuesText(lacking, key), valuesOf(versions))
 }
 
 function checkAgreement({ live }: Truth, world: WorldView, report: Report): void {
@@ -74,7 +75,11 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
 }
 
 /** The first home replica of the key that is missing one of these versions and has no successor to it, or null. */
-function findStaleReplica(world: WorldView, key: string, versions: readonly Version[]): NodeView<'replica'> | null {
+function findStaleReplica(
+  world: WorldView,
+  key: string,
+  versions: readonly Version[],
+): NodeView<'replica'> | null {
   const { n, conflicts } = world.settings
   const replicas = nodesRunning(world.nodes, 'replica')
   const home = preferenceList(

@@ -2,10 +2,10 @@
 
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
 import type { Answer } from '../protocol/client.ts'
-import { compareByStamp, versionsText, valueText, type Version } from '../protocol/versions.ts'
+import { compareByStamp, type Version, valueText, versionsText } from '../protocol/versions.ts'
 import type { Report, WorldView } from '../system.ts'
-import { conflictsSince, reflectsWrite, reflectsVersion } from './visibility.ts'
-import { isBefore, type WriteRecord, putOf, type ReadRecord, type Truth } from './truth.ts'
+import { isBefore, putOf, type ReadRecord, type Truth, type WriteRecord } from './truth.ts'
+import { conflictsSince, reflectsVersion, reflectsWrite } from './visibility.ts'
 
 export function judgeRead(
   truth: Truth,
@@ -58,7 +58,10 @@ function findMissedWrites(
 ): readonly WriteRecord[] {
   return truth.puts.filter(
     (put) =>
-      put.key === key && put.ackedRow >= 0 && put.ackedRow < invokedRow && !reflectsWrite(truth, versions, put),
+      put.key === key &&
+      put.ackedRow >= 0 &&
+      put.ackedRow < invokedRow &&
+      !reflectsWrite(truth, versions, put),
   )
 }
 

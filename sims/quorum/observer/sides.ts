@@ -6,7 +6,7 @@ import type { WorldView } from '../system.ts'
 type Network = Pick<WorldView, 'nodes' | 'faults'>
 
 /** Groups of nodes connected in both directions, directly or through others, in topology order. */
-export function sidesOf(view: Network): readonly (readonly NodeId[])[] {
+function sidesOf(view: Network): readonly (readonly NodeId[])[] {
   const left = view.nodes.map(({ id }) => id)
   const sides: NodeId[][] = []
   for (let first = left.shift(); first !== undefined; first = left.shift()) {

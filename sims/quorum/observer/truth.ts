@@ -67,7 +67,7 @@ export interface ClientMemo {
 }
 
 /** The number of operations started on one side of a partition, and the number that succeeded. */
-export interface Tally {
+interface Tally {
   asked: number
   answered: number
 }

@@ -2,8 +2,8 @@
 // it. Under last write wins a higher timestamp is enough, unless it belongs to a write that completed before this one
 // began, in which case the older write has wrongly won.
 
-import { type ConflictMode, covers, compareByStamp, type Version } from '../protocol/versions.ts'
-import { isBefore, type WriteRecord, putOf, type Truth } from './truth.ts'
+import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
+import { isBefore, putOf, type Truth, type WriteRecord } from './truth.ts'
 
 /**
  * The conflict mode by which to check an operation that began at `row`. Versions that last write wins discarded do not
@@ -26,7 +26,11 @@ function isOlder(truth: Truth, version: Version, put: WriteRecord): boolean {
 }
 
 /** Whether `versions` contains `version` or one that supersedes it. */
-export function reflectsVersion(versions: readonly Version[], version: Version, conflicts: ConflictMode): boolean {
+export function reflectsVersion(
+  versions: readonly Version[],
+  version: Version,
+  conflicts: ConflictMode,
+): boolean {
   return versions.some(
     (each) => covers(each, version) || (conflicts === 'lww' && compareByStamp(each, version) >= 0),
   )

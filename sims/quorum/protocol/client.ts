@@ -8,27 +8,27 @@ import {
   type NodeId,
   type NodeState,
   type Order,
-  uniqueWriteValue,
   scheduleNextOperation,
+  uniqueWriteValue,
 } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
-import { type QuorumInfo, type GetReply, LEVELS, type Level, type PutReply } from './messages.ts'
+import { type GetReply, LEVELS, type Level, type PutReply, type QuorumInfo } from './messages.ts'
 import {
+  freezeVersion,
   highestStamp,
   mergedValue,
-  resultOf,
-  type VersionVector,
   mergeVectors,
-  valueText,
+  resultOf,
   type Version,
-  freezeVersion,
+  type VersionVector,
+  valueText,
 } from './versions.ts'
 
 /** A client has no durable state. After a restart it is a new session with a new name. */
 export type ClientDisk = Record<string, never>
 
 /** The causal context of a key: the writes seen, and their highest timestamp. */
-export interface KeyContext {
+interface KeyContext {
   readonly seen: VersionVector
   readonly stamp: number
 }
@@ -256,7 +256,13 @@ function onPutReply(state: State, from: NodeId, m: PutReply, ctx: ClientCtx): vo
   const version = freezeVersion({ ...memory.version!, stamp: m.stamp })
   updateKeyContext(memory, m.key, [version])
   ctx.note('writeDone', m.key, valueText(version.value), from)
-  end(state, 'ok', null, { backing: quorumInfoOf(m), versions: [version], stores: 0, asked: memory.asked }, ctx)
+  end(
+    state,
+    'ok',
+    null,
+    { backing: quorumInfoOf(m), versions: [version], stores: 0, asked: memory.asked },
+    ctx,
+  )
 }
 
 function quorumInfoOf({ status, copies, need, isSloppy }: QuorumInfo): QuorumInfo {

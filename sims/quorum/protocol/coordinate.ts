@@ -10,10 +10,10 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Get, Put, ReadReply, WriteReply } from './messages.ts'
 import { repair } from './repair.ts'
 import { replyToGet, replyToPut } from './replies.ts'
-import { removeRequest, addRequest } from './requests.ts'
-import { homeOf, type QuorumSizes, quorumSizesIn, type QuorumCtx, type Request, type State } from './state.ts'
+import { addRequest, removeRequest } from './requests.ts'
+import { homeOf, type QuorumCtx, type QuorumSizes, quorumSizesIn, type Request, type State } from './state.ts'
 import { readLocally } from './store.ts'
-import { hasQuorum, hasHomeQuorum, readsNeeded, tallyReads, tallyWrites } from './tally.ts'
+import { hasHomeQuorum, hasQuorum, readsNeeded, tallyReads, tallyWrites } from './tally.ts'
 import { hasAll, mergeVersions, NO_VERSIONS, type Version } from './versions.ts'
 import { sendWrites } from './writes.ts'
 
@@ -24,7 +24,8 @@ export function onGet(state: State, client: NodeId, m: Get, ctx: QuorumCtx): voi
   ctx.note('coordinatesGet', client, m.key, quorumSizesIn(ctx, m.level).r, request.asked.length)
   for (const node of request.asked)
     if (node !== ctx.id) ctx.send(node, { type: 'Read', request: request.id, key: m.key })
-  if (request.asked.includes(ctx.id)) recordReadReply(state, request, ctx.id, readLocally(state, m.key, ctx), ctx)
+  if (request.asked.includes(ctx.id))
+    recordReadReply(state, request, ctx.id, readLocally(state, m.key, ctx), ctx)
 }
 
 export function onPut(state: State, client: NodeId, m: Put, ctx: QuorumCtx): void {
@@ -54,7 +55,8 @@ function begin(state: State, client: NodeId, m: ClientRequest, ctx: QuorumCtx): 
     level: m.level,
     isAsk: m.type === 'Get' && m.isAsk,
     home,
-    asked: ctx.settings.asks === 'all' ? home : pickRandomNodes(home, m.type === 'Get' ? needs.r : needs.w, ctx),
+    asked:
+      ctx.settings.asks === 'all' ? home : pickRandomNodes(home, m.type === 'Get' ? needs.r : needs.w, ctx),
     startedUs: ctx.now(),
     stage: 'reading',
     versions: NO_VERSIONS,

@@ -128,6 +128,6 @@ export interface Entry {
 }
 
 /** Messages between nodes, as opposed to client requests and replies. */
-export type NodeMessage = Read | ReadReply | Write | WriteReply | Compare | Exchange
+type NodeMessage = Read | ReadReply | Write | WriteReply | Compare | Exchange
 
 export type QuorumMessage = NodeMessage | Get | GetReply | Put | PutReply

@@ -26,11 +26,11 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import { onGet, onPut, onReadReply, onWriteReply } from './coordinate.ts'
-import { onCompare, onExchange, onExchangeTimer, armExchangeTimer } from './exchange.ts'
+import { armExchangeTimer, onCompare, onExchange, onExchangeTimer } from './exchange.ts'
 import type { QuorumMessage } from './messages.ts'
-import { onRequestTimer } from './timeouts.ts'
 import type { Disk, Memory, QuorumCtx, State } from './state.ts'
 import { HANDOFF_EVERY_US, onHandedOff, onHandoffTimer, onRead, onWrite } from './store.ts'
+import { onRequestTimer } from './timeouts.ts'
 
 export const replica: Process<Disk, Memory> = {
   name: 'replica',

@@ -1,7 +1,7 @@
 // Read repair (§5): after replying to the client, the coordinator sends the newest versions to each replica that
 // returned stale ones.
 
-import { summarizeVersions, type QuorumCtx, type Request, type State, versionsAt } from './state.ts'
+import { type QuorumCtx, type Request, type State, summarizeVersions, versionsAt } from './state.ts'
 import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 import { sendWrite } from './writes.ts'

@@ -1,7 +1,7 @@
 // Replies from a coordinator to its client, including the quorum size and whether the quorum was sloppy.
 
 import type { QuorumInfo } from './messages.ts'
-import { summarizeVersions, type QuorumSizes, type QuorumCtx, type Request } from './state.ts'
+import { type QuorumCtx, type QuorumSizes, type Request, summarizeVersions } from './state.ts'
 import { NO_VERSIONS } from './versions.ts'
 
 export function replyToGet(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {

@@ -4,9 +4,9 @@
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { Ctx } from '../system.ts'
-import type { VersionSummary, Level } from './messages.ts'
-import { preferenceList, fallbackNodesFor } from './ring.ts'
-import { compareByStamp, NO_VERSIONS, versionsText, type Version } from './versions.ts'
+import type { Level, VersionSummary } from './messages.ts'
+import { fallbackNodesFor, preferenceList } from './ring.ts'
+import { compareByStamp, NO_VERSIONS, type Version, versionsText } from './versions.ts'
 
 /** §4.6: versions stored on behalf of an unreachable replica. */
 export interface Hint {
@@ -110,7 +110,7 @@ export function quorumSizesIn(ctx: QuorumCtx, level: Level): QuorumSizes {
   return quorumSizesOf(level, ringOf(ctx).length, ctx.settings)
 }
 
-export function ringOf(ctx: QuorumCtx): readonly NodeId[] {
+function ringOf(ctx: QuorumCtx): readonly NodeId[] {
   return ctx.group('replica')
 }
 

@@ -2,8 +2,16 @@
 // replies reflect durable data, because a reply waits for any sync requested before it.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { Read, WriteReason, Write, WriteReply } from './messages.ts'
-import { summarizeVersions, type Hint, homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
+import type { Read, Write, WriteReason, WriteReply } from './messages.ts'
+import {
+  type Hint,
+  homeOf,
+  persist,
+  type QuorumCtx,
+  type State,
+  summarizeVersions,
+  versionsAt,
+} from './state.ts'
 import { hasAll, mergeVersions, NO_VERSIONS, toneOf, type Version } from './versions.ts'
 
 /** The interval between hinted handoff attempts. */
@@ -13,7 +21,13 @@ export const HANDOFF_EVERY_US = 250_000
 export function onRead(state: State, from: NodeId, m: Read, ctx: QuorumCtx): void {
   const versions = readLocally(state, m.key, ctx)
   ctx.note('readAnswered', from, m.key, summarizeVersions(versions).shows)
-  ctx.send(from, { type: 'ReadReply', request: m.request, key: m.key, ...summarizeVersions(versions), versions })
+  ctx.send(from, {
+    type: 'ReadReply',
+    request: m.request,
+    key: m.key,
+    ...summarizeVersions(versions),
+    versions,
+  })
 }
 
 /**
@@ -50,7 +64,8 @@ export function store(
   const { conflicts } = ctx.settings
   const after = ctx.broken.lastArrivalWins === true ? versions : mergeVersions(before, versions, conflicts)
   if (after === before) {
-    if (why !== 'exchange') ctx.note('hadIt', key, summarizeVersions(versions).shows, summarizeVersions(before).shows, from)
+    if (why !== 'exchange')
+      ctx.note('hadIt', key, summarizeVersions(versions).shows, summarizeVersions(before).shows, from)
     return
   }
   ctx.put('data', key, Object.freeze(after))

@@ -1,6 +1,6 @@
 // Counts replies from home replicas and from fallback nodes, and decides whether they form a quorum (§4.5, §4.6).
 
-import type { QuorumSizes, QuorumCtx, Request } from './state.ts'
+import type { QuorumCtx, QuorumSizes, Request } from './state.ts'
 
 export interface Tally {
   readonly home: number

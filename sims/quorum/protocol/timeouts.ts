@@ -5,9 +5,9 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { advance, finish, recordReadReply } from './coordinate.ts'
 import { refuse } from './replies.ts'
-import { armRequestTimer, removeRequest, nextStepUs } from './requests.ts'
-import { quorumSizesIn, persist, type QuorumCtx, type Request, type State, fallbackNodesOf } from './state.ts'
-import { storeHint, readLocally } from './store.ts'
+import { armRequestTimer, nextStepUs, removeRequest } from './requests.ts'
+import { fallbackNodesOf, persist, type QuorumCtx, quorumSizesIn, type Request, type State } from './state.ts'
+import { readLocally, storeHint } from './store.ts'
 import { tallyReads, tallyWrites } from './tally.ts'
 import { sendHint, sendWrites } from './writes.ts'
 

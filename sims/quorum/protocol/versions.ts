@@ -79,7 +79,11 @@ export function mergeVersions(
   return result
 }
 
-function withVersion(list: readonly Version[], version: Version, conflicts: ConflictMode): readonly Version[] {
+function withVersion(
+  list: readonly Version[],
+  version: Version,
+  conflicts: ConflictMode,
+): readonly Version[] {
   if (list.some((each) => replaces(each, version, conflicts))) return list
   const kept = list.filter((each) => !replaces(version, each, conflicts))
   return [...kept, version].sort(compareByStamp)
@@ -91,7 +95,11 @@ export function replaces(a: Version, b: Version, conflicts: ConflictMode): boole
 }
 
 /** Whether `list` contains or supersedes every version in `others`. */
-export function hasAll(list: readonly Version[], others: readonly Version[], conflicts: ConflictMode): boolean {
+export function hasAll(
+  list: readonly Version[],
+  others: readonly Version[],
+  conflicts: ConflictMode,
+): boolean {
   return others.every((other) => list.some((each) => replaces(each, other, conflicts)))
 }
 

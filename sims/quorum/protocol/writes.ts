@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { WriteReason } from './messages.ts'
-import { summarizeVersions, persist, type QuorumCtx, type Request, type State } from './state.ts'
-import { storeHint, store } from './store.ts'
+import { persist, type QuorumCtx, type Request, type State, summarizeVersions } from './state.ts'
+import { store, storeHint } from './store.ts'
 import type { Version } from './versions.ts'
 
 /**

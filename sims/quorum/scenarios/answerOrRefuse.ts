@@ -6,15 +6,22 @@ import {
   between,
   clientRows,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { countCopies, finalValueAt, isAwaitingReply, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
+import {
+  countCopies,
+  finalValueAt,
+  firstNoteAt,
+  isAwaitingReply,
+  isTwoOfThree,
+  preloadedTopology,
+} from './store.ts'
 
 /** The two sides of the partition. y is stored on n2, n3 and n4: one replica on c1's side and two on c2's. */
 const MINORITY_SIDE = ['n1', 'n2', 'c1']
@@ -197,10 +204,14 @@ export const answerOrRefuse: Scenario = {
       text: 'What c2 asks is answered',
       holds: (story) => operation(story, 'c2', 0)?.outcome === 'ok' && readThere(story)?.result === 3,
     },
-    { text: 'No replica has y=2', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'y') !== 2) },
+    {
+      text: 'No replica has y=2',
+      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'y') !== 2),
+    },
     {
       text: 'In the end all replicas have 3, and c1 reads it',
-      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'y') === 3) && readAfter(story)?.result === 3,
+      holds: (story) =>
+        COPIES.every((id) => finalValueAt(story, id, 'y') === 3) && readAfter(story)?.result === 3,
     },
   ],
 }

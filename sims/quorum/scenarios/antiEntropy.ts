@@ -1,9 +1,9 @@
 // Anti-entropy: a node misses a write while it is down, no hint is stored, and the key is never read. Its peers detect
 // the stale value by comparing Merkle trees, and exchange only the leaf that differs.
 
-import { breaks, count, crash, MS, guaranteesHold, type Row, restart, write } from '../../../src/kit/index.ts'
+import { breaks, count, crash, guaranteesHold, MS, type Row, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { finalValueAt, valueAtRow, noteAfter, firstNoteAt, preloadedTopology } from './store.ts'
+import { finalValueAt, firstNoteAt, noteAfter, preloadedTopology, valueAtRow } from './store.ts'
 
 const RESTART_US = 800 * MS
 
@@ -65,16 +65,22 @@ export const antiEntropy: Scenario = {
       at: (story) =>
         story.settings.n !== 3
           ? null
-          : story.first('treesDiffer', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', RESTART_US),
+          : story.first(
+              'treesDiffer',
+              ({ node, fields }) => node === 'n3' || fields.peer === 'n3',
+              RESTART_US,
+            ),
       say: 'Anti-entropy: {node} and {peer} compare Merkle trees (hashes of their data). They differ in {count} of 4 branches.',
     },
     {
-      at: (story) => (story.settings.n === 3 ? firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged) : null),
+      at: (story) =>
+        story.settings.n === 3 ? firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged) : null,
       say: '{node} gets {key}={value}. Only keys that differ were exchanged.',
       show: 'log',
     },
     {
-      at: (story) => noteAfter(story, firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged), 'treesAgree'),
+      at: (story) =>
+        noteAfter(story, firstNoteAt(story, 'stored', 'n3', RESTART_US, isExchanged), 'treesAgree'),
       say: '{node} and {peer} now have matching Merkle trees, which takes only one message to confirm.',
     },
   ],
@@ -105,8 +111,11 @@ export const antiEntropy: Scenario = {
       {
         text: 'n3 compares Merkle trees with a peer. They have the same keys, so the trees match and n3 keeps x=1',
         holds: (story) =>
-          story.first('treesAgree', ({ node, fields }) => node === 'n3' || fields.peer === 'n3', RESTART_US) !==
-            null && finalValueAt(story, 'n3', 'x') === 1,
+          story.first(
+            'treesAgree',
+            ({ node, fields }) => node === 'n3' || fields.peer === 'n3',
+            RESTART_US,
+          ) !== null && finalValueAt(story, 'n3', 'x') === 1,
       },
     ],
     tradeoff: {

@@ -7,10 +7,10 @@ import {
   clientRows,
   count,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
@@ -37,8 +37,9 @@ function hasDivergedAtHeal(story: Story): boolean {
 /** Whether both writes are acknowledged while the network is partitioned. */
 function areBothWritesAcked(story: Story): boolean {
   return (
-    ['c1', 'c2'].every((client) => firstNoteAt(story, 'writeDone', client, 200 * MS, isBeforeHeal) !== null) &&
-    story.intervention('cut') !== null
+    ['c1', 'c2'].every(
+      (client) => firstNoteAt(story, 'writeDone', client, 200 * MS, isBeforeHeal) !== null,
+    ) && story.intervention('cut') !== null
   )
 }
 
@@ -114,7 +115,8 @@ export const conflictAtHeal: Scenario = {
       say: '{node} adds bread to the cart and gets an OK.',
     },
     {
-      at: (story) => (areBothWritesAcked(story) ? firstNoteAt(story, 'writeDone', 'c1', 0, isBeforeHeal) : null),
+      at: (story) =>
+        areBothWritesAcked(story) ? firstNoteAt(story, 'writeDone', 'c1', 0, isBeforeHeal) : null,
       say: 'On the other side, {node} adds eggs and also gets an OK. Neither client has seen the other’s change.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },
@@ -128,7 +130,8 @@ export const conflictAtHeal: Scenario = {
       say: '{node} reads the cart and gets {count} versions. It writes back their union: {value}.',
     },
     {
-      at: (story) => (isUnion(cartRead(story)?.result) ? firstNoteAt(story, 'readDone', 'c3', 2_300 * MS) : null),
+      at: (story) =>
+        isUnion(cartRead(story)?.result) ? firstNoteAt(story, 'readDone', 'c3', 2_300 * MS) : null,
       say: '{node} reads {value}. No acknowledged write is lost.',
     },
   ],

@@ -6,10 +6,10 @@ import {
   clientRows,
   count,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'

@@ -2,7 +2,7 @@
 // half a second slow. Ordered by wall clock, x=2 looks older and is discarded. Ordered by causal context, it supersedes
 // x=1.
 
-import { breaks, clientRows, MS, operation, guaranteesHold, read, write } from '../../../src/kit/index.ts'
+import { breaks, clientRows, guaranteesHold, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { at, finalValueAt, firstNoteAt, preloadedTopology } from './store.ts'
 
@@ -109,6 +109,9 @@ export const effectBeforeCause: Scenario = {
   claims: [
     guaranteesHold,
     { text: 'c2 reads 2', holds: (story) => readBack(story)?.result === 2 },
-    { text: 'All replicas have 2', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 2) },
+    {
+      text: 'All replicas have 2',
+      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 2),
+    },
   ],
 }

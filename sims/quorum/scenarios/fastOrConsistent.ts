@@ -3,16 +3,16 @@
 import {
   between,
   clientRows,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, countCopies, isTwoOfThree, firstNoteAt, preloadedTopology, tookUs } from './store.ts'
+import { at, countCopies, firstNoteAt, isTwoOfThree, preloadedTopology, tookUs } from './store.ts'
 
 const START_US = 90 * MS
 
@@ -103,7 +103,8 @@ export const fastOrConsistent: Scenario = {
       {
         text: 'n1 counts its own copy and replies OK before any other replica has x=2',
         holds: (story) =>
-          firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => countCopies(story, row, 'x', 2) === 1) !== null,
+          firstNoteAt(story, 'writeDone', 'c1', 0, ({ row }) => countCopies(story, row, 'x', 2) === 1) !==
+          null,
       },
       {
         text: 'n3 answers from its own copy, so c1 reads the stale x=1 after writing x=2',
@@ -131,5 +132,8 @@ export const fastOrConsistent: Scenario = {
       ],
     },
   },
-  claims: [guaranteesHold, { text: 'c1 reads its own write', holds: (story) => readBack(story)?.result === 2 }],
+  claims: [
+    guaranteesHold,
+    { text: 'c1 reads its own write', holds: (story) => readBack(story)?.result === 2 },
+  ],
 }

@@ -4,18 +4,18 @@
 
 import {
   clientRows,
+  guaranteesHold,
   type Intervention,
   isWaiting,
   MS,
   operation,
-  guaranteesHold,
   type Row,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { at, countCopies, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
+import { at, countCopies, firstNoteAt, isTwoOfThree, preloadedTopology } from './store.ts'
 
 const firstRead = (story: Story) => operation(story, 'c2', 0)
 const secondRead = (story: Story) => operation(story, 'c3', 0)

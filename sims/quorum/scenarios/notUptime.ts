@@ -7,10 +7,10 @@ import {
   clientRows,
   count,
   cut,
+  guaranteesHold,
   type Intervention,
   MS,
   operation,
-  guaranteesHold,
   read,
   withFields,
 } from '../../../src/kit/index.ts'
@@ -30,7 +30,8 @@ const backgroundReads: readonly Intervention[] = Array.from({ length: READS }, (
 ]).flat()
 
 const completedOperations = (story: Story) => story.history.filter(({ outcome }) => outcome !== 'pending')
-const countSucceeded = (story: Story) => completedOperations(story).filter(({ outcome }) => outcome === 'ok').length
+const countSucceeded = (story: Story) =>
+  completedOperations(story).filter(({ outcome }) => outcome === 'ok').length
 const partitionedRead = (story: Story) => operation(story, 'c1')
 
 export const notUptime: Scenario = {
@@ -87,7 +88,13 @@ export const notUptime: Scenario = {
   ],
   predict: {
     at: (story) =>
-      firstNoteAt(story, 'readDone', 'c2', 1_000 * MS, ({ atUs }) => atUs < 1_200 * MS && story.settings.n === 3),
+      firstNoteAt(
+        story,
+        'readDone',
+        'c2',
+        1_000 * MS,
+        ({ atUs }) => atUs < 1_200 * MS && story.settings.n === 3,
+      ),
     question: 'c1 is going to read x at n1, which is up and has a copy. What does it get?',
     options: [
       {
@@ -131,7 +138,8 @@ export const notUptime: Scenario = {
     { text: 'c1 is refused', holds: (story) => partitionedRead(story)?.outcome === 'fail' },
     {
       text: 'All other requests are answered: 50 of 51',
-      holds: (story) => countSucceeded(story) === 2 * READS && completedOperations(story).length === 2 * READS + 1,
+      holds: (story) =>
+        countSucceeded(story) === 2 * READS && completedOperations(story).length === 2 * READS + 1,
     },
   ],
 }

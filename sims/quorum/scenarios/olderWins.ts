@@ -60,7 +60,8 @@ export const olderWins: Scenario = {
       say: '{client} writes {key}={value} through {node}, whose clock is accurate, so it gets a lower timestamp than x=1.',
     },
     {
-      at: (story) => firstNoteAt(story, 'writeDone', 'c2', 0, ({ row }) => countCopies(story, row, 'x', 2) === 0),
+      at: (story) =>
+        firstNoteAt(story, 'writeDone', 'c2', 0, ({ row }) => countCopies(story, row, 'x', 2) === 0),
       say: '{node} gets an OK for {key}={value}, but no replica keeps it: last write wins, by timestamp.',
     },
     {
@@ -123,7 +124,10 @@ export const olderWins: Scenario = {
         (operation(story, 'c1')?.completedUs ?? 1e12) < (operation(story, 'c2')?.invokedUs ?? 0),
     },
     { text: 'Both get an OK', holds: (story) => story.history.every(({ outcome }) => outcome === 'ok') },
-    { text: 'All replicas have 1', holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 1) },
+    {
+      text: 'All replicas have 1',
+      holds: (story) => COPIES.every((id) => finalValueAt(story, id, 'x') === 1),
+    },
     { text: 'and so is what c3 reads', holds: (story) => readBack(story)?.result === 1 },
   ],
 }

@@ -3,18 +3,18 @@
 
 import {
   count,
+  guaranteesHold,
   isWaiting,
   MS,
   type Operation,
   operation,
-  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { countCopies, isTwoOfThree, firstNoteAt, preloadedTopology, tookUs } from './store.ts'
+import { countCopies, firstNoteAt, isTwoOfThree, preloadedTopology, tookUs } from './store.ts'
 
 const theWrite = (story: Story) => operation(story, 'c1')
 const theRead = (story: Story) => operation(story, 'c2')
@@ -137,8 +137,14 @@ export const quickOrFresh: Scenario = {
   },
   claims: [
     guaranteesHold,
-    { text: 'The write takes more than 300 ms', holds: (story) => latencyOrInfinity(theWrite(story)) > 300 * MS },
-    { text: 'The read takes more than 150 ms', holds: (story) => latencyOrInfinity(theRead(story)) > 150 * MS },
+    {
+      text: 'The write takes more than 300 ms',
+      holds: (story) => latencyOrInfinity(theWrite(story)) > 300 * MS,
+    },
+    {
+      text: 'The read takes more than 150 ms',
+      holds: (story) => latencyOrInfinity(theRead(story)) > 150 * MS,
+    },
     { text: 'c2 reads 2', holds: (story) => theRead(story)?.result === 2 },
   ],
 }

@@ -5,15 +5,15 @@ import {
   breaks,
   count,
   crash,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   restart,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { finalValueAt, valueAtRow, isAwaitingReply, firstNoteAt, preloadedTopology } from './store.ts'
+import { finalValueAt, firstNoteAt, isAwaitingReply, preloadedTopology, valueAtRow } from './store.ts'
 
 const RESTART_US = 600 * MS
 
@@ -67,7 +67,9 @@ export const readRepair: Scenario = {
     },
     {
       at: (story) =>
-        valueAtRow(story, 'n3', story.intervention('back') ?? -1, 'x') === 1 ? story.intervention('back') : null,
+        valueAtRow(story, 'n3', story.intervention('back') ?? -1, 'x') === 1
+          ? story.intervention('back')
+          : null,
       say: 'n3 restarts and still has x=1.',
     },
     {
@@ -133,7 +135,8 @@ export const readRepair: Scenario = {
     {
       text: 'n3 is repaired, and has x=2',
       holds: (story) =>
-        firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'repair' && finalValueAt(story, 'n3', 'x') === 2,
+        firstNoteAt(story, 'stored', 'n3', RESTART_US)?.fields.why === 'repair' &&
+        finalValueAt(story, 'n3', 'x') === 2,
     },
   ],
 }

@@ -7,15 +7,15 @@ import {
   breaks,
   clientRows,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { finalValueAt, valueAtRow, isTwoOfThree, firstNoteAt, preloadedTopology } from './store.ts'
+import { finalValueAt, firstNoteAt, isTwoOfThree, preloadedTopology, valueAtRow } from './store.ts'
 
 /** The two sides of the partition. The home replicas of x are n1, n2 and n3. */
 const READER_SIDE = ['n1', 'n2', 'c2']
@@ -85,7 +85,13 @@ export const sloppyQuorum: Scenario = {
       at: (story) =>
         findSloppyAck(story) === null
           ? null
-          : firstNoteAt(story, 'readDone', 'c2', 0, ({ atUs, fields }) => fields.value === '1' && atUs < HEAL_US),
+          : firstNoteAt(
+              story,
+              'readDone',
+              'c2',
+              0,
+              ({ atUs, fields }) => fields.value === '1' && atUs < HEAL_US,
+            ),
       say: '{node} reads the stale value {value} from n1 and n2. The read and write quorums did not overlap.',
     },
     { at: (story) => story.intervention('heal'), say: 'The partition heals.' },

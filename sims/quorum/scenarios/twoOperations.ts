@@ -5,15 +5,15 @@ import {
   between,
   clientRows,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { countCopies, isAwaitingReply, firstNoteAt, topology } from './store.ts'
+import { countCopies, firstNoteAt, isAwaitingReply, topology } from './store.ts'
 
 const ALONE = ['n1', 'c1']
 const OTHERS = ['n2', 'n3', 'n4', 'n5', 'c2', 'c3']
@@ -121,7 +121,8 @@ export const twoOperations: Scenario = {
       say: '{client} reads again, at level QUORUM. {node} needs {need} replicas for that.',
     },
     {
-      at: (story) => firstNoteAt(story, 'refused', 'c1', 0, ({ row }) => strongRead(story)?.completedRow === row),
+      at: (story) =>
+        firstNoteAt(story, 'refused', 'c1', 0, ({ row }) => strongRead(story)?.completedRow === row),
       say: '{server} cannot reach {need} replicas and returns an error: consistent, but not available.',
     },
     {

@@ -94,8 +94,10 @@ function experimentOf(
   w: number,
 ): Omit<Experiment, 'pairs' | 'moreWrites' | 'moreReads' | 'pauseUs'> {
   const common = { seed: 'pbs', n: 3, r, w, asks: 'all' } as const
-  if (profile !== 'wan') return { ...common, nodes: 4, coordinators: ['n4'], legs: () => messageLatenciesOf(profile) }
-  const legs = (from: NodeId, to: NodeId) => messageLatenciesOf('disk', areInDifferentSites(from, to) ? SITES_APART_US : 0)
+  if (profile !== 'wan')
+    return { ...common, nodes: 4, coordinators: ['n4'], legs: () => messageLatenciesOf(profile) }
+  const legs = (from: NodeId, to: NodeId) =>
+    messageLatenciesOf('disk', areInDifferentSites(from, to) ? SITES_APART_US : 0)
   return { ...common, nodes: 6, coordinators: ['n4', 'n5', 'n6'], legs }
 }
 

@@ -2,11 +2,11 @@
 // the latency tail. A single probe client next to the coordinator records the results. There is no other activity, so
 // each trial matches the model in the papers.
 
+import type { NetworkOptions } from '../../../src/engine/network.ts'
 import {
   type Ctx,
   createWorld,
   type Distribution,
-  type NetworkOptions,
   type NodeId,
   type Process,
   type Settings,
@@ -91,11 +91,17 @@ function settingsFor({ n, r, w, asks }: Experiment): Settings {
   }
 }
 
-function isOver({ pairs, moreWrites, moreReads }: Experiment, { writesUs, readsUs }: MutableMeasurements): boolean {
+function isOver(
+  { pairs, moreWrites, moreReads }: Experiment,
+  { writesUs, readsUs }: MutableMeasurements,
+): boolean {
   return writesUs.length >= pairs + moreWrites && readsUs.length >= pairs + moreReads
 }
 
-function prober(experiment: Experiment, found: MutableMeasurements): Process<Record<string, never>, Memory, QuorumMessage> {
+function prober(
+  experiment: Experiment,
+  found: MutableMeasurements,
+): Process<Record<string, never>, Memory, QuorumMessage> {
   const { pairs, moreWrites, pauseUs } = experiment
   return {
     name: 'prober',

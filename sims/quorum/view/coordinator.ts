@@ -1,6 +1,6 @@
 // Draws the request on a coordinator's card: which nodes have replied, and how many replies are needed.
 
-import { pluralize, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
+import { type NodeId, type NodePart, type PartValue, pluralize, queuePart } from '../../../src/kit/index.ts'
 import { quorumSizesOf, type Request } from '../protocol/state.ts'
 import { tallyReads, tallyWrites } from '../protocol/tally.ts'
 import { versionsText } from '../protocol/versions.ts'

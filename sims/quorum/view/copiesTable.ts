@@ -4,7 +4,14 @@
 import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, summarizeVersions, versionsAt } from '../protocol/state.ts'
-import { type ConflictMode, hasAll, mergeVersions, NO_VERSIONS, versionName, type Version } from '../protocol/versions.ts'
+import {
+  type ConflictMode,
+  hasAll,
+  mergeVersions,
+  NO_VERSIONS,
+  type Version,
+  versionName,
+} from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
@@ -58,7 +65,11 @@ export function tableOf(
 }
 
 /** The newest versions of a key across all nodes, including hints. */
-export function newestOf(replicas: readonly View[], key: string, conflicts: ConflictMode): readonly Version[] {
+export function newestOf(
+  replicas: readonly View[],
+  key: string,
+  conflicts: ConflictMode,
+): readonly Version[] {
   return replicas.reduce(
     (all, { disk }) =>
       disk.hints

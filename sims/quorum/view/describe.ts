@@ -2,8 +2,8 @@
 // `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { QuorumInfo, Exchange, QuorumMessage } from '../protocol/messages.ts'
-import { versionsText, toneOf } from '../protocol/versions.ts'
+import type { Exchange, QuorumInfo, QuorumMessage } from '../protocol/messages.ts'
+import { toneOf, versionsText } from '../protocol/versions.ts'
 
 const MAX_CAPTION_LENGTH = 20
 const WRITE_VERBS = { put: 'replicate', writeBack: 'write back', repair: 'repair', handoff: 'hand off' }

@@ -2,13 +2,13 @@
 // replicas.
 
 import {
-  type ResponseTimes,
   answeredMetric,
-  responseTimesOf,
   count,
   duration,
-  type Metric,
   latencyPercentile,
+  type Metric,
+  type ResponseTimes,
+  responseTimesOf,
 } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -23,7 +23,10 @@ export function metrics(view: PictureView): readonly Metric[] {
   const [reads, writes] = [answersOf(view, 'read'), answersOf(view, 'write')]
   const replicas = view.nodes.filter((node) => node.process === 'replica')
   return [
-    { ...answeredMetric('operations answered', responseTimesOf(view.history, view.nowUs)), insteadOf: 'writes answered' },
+    {
+      ...answeredMetric('operations answered', responseTimesOf(view.history, view.nowUs)),
+      insteadOf: 'writes answered',
+    },
     ...partitionSideMetrics(view.truth),
     { ...latencyPercentile('write p50', 0.5, writes), insteadOf: 'slowest write' },
     latencyPercentile('write p99', 0.99, writes),

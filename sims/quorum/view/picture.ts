@@ -3,20 +3,20 @@
 import {
   CLIENT,
   type DrawnNode,
+  lastResultCaption,
   type Operation,
   recentWrongAnswers,
-  lastResultCaption,
   waitingCaption,
 } from '../../../src/kit/index.ts'
-import { operationResultText, operationLabel } from '../operations.ts'
+import { operationLabel, operationResultText } from '../operations.ts'
 import { REFUSED } from '../protocol/client.ts'
-import { mergeVersions, NO_VERSIONS, valueText, type Version } from '../protocol/versions.ts'
+import { mergeVersions, NO_VERSIONS, type Version, valueText } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
-import { keysIn, compareReplicas } from './replicaComparison.ts'
 import { explainClient, explainReplica } from './reasons.ts'
 import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
+import { compareReplicas, keysIn } from './replicaComparison.ts'
 
 type Client = PictureView['nodes'][number] & { readonly process: 'client' }
 
@@ -68,7 +68,9 @@ function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluste
 
 function findRecentLoss(view: PictureView): Cluster['loss'] {
   const loss = recentWrongAnswers(view, LOSS_SHOWN_US).findLast(({ word }) => word === 'lost')
-  return loss ? { key: loss.request.key, text: `acknowledged ${operationLabel(loss.request)} was lost` } : null
+  return loss
+    ? { key: loss.request.key, text: `acknowledged ${operationLabel(loss.request)} was lost` }
+    : null
 }
 
 /** A write that missed its quorum stays on the replicas that it reached. */

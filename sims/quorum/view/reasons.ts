@@ -1,13 +1,13 @@
 // Explanations shown beside a card: the quorum rule that delays or admits a request, or the cause of a wrong result.
 
 import {
-  pluralize,
   describeStaleRead,
   haltText,
   isDisconnected,
   listNodes,
   nodesRunning,
   type Operation,
+  pluralize,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
 import { operationLabel } from '../operations.ts'
@@ -44,7 +44,10 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     : explainWaiting(request, needs)
 }
 
-function explainWaiting({ kind, stage, isAsk, kept, level }: Request, { r, w, isStrict }: QuorumSizes): string {
+function explainWaiting(
+  { kind, stage, isAsk, kept, level }: Request,
+  { r, w, isStrict }: QuorumSizes,
+): string {
   if (level !== 'default')
     return `This request’s level “${level}” overrides R and W: it waits for ${pluralize(stage === 'reading' ? r : w, isStrict ? 'home replica' : 'node')}`
   if (!isStrict)
@@ -204,6 +207,7 @@ function explainWrongAnswer(id: string, view: PictureView): string | null {
     own.findLast(({ incident }) => view.nowUs - incident.atUs <= READ_SHOWN_US)
   if (wrong === undefined) return null
   const { word, request, truth, incident } = wrong
-  const harm = word === 'lost' ? `${id}’s acked ${operationLabel(request)} is lost` : describeStaleRead(request, truth)
+  const harm =
+    word === 'lost' ? `${id}’s acked ${operationLabel(request)} is lost` : describeStaleRead(request, truth)
   return incident.explanation === null ? harm : `${harm}. ${incident.explanation.slice(0, -1)}`
 }

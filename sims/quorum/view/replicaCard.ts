@@ -14,7 +14,7 @@ import {
 } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, type Request, versionsAt } from '../protocol/state.ts'
-import { replaces, versionsText, valueText, toneOf, type Version } from '../protocol/versions.ts'
+import { replaces, toneOf, type Version, valueText, versionsText } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'
 import { describeRequest, drawReplies, shownRequest } from './coordinator.ts'
 
@@ -56,7 +56,9 @@ export function drawReplica(node: Replica, cluster: Cluster): DrawnNode {
     role,
     hue: items[0]?.hue ?? null,
     caption: node.memory === null ? 'crashed' : role,
-    ...nodeValue(first && { key: first.key, text: first.versions.length > 0 ? versionsText(first.versions) : '–' }),
+    ...nodeValue(
+      first && { key: first.key, text: first.versions.length > 0 ? versionsText(first.versions) : '–' },
+    ),
     parts: [
       queuePart('data', conflicts === 'lww' ? 1 : 2, items),
       ...(hints ? [drawHints(node.disk)] : []),
@@ -102,7 +104,9 @@ function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutran
 }
 
 function drawHints({ hints }: Disk): NodePart {
-  const items = hints.map(({ key, versions, owner }) => ({ text: `${key}=${versionsText(versions)} for ${owner}` }))
+  const items = hints.map(({ key, versions, owner }) => ({
+    text: `${key}=${versionsText(versions)} for ${owner}`,
+  }))
   return queuePart('hints', 1, items)
 }
 

@@ -3,7 +3,7 @@
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, summarizeVersions, versionsAt } from '../protocol/state.ts'
-import { hasAll, versionName, toneOf, type Version } from '../protocol/versions.ts'
+import { hasAll, toneOf, type Version, versionName } from '../protocol/versions.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>

@@ -2,7 +2,14 @@
 // election as early as possible. One client writes to the new leader, and others then read from the old one. The old
 // leader may reply only if a majority has confirmed its leadership, or if its lease prevents the others from voting.
 
-import { isolateFromServers, between, type RandomSource, cutOutboundLinks, type NodeId, oneWay, type Step } from '../../../src/kit/index.ts'
+import { cutOutboundLinks, oneWay } from '../../../src/kit/chaos/partitions.ts'
+import {
+  between,
+  isolateFromServers,
+  type NodeId,
+  type RandomSource,
+  type Step,
+} from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
 import {
   forEachLeader,

@@ -1,7 +1,7 @@
 // Shared helpers for fault plans that target the leader. Servers are made leader one after another, and each suffers
 // the plan's faults while one client writes and others read.
 
-import type { RandomSource, NodeId, Order, ScenarioNode, Step } from '../../../src/kit/index.ts'
+import type { NodeId, Order, RandomSource, ScenarioNode, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 
 /** A fast network and little background traffic, because every request makes the leader contact its followers. */

@@ -3,7 +3,8 @@
 // send pre-votes and then hear from the leader again, which renews its lease. The pre-vote replies arrive only after
 // that, with a higher term, and must not free those followers to vote.
 
-import { isolateFromServers, type RandomSource, cutOutboundLinks, type Step } from '../../../src/kit/index.ts'
+import { cutOutboundLinks } from '../../../src/kit/chaos/partitions.ts'
+import { isolateFromServers, type RandomSource, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
 import {
   forEachLeader,
@@ -19,10 +20,15 @@ import {
 export const leaseVotes: FaultPlan = {
   settings: [{ ...QUIET, heartbeatUs: 20_000, reads: 'lease', preVote: true }],
   suits: hasNoSpares,
-  steps: (dice, target) => forEachLeader(dice, target, (leadership) => muteLeaderSteps(dice, target, leadership)),
+  steps: (dice, target) =>
+    forEachLeader(dice, target, (leadership) => muteLeaderSteps(dice, target, leadership)),
 }
 
-function muteLeaderSteps(dice: RandomSource, target: Target, { leader, others, fromUs, value }: Leadership): readonly Step[] {
+function muteLeaderSteps(
+  dice: RandomSource,
+  target: Target,
+  { leader, others, fromUs, value }: Leadership,
+): readonly Step[] {
   const { servers, clients } = target
   const [writer, reader] = clients
   const [first, ...rest] = others
@@ -38,7 +44,11 @@ function muteLeaderSteps(dice: RandomSource, target: Target, { leader, others, f
     // A write makes the leader send at once, and so does a read after its lease has expired. This write is the
     // followers' last contact with the leader. The later read restores contact without adding an entry to their logs.
     write(silentUs - roundUs, writer!, value, leader),
-    { atUs: silentUs, do: { kind: 'cut', ...cutOutboundLinks(leader, servers) }, forUs: electionMinUs + 2 * roundUs },
+    {
+      atUs: silentUs,
+      do: { kind: 'cut', ...cutOutboundLinks(leader, servers) },
+      forUs: electionMinUs + 2 * roundUs,
+    },
     timeout(silentUs + 1, first!),
     {
       atUs: standsUs - roundUs,

@@ -1,7 +1,8 @@
 // Fault plan with operator actions: adding, removing and replacing servers and transferring leadership, regardless of
 // the current leader and membership. Some actions coincide with a crash or with high one-way latency.
 
-import { type RandomSource, type Order, oneWay, type Step } from '../../../src/kit/index.ts'
+import { oneWay } from '../../../src/kit/chaos/partitions.ts'
+import type { Order, RandomSource, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 import { roundTripUs } from './leaders.ts'
 
@@ -18,7 +19,10 @@ export function operations(dice: RandomSource, target: Target): readonly Step[] 
     const atUs = dice.integer(fromUs, untilUs)
     const order = orderOf(dice.pick(names), dice, target)
     const told: Step = { atUs, do: { kind: 'tell', node: dice.pick(clients), order } }
-    return [told, ...drawConcurrentFaults(atUs, dice, target).filter((step) => step.atUs + step.forUs! < untilUs)]
+    return [
+      told,
+      ...drawConcurrentFaults(atUs, dice, target).filter((step) => step.atUs + step.forUs! < untilUs),
+    ]
   }).flat()
 }
 

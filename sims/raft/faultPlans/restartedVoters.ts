@@ -1,7 +1,8 @@
 // Fault plan: two servers campaign in the same term. One wins but cannot announce it, and all its voters restart. The
 // other then reaches those voters and requests their votes, so they must remember how they voted.
 
-import { isolateFromServers, type RandomSource, cutOutboundLinks, type Step } from '../../../src/kit/index.ts'
+import { cutOutboundLinks } from '../../../src/kit/chaos/partitions.ts'
+import { isolateFromServers, type RandomSource, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
 import { hasNoSpares, QUIET, roundTripUs, timeout } from './leaders.ts'
 

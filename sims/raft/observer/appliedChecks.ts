@@ -10,7 +10,7 @@ import type { Entry } from '../protocol/state.ts'
 import type { Report, RunningServer, WorldView } from '../system.ts'
 import { commit } from './committed.ts'
 import { checkLeadersOfHigherTerms, reportLostWrite } from './leaderChecks.ts'
-import { indexForKey, containsEntry, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
+import { containsEntry, indexForKey, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
 /** Called when a server has applied entries. An entry applied on any server counts as committed. */
 export function onApplied(
@@ -77,7 +77,13 @@ function checkKey(state: Truth, view: RunningServer, index: number, report: Repo
   if (!isExecuted) return
   const own = valueAtKey(view.memory.machine.values, entry.key)
   if (!isJsonEqual(own, value))
-    report.violate('stateMachineSafety', view.id, index, keyValueText(entry.key, own), keyValueText(entry.key, value))
+    report.violate(
+      'stateMachineSafety',
+      view.id,
+      index,
+      keyValueText(entry.key, own),
+      keyValueText(entry.key, value),
+    )
 }
 
 /**
@@ -146,7 +152,10 @@ function checkMajority(
     if (id === view.id) return !isUnsynced
     const { disk } = nodeNamed(world, id, 'server')
     // No leader can know that a disk was lost after it acknowledged.
-    return containsEntry(disk, index, entry) || (disk.isReplacement === true && view.memory.matchIndex[id]! >= index)
+    return (
+      containsEntry(disk, index, entry) ||
+      (disk.isReplacement === true && view.memory.matchIndex[id]! >= index)
+    )
   }
   for (const voters of [memo.configuration.voters, memo.configuration.outgoing]) {
     const copies = countOf(voters, hasCopy)

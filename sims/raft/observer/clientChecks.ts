@@ -8,7 +8,7 @@ import type { ClientMemory } from '../protocol/client.ts'
 import { isJsonEqual } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { recordAcked } from './durability.ts'
-import { indexForKey, type ClientMemo, type Truth } from './truth.ts'
+import { type ClientMemo, indexForKey, type Truth } from './truth.ts'
 
 export function watchClient(
   state: Truth,

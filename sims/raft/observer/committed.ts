@@ -2,7 +2,7 @@
 // of any server.
 
 import { toScalar } from '../protocol/apply.ts'
-import { valueAfter, isJsonEqual, isWrite, sessionName } from '../protocol/machine.ts'
+import { isJsonEqual, isWrite, sessionName, valueAfter } from '../protocol/machine.ts'
 import type { Entry } from '../protocol/state.ts'
 import type { Report } from '../system.ts'
 import { indexForKey, type Truth } from './truth.ts'

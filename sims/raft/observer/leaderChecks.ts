@@ -32,7 +32,8 @@ function checkLeaderCompleteness(state: Truth, view: ServerView, report: Report)
   while (index > 0 && state.committed[index - 1]!.term >= term) index--
   if (index === 0) return
   const { entry, term: committedIn } = state.committed[index - 1]!
-  if (!containsEntry(view.disk, index, entry)) report.violate('leaderCompleteness', view.id, term, index, committedIn)
+  if (!containsEntry(view.disk, index, entry))
+    report.violate('leaderCompleteness', view.id, term, index, committedIn)
   const { ackedIndex } = state
   if (
     ackedIndex > 0 &&

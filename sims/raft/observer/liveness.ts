@@ -1,13 +1,19 @@
 // Periodic liveness checks. With no faults and a stable leader, lagging servers must receive the committed entries.
 // With CheckQuorum, a leader that gets no replies from a majority must step down, even during faults.
 
-import { withMaxLatency, type CommandKind } from '../../../src/kit/index.ts'
-import { whyMayStall, whyMayNotStepDown } from '../guaranteeLimits.ts'
+import type { CommandKind } from '../../../src/engine/intervention.ts'
+import { withMaxLatency } from '../../../src/kit/index.ts'
+import { whyMayNotStepDown, whyMayStall } from '../guaranteeLimits.ts'
 import { isMember, reachedByQuorum } from '../protocol/configuration.ts'
 import { isRunning } from '../protocol/state.ts'
 import type { RaftSettings } from '../settings.ts'
 import type { Report, RunningServer, ServerView, WorldView } from '../system.ts'
-import { checkTransfer, checkLeavesJoint, checkElectsLeader, isExcludedAfterDiskLoss } from './memberChecks.ts'
+import {
+  checkElectsLeader,
+  checkLeavesJoint,
+  checkTransfer,
+  isExcludedAfterDiskLoss,
+} from './memberChecks.ts'
 import type { LivenessTimeouts, ServerMemo, Truth } from './truth.ts'
 
 const CHECK_INTERVAL_US = 50_000
@@ -34,7 +40,10 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
 }
 
 /** Returns the liveness timeouts, which never decrease: a timer set under earlier settings may still be running. */
-function extendTimeouts({ progressUs, quorumUs, electionUs }: LivenessTimeouts, settings: RaftSettings): LivenessTimeouts {
+function extendTimeouts(
+  { progressUs, quorumUs, electionUs }: LivenessTimeouts,
+  settings: RaftSettings,
+): LivenessTimeouts {
   const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } = settings
   return {
     progressUs: Math.max(
@@ -114,7 +123,9 @@ function roundOnMajority({ id, memory }: RunningServer): number {
  * late, even after the fault has ended.
  */
 export function recordServerFaults({ faults }: WorldView, { id }: ServerView, memo: ServerMemo): void {
-  if (faults.some(({ command }) => TIMING_FAULTS.has(command.kind) && 'node' in command && command.node === id))
+  if (
+    faults.some(({ command }) => TIMING_FAULTS.has(command.kind) && 'node' in command && command.node === id)
+  )
     memo.keepsTime = false
   memo.mayBeBacklogged ||= faults.some(({ command }) => command.kind === 'slow' && command.node === id)
   memo.wasLiedTo ||= faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id)

@@ -1,7 +1,7 @@
 // Checks on membership changes and leadership transfer. Configurations are read from the disks, not from a server's
 // memory.
 
-import { withMaxLatency, nodeNamed } from '../../../src/kit/index.ts'
+import { nodeNamed, withMaxLatency } from '../../../src/kit/index.ts'
 import { whyMayNotElect, whyMayStall } from '../guaranteeLimits.ts'
 import {
   configurationAt,

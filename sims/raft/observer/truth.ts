@@ -10,14 +10,14 @@ import type { Configuration, Entry } from '../protocol/state.ts'
  * An entry seen in some log, with the term of the preceding entry. `other` links to further entries at the same index.
  * Immutable.
  */
-export interface SeenEntry {
+interface SeenEntry {
   readonly entry: Entry
   readonly prevTerm: number
   readonly other: SeenEntry | null
 }
 
 /** A committed entry. Immutable. */
-export interface CommittedEntry {
+interface CommittedEntry {
   readonly entry: Entry
   /** The term of the leader that committed the entry. */
   readonly term: number

@@ -27,7 +27,7 @@ import {
 import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
 
 /** An operation for the client to run. */
-export interface Task {
+interface Task {
   readonly op: 'read' | 'write' | 'cas' | 'append'
   readonly key: string
   readonly value: Json
@@ -109,7 +109,8 @@ export const client: Process<ClientDisk, ClientMemory> = {
     if (order.name === 'register') return onRegisterOrder(memory, ctx)
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
-    if (ctx.group('server').some((server) => server === order.to)) setPreferredServer(memory, task, String(order.to))
+    if (ctx.group('server').some((server) => server === order.to))
+      setPreferredServer(memory, task, String(order.to))
     requester.accept(memory, task, ctx)
   },
 }
@@ -164,7 +165,8 @@ function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx
   if (m.status === 'SESSION_EXPIRED') return onExpired(memory, task, from, ctx)
   memory.finishedSession = memory.session ?? memory.clientId
   if (task.op === 'read' && m.response === null) ctx.note('foundNothing', task.key, from)
-  else ctx.note('completed', answerCode(task.op, m.response), task.key, toScalar(answeredValue(task, m)), from)
+  else
+    ctx.note('completed', answerCode(task.op, m.response), task.key, toScalar(answeredValue(task, m)), from)
   requester.end(memory, 'ok', m.response, ctx)
 }
 

@@ -7,10 +7,10 @@ import type { Reason } from '../system.ts'
 import {
   adoptConfiguration,
   countOf,
-  isQuorumAlone,
   isJoint,
   isMember,
   isQuorum,
+  isQuorumAlone,
   isVoter,
   majorityOf,
   mayCampaign,
@@ -321,8 +321,10 @@ function sinceLeaderContactUs(state: State, ctx: RaftCtx): number {
  * leader, it does not update its term or grant its vote". It does not reply either.
  */
 export function ignoresVoteRequest(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
-  if (m.isTransfer === true || !hasLeaderStickiness(state, ctx) || !couldChangeTermOrVote(state, m)) return false
-  if (hearsLeader(state, ctx)) ctx.note('voteIgnored', from, m.term, leaderContactReason(state), sinceLeaderContactUs(state, ctx))
+  if (m.isTransfer === true || !hasLeaderStickiness(state, ctx) || !couldChangeTermOrVote(state, m))
+    return false
+  if (hearsLeader(state, ctx))
+    ctx.note('voteIgnored', from, m.term, leaderContactReason(state), sinceLeaderContactUs(state, ctx))
   else if (isStaleOutsider(state, from, m, ctx)) ctx.note('outsiderIgnored', from, m.term)
   else return false
   return true

@@ -5,7 +5,7 @@ import type { Json } from '../../../src/kit/index.ts'
 import type { Entry } from './state.ts'
 
 /** A client's latest executed request: its serial number, its response and its log index. */
-export interface Session {
+interface Session {
   readonly sequenceNum: number
   readonly response: Json
   readonly index: number

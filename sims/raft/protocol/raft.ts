@@ -31,14 +31,13 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
 import {
   adoptConfiguration,
-  isQuorumAlone,
   isBarred,
   isMember,
+  isQuorumAlone,
   mayCampaign,
   ownConfigurationAt,
 } from './configuration.ts'
 import {
-  retryVoteRequests,
   ignoresVoteRequest,
   onElectionTimeout,
   onOwnVoteSynced,
@@ -48,6 +47,7 @@ import {
   onRequestVoteReply,
   onTimeoutNow,
   resign,
+  retryVoteRequests,
 } from './election.ts'
 import { onAppendEntries } from './follower.ts'
 import { advanceFollowerReads, onFollowerQuery, onReadIndexReply } from './followerReads.ts'

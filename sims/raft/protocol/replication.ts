@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted } from './apply.ts'
-import { countOf, isQuorumAlone, isJoint, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
+import { countOf, isJoint, isQuorumAlone, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
 import { type Log, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts'
 import { onChunkStored, probeFrom, sendAfter, sendTo } from './progress.ts'
@@ -25,7 +25,9 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
 /** Whether the leader must track its own syncs, because no follower's reply proves that its copy is durable. */
 export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
   const { isAheadOfDisk, role, configuration } = state.memory
-  return isAheadOfDisk || (configuration.voters.length === 1 && role === 'leader' && isQuorumAlone(state, ctx))
+  return (
+    isAheadOfDisk || (configuration.voters.length === 1 && role === 'leader' && isQuorumAlone(state, ctx))
+  )
 }
 
 /**
@@ -110,7 +112,9 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
   const isOld = m.round < memory.ackedRound[from]! || m.conflictIndex >= memory.nextIndex[from]!
   if (isOld || mode === 'snapshot') return
   const nextIndex =
-    mode === 'replicate' ? memory.matchIndex[from]! + 1 : nextIndexAfterRejection(m, memory.nextIndex[from]!, disk)
+    mode === 'replicate'
+      ? memory.matchIndex[from]! + 1
+      : nextIndexAfterRejection(m, memory.nextIndex[from]!, disk)
   ctx.note(mode === 'replicate' ? 'pipelineBroken' : 'backsUp', from, nextIndex)
   probeFrom(state, from, nextIndex, ctx)
 }

@@ -2,7 +2,7 @@
 // command take effect exactly once, however often it is sent.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { replyToClient, compactIfDue, toScalar } from './apply.ts'
+import { compactIfDue, replyToClient, toScalar } from './apply.ts'
 import { lastIndexThatFits, lastLogIndex } from './log.ts'
 import { isRegistered } from './machine.ts'
 import type { ClientRequest } from './messages.ts'

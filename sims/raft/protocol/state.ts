@@ -79,7 +79,7 @@ export interface Disk {
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader'
 
 /** A client request that is in the log but not applied yet. */
-export interface WaitingRequest {
+interface WaitingRequest {
   readonly client: NodeId
   readonly clientId: string
   readonly sequenceNum: number

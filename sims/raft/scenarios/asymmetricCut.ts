@@ -2,7 +2,8 @@
 // term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, which servers that hear from a
 // leader refuse.
 
-import { by, type Intervention, MS, oneWay, guaranteesHold, write } from '../../../src/kit/index.ts'
+import { oneWay } from '../../../src/kit/chaos/partitions.ts'
+import { by, guaranteesHold, type Intervention, MS, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { leads, n1Campaigns, topology } from './cluster.ts'
 import { leadersDeposed, slowestWrite } from './measures.ts'

@@ -1,6 +1,6 @@
 // Figure 7 of the paper: a new leader, and six followers whose logs lack entries, have too many, or both.
 
-import { MS, nodeNamed, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
@@ -56,12 +56,17 @@ export const divergedLogs: Scenario = {
   beats: [
     {
       at: (story) =>
-        story.follows('forgetsLog') && story.first('candidate')?.node === NEW_LEADER ? story.at(10 * MS) : null,
+        story.follows('forgetsLog') && story.first('candidate')?.node === NEW_LEADER
+          ? story.at(10 * MS)
+          : null,
       say: 'These seven servers all have different logs, and there is no leader yet.',
     },
     {
       at: (story) =>
-        story.first('voteRefused', ({ fields }) => fields.candidate === NEW_LEADER && STALE_LOG_REASONS.has(fields.why)),
+        story.first(
+          'voteRefused',
+          ({ fields }) => fields.candidate === NEW_LEADER && STALE_LOG_REASONS.has(fields.why),
+        ),
       say: '{node} refuses to vote for {candidate}: its own log is newer.',
       show: 'log',
     },
@@ -109,7 +114,8 @@ export const divergedLogs: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (story.follows('forgetsLog') ? story.first('elected', ({ node }) => node === NEW_LEADER) : null),
+    at: (story) =>
+      story.follows('forgetsLog') ? story.first('elected', ({ node }) => node === NEW_LEADER) : null,
     question: 'n5 has two entries of term 7 that nobody else has. What happens to them?',
     options: [
       {
@@ -145,8 +151,9 @@ export const divergedLogs: Scenario = {
           (story) =>
             story.nodes
               .filter(isServer)
-              .filter((node) => termsOf(node).join() !== termsOf(nodeNamed(story, NEW_LEADER, 'server')).join())
-              .length,
+              .filter(
+                (node) => termsOf(node).join() !== termsOf(nodeNamed(story, NEW_LEADER, 'server')).join(),
+              ).length,
         ),
       ],
     },
@@ -171,7 +178,8 @@ export const divergedLogs: Scenario = {
     },
     {
       text: 'The leader never removed an entry of its own',
-      holds: (story) => LOGS[NEW_LEADER]!.every((term, i) => termsOf(nodeNamed(story, NEW_LEADER, 'server'))[i] === term),
+      holds: (story) =>
+        LOGS[NEW_LEADER]!.every((term, i) => termsOf(nodeNamed(story, NEW_LEADER, 'server'))[i] === term),
     },
   ],
 }

@@ -2,7 +2,7 @@
 // S5 led term 3, appended another entry only to its own log, and is down. Latencies are constant and elections are
 // triggered explicitly, so that the run matches the figure with any seed.
 
-import { between, crash, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { between, crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, onLeader, servers, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
@@ -132,7 +132,11 @@ export const figure8: Scenario = {
       at: (story) =>
         onMajority(story) === null
           ? null
-          : story.first('truncated', ({ node, fields }) => node === 'n3' && fields.index === 2, S5_CAMPAIGNS_US),
+          : story.first(
+              'truncated',
+              ({ node, fields }) => node === 'n3' && fields.index === 2,
+              S5_CAMPAIGNS_US,
+            ),
       say: 'n3 overwrites index 2, although a majority had stored it. So counting copies is not enough for entries of older terms.',
       show: 'log',
     },

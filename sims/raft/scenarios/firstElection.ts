@@ -1,6 +1,6 @@
 // Lesson on how a new cluster elects its first leader.
 
-import { MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { isServer, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'

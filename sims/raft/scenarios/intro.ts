@@ -6,10 +6,10 @@ import {
   by,
   crash,
   cut,
+  guaranteesHold,
   heal,
   type Intervention,
   MS,
-  guaranteesHold,
   type Row,
   read,
   STEADY_LATENCY,
@@ -18,7 +18,7 @@ import {
 import type { Beat, Scenario, Story } from '../system.ts'
 import { leads, onLeader, servers, stores, topology } from './cluster.ts'
 import { lostWrites, timeWithoutLeader, writeLatency } from './measures.ts'
-import { findWriteAck, firstNoteAt, momentIf, findReadOf } from './moments.ts'
+import { findReadOf, findWriteAck, firstNoteAt, momentIf } from './moments.ts'
 
 const CRASH_MS = 392
 
@@ -65,7 +65,8 @@ const survives = (story: Story) =>
   refusal(story) && momentIf(findReadOf(story, 2), ({ fields }) => fields.server === 'n2')
 
 const staleLeader = (story: Story) =>
-  missedByN3(story) && momentIf(firstNoteAt(story, 'n3', 'elected', CRASH_MS), ({ fields }) => fields.votes === 1)
+  missedByN3(story) &&
+  momentIf(firstNoteAt(story, 'n3', 'elected', CRASH_MS), ({ fields }) => fields.votes === 1)
 
 const withoutMajority: readonly Beat[] = [
   {

@@ -1,7 +1,7 @@
 // The leader crashes before it replies to a write. The entry was already in flight to the followers, so it survives.
 // The client retries with the same serial number, and the write takes effect once.
 
-import { crash, isWaiting, MS, operation, guaranteesHold, type Row, write } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, isWaiting, MS, operation, type Row, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { entry, isServer, n1Campaigns, onLeader, servers, stores, violates } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'

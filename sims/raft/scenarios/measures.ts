@@ -1,6 +1,14 @@
 // Rows for the trade-off tables that end Raft's lessons.
 
-import { answeredMetric, responseTimesOf, count, duration, harm, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
+import {
+  answeredMetric,
+  count,
+  duration,
+  harm,
+  latencyPercentile,
+  type Metric,
+  responseTimesOf,
+} from '../../../src/kit/index.ts'
 import type { Story, TradeoffRow } from '../system.ts'
 
 export const lostWrites: TradeoffRow = {

@@ -1,6 +1,6 @@
 // Queries that lessons run against a trace: leaders, configurations, commits and client results.
 
-import type { Intervention, Json, Row, NarratedMoment } from '../../../src/kit/index.ts'
+import type { Intervention, Json, NarratedMoment, Row } from '../../../src/kit/index.ts'
 import { MS, nodeNamed, withFields } from '../../../src/kit/index.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
 import { leads, servers, timeout } from './cluster.ts'

@@ -1,7 +1,7 @@
 // Three of five servers crash, one after the other. A majority is still three, because it is counted over all servers
 // and not only the running ones. The last two therefore cannot commit, but no data is lost.
 
-import { crash, MS, guaranteesHold, restart, write } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { leads, n1Campaigns, topology } from './cluster.ts'
 import { lostWrites, slowestWrite } from './measures.ts'

@@ -1,7 +1,7 @@
 // A split vote: four servers time out at the same moment, each votes for itself, and none wins. Randomized timeouts
 // then break the tie.
 
-import { crash, MS, guaranteesHold, type Row, withFields } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, type Row, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { leads, n1Campaigns, onLeader, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'

@@ -2,7 +2,7 @@
 // hears from the leader, so it neither campaigns nor grants pre-votes. The leader cannot reach a majority, and without
 // CheckQuorum it does not step down. All servers are up, but nothing is committed.
 
-import { between, type Intervention, MS, guaranteesHold, write } from '../../../src/kit/index.ts'
+import { between, guaranteesHold, type Intervention, MS, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { leads, n1Campaigns, topology } from './cluster.ts'
 import { acknowledgedWrites, timeUntil } from './measures.ts'

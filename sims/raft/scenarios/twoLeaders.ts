@@ -4,12 +4,12 @@
 
 import {
   between,
-  MS,
-  nodeNamed,
   guaranteesHold,
+  MS,
+  type NarratedMoment,
+  nodeNamed,
   type Row,
   read,
-  type NarratedMoment,
   withFields,
   write,
 } from '../../../src/kit/index.ts'

@@ -62,7 +62,8 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
     ClientRequest: {
       caption: (m) => `${m.op === 'write' ? 'write ' : ''}${requestLabel(m.op, m.key, m.value)}`,
       mark: 'request',
-      details: (m) => `#${m.sequenceNum} ${m.op}${m.op === 'register' ? '' : ` ${m.key}=${formatRecordedValue(m.value)}`}`,
+      details: (m) =>
+        `#${m.sequenceNum} ${m.op}${m.op === 'register' ? '' : ` ${m.key}=${formatRecordedValue(m.value)}`}`,
       arrival: (m, from, to) =>
         `${from} asks ${to} for ${m.op === 'register' ? 'a session' : `${m.key}=${formatRecordedValue(m.value)}`}`,
     },

@@ -1,6 +1,6 @@
 // Explains why no election starts, why none succeeds, and why a failover lost no writes.
 
-import { haltText, isDisconnected, isCut, listNodes } from '../../../src/kit/index.ts'
+import { haltText, isCut, isDisconnected, listNodes } from '../../../src/kit/index.ts'
 import { isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
 import { isRunning } from '../protocol/state.ts'
 import type { PictureView, RunningServer, ServerView } from '../system.ts'
@@ -59,7 +59,9 @@ export function explainFollower(node: RunningServer, view: PictureView): string 
 /** Explains why a candidate cannot reach a majority. Shown on the first such candidate only. */
 export function explainCandidate(node: RunningServer, view: PictureView): string | null {
   const reachedBy = ({ id, memory }: RunningServer) =>
-    memory.configuration.voters.filter((voter) => haltText(view, voter) === null && !isDisconnected(view, id, voter))
+    memory.configuration.voters.filter(
+      (voter) => haltText(view, voter) === null && !isDisconnected(view, id, voter),
+    )
   const neededBy = ({ memory }: RunningServer) => majorityOf(memory.configuration.voters, view.broken)
   const first = activeServers(view).find(
     (each) => each.memory.role === 'candidate' && reachedBy(each).length < neededBy(each),

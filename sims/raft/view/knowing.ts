@@ -2,15 +2,9 @@
 // its last message, and what Log Matching implies about their logs: if index and term match, all earlier entries equal
 // its own.
 
-import {
-  type ReceivedMessage,
-  hueOf,
-  type KnownNode,
-  milliseconds,
-  type OperationPicture,
-  type SenderClaim,
-  type TablePicture,
-} from '../../../src/kit/index.ts'
+import { hueOf, type KnownNode, milliseconds, type TablePicture } from '../../../src/kit/index.ts'
+import type { ReceivedMessage, SenderClaim } from '../../../src/kit/pictures/localView.ts'
+import type { OperationPicture } from '../../../src/kit/pictures/picture.ts'
 import { configurationAt, initialVotersOf, isVoter } from '../protocol/configuration.ts'
 import { compactedIndex, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../protocol/messages.ts'
@@ -18,7 +12,7 @@ import { type Disk, freshMemory, isRunning } from '../protocol/state.ts'
 import type { Knowing, OwnPast, PictureView } from '../system.ts'
 import { requestLabel } from './describe.ts'
 import { operationLabel } from './entryText.ts'
-import { operationResultText, logTable } from './picture.ts'
+import { logTable, operationResultText } from './picture.ts'
 import { drawServer, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
@@ -174,7 +168,10 @@ function inferPeerView(viewer: View, id: string, heard: ReceivedMessage | null):
     up: true,
     paused: false,
     disk: { currentTerm: 0, votedFor: null, log, compacted: { index: length - log.length, term: 0 } },
-    memory: { ...freshMemory(0, configurationAt(own, length, initialVotersOf(viewer.plan, []))), commitIndex },
+    memory: {
+      ...freshMemory(0, configurationAt(own, length, initialVotersOf(viewer.plan, []))),
+      commitIndex,
+    },
     unsyncedWrites: 0,
     syncedLengths: { log: log.length },
     timers: {},

@@ -45,13 +45,24 @@ export function hasDynamicMembership(servers: readonly ServerView[]): boolean {
   return servers.some(({ plan, memory }) => plan.founders !== undefined || (memory?.lastChangeIndex ?? 0) > 0)
 }
 
-export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
+export type MembershipStatus =
+  | 'voter'
+  | 'learner'
+  | 'joining'
+  | 'spare'
+  | 'removed'
+  | 'not a member'
+  | 'barred'
 
 /**
  * The server's membership status according to its own disk or, for a new server whose log does not list it yet, the
  * latest log. A snapshot does not record former members.
  */
-export function membershipStatusOf(node: ServerView, servers: readonly ServerView[], broken: Broken): MembershipStatus {
+export function membershipStatusOf(
+  node: ServerView,
+  servers: readonly ServerView[],
+  broken: Broken,
+): MembershipStatus {
   const { id, disk, plan } = node
   const own = configurationOf(node, servers)
   if (isBarred(disk, { plan, broken })) return 'barred'

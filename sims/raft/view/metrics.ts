@@ -1,6 +1,7 @@
 // Metrics for snapshots, batched reads and follower reads. Each appears only if its mechanism is in use.
 
-import { responseTimesOf, count, type RetainedNote, type Metric, latencyPercentile } from '../../../src/kit/index.ts'
+import { count, latencyPercentile, type Metric, responseTimesOf } from '../../../src/kit/index.ts'
+import type { RetainedNote } from '../../../src/kit/system/sim.ts'
 import { lastLogIndex } from '../protocol/log.ts'
 import type { Disk } from '../protocol/state.ts'
 import type { NoteCode, PictureView } from '../system.ts'

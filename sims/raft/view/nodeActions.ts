@@ -12,7 +12,8 @@ type Request = Omit<NodeAction, 'command'> & { readonly order: Order }
 export function nodeActions(node: NodeView, view: NodeActionsView): readonly NodeAction[] {
   if (node.process !== 'server') return []
   const client = view.nodes.find(({ process, up, paused }) => process === 'client' && up && !paused)
-  const asked = client === undefined ? [] : requests(node, view).map((request) => toNodeAction(client, request))
+  const asked =
+    client === undefined ? [] : requests(node, view).map((request) => toNodeAction(client, request))
   return [...asked, ...(isRunning(node) && isUsable(node, view) ? diskActions(node) : [])]
 }
 

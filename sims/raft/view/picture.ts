@@ -3,14 +3,14 @@
 import {
   type CellPicture,
   CLIENT,
-  pluralize,
   type DrawnNode,
   hueOf,
+  lastResultCaption,
   nodeNamed,
   type Operation,
+  pluralize,
   type TablePicture,
   type TableRowPicture,
-  lastResultCaption,
   waitingCaption,
 } from '../../../src/kit/index.ts'
 import { toScalar } from '../protocol/apply.ts'
@@ -19,7 +19,7 @@ import type { Entry, Members } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { entryText, operationLabel } from './entryText.ts'
 import { markLogs } from './logMarks.ts'
-import { latestConfiguration, hasDynamicMembership, membersText, serversIn } from './members.ts'
+import { hasDynamicMembership, latestConfiguration, membersText, serversIn } from './members.ts'
 import { explainClient, explainServer } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
 import { drawServer, type View } from './server.ts'
@@ -59,12 +59,17 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNod
   const { task, operation, finished, queue, operating } = memory
   const job = operating?.jobs[0]
   const asks = job && { detail: `requests ${job.op} ${job.servers}` }
-  if (task === null) return { ...CLIENT, ...asks, ...lastResultCaption(finished, view, operationLabel, operationResultText) }
+  if (task === null)
+    return { ...CLIENT, ...asks, ...lastResultCaption(finished, view, operationLabel, operationResultText) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${toScalar(task.value)}`
   return { ...CLIENT, ...asks, caption: waitingCaption(what, operation, queue.length, view) }
 }
 
-export function operationResultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
+export function operationResultText({
+  f,
+  outcome,
+  result,
+}: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return 'failed'

@@ -112,7 +112,7 @@ export function chartOf(
  * The transition that an event caused, or null if there was none. A candidate that starts a new election counts as a
  * transition.
  */
-export function transitionBetween(
+function transitionBetween(
   before: ServerView,
   after: ServerView,
 ): { readonly from: ChartState; readonly to: ChartState } | null {

@@ -7,9 +7,9 @@ import {
   logPart,
   type NodePart,
   PLAIN_NODE,
-  RETRY_MARK,
   timerPart,
 } from '../../../src/kit/index.ts'
+import { RETRY_MARK } from '../../../src/kit/pictures/nodeParts.ts'
 import { toScalar } from '../protocol/apply.ts'
 import { compactedIndex, entryAt, lastLogIndex } from '../protocol/log.ts'
 import { isWrite, valueAtKey } from '../protocol/machine.ts'
@@ -18,7 +18,7 @@ import { isRunning } from '../protocol/state.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText, isSameRequest } from './entryText.ts'
 import { type LogMarks, NO_MARKS } from './logMarks.ts'
-import { serversIn, membershipStatusOf } from './members.ts'
+import { membershipStatusOf, serversIn } from './members.ts'
 import {
   describeCrash,
   describeReceiving,
@@ -111,7 +111,8 @@ function drawRole(node: View, view: PictureView, marks: LogMarks): DrawnNode {
     return { ...BARE, hue, role: 'crashed', caption: 'crashed', detail }
   }
   const { memory } = node
-  const standing = memory.role === 'follower' ? membershipStatusOf(node, serversIn(view.nodes), view.broken) : 'voter'
+  const standing =
+    memory.role === 'follower' ? membershipStatusOf(node, serversIn(view.nodes), view.broken) : 'voter'
   if (standing === 'joining') {
     const detail = describeReceiving(memory) ?? 'does not know it was added'
     return { ...BARE, hue, role: 'new voter', caption: 'new voter', detail }

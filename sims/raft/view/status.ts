@@ -1,6 +1,6 @@
 // The status line of a server's card: what the server is waiting for, according to its own memory.
 
-import { pluralize, describeCrashLoss, LOG_WINDOW } from '../../../src/kit/index.ts'
+import { describeCrashLoss, LOG_WINDOW, pluralize } from '../../../src/kit/index.ts'
 import type { ServerMemo } from '../observer/truth.ts'
 import { countOf, isMember } from '../protocol/configuration.ts'
 import { entryAt, lastLogIndex } from '../protocol/log.ts'
@@ -11,9 +11,9 @@ import {
   type Half,
   halfText,
   halvesOf,
+  hasDynamicMembership,
   isDiskFull,
   latestConfiguration,
-  hasDynamicMembership,
   serversIn,
 } from './members.ts'
 

@@ -14,12 +14,12 @@ import {
   addVersion,
   type ClientMemo,
   isLost,
-  updateWriteRecord,
-  latestVersion,
   latestSeenVersionNumber,
+  latestVersion,
   type Side,
   settingsInEffect,
   type Truth,
+  updateWriteRecord,
   versionNumber,
   versionsOf,
 } from './truth.ts'
@@ -215,6 +215,8 @@ function checkReadGuarantees(
   // Session guarantees apply to a weaker read only if the client sends a session token.
   const isBound = memo.level === 'strong' || settings.session === 'token'
   if (!isBound || whyNotOneHistory(settings) !== null) return
-  if (behind.own > 0) report.violate('readYourWrites', client, key, displayValue(result), version(memo.ownFloor))
-  if (behind.seen > 0) report.violate('monotonicReads', client, key, displayValue(result), version(memo.seenFloor))
+  if (behind.own > 0)
+    report.violate('readYourWrites', client, key, displayValue(result), version(memo.ownFloor))
+  if (behind.seen > 0)
+    report.violate('monotonicReads', client, key, displayValue(result), version(memo.seenFloor))
 }

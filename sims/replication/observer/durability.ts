@@ -7,7 +7,7 @@ import { displayValue } from '../protocol/machine.ts'
 import type { Disk } from '../protocol/state.ts'
 import type { ReplicationSettings } from '../settings.ts'
 import type { WorldView } from '../system.ts'
-import { updateWriteRecord, settingsInEffect, type Truth } from './truth.ts'
+import { settingsInEffect, type Truth, updateWriteRecord } from './truth.ts'
 
 /** Ids of the writes in these logs, and of those that any replica accepted while it was cut off. */
 export function survivingWrites(world: WorldView, logs: readonly (readonly Entry[])[]): ReadonlySet<string> {

@@ -19,18 +19,18 @@ import { recordLoss } from './logHistory.ts'
 import {
   addVersion,
   isLost,
-  updateWriteRecord,
   latestVersion,
+  noteTrueValue,
   type ReplicaMemo,
   settingsInEffect,
   type Truth,
-  noteTrueValue,
+  updateWriteRecord,
   type Version,
   versionNumber,
   versionsOf,
 } from './truth.ts'
 
-export type ReplicaView = NodeView<'replica'> & { readonly memory: Memory }
+type ReplicaView = NodeView<'replica'> & { readonly memory: Memory }
 
 export function watchReplica(
   truth: Truth,
@@ -239,7 +239,13 @@ function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, repor
 }
 
 /** Marks a write as lost. If it was acknowledged, reports the loss, and a violation if durability was guaranteed. */
-export function markWriteLost(truth: Truth, world: WorldView, id: string, chief: string, report: Report): void {
+export function markWriteLost(
+  truth: Truth,
+  world: WorldView,
+  id: string,
+  chief: string,
+  report: Report,
+): void {
   const known = updateWriteRecord(truth, id, { isLost: true, source: '' })
   recordLoss(truth, known.index, world.nowUs)
   const keys = Object.keys(truth.versions).filter((key) => versionNumber(truth, key, id) > 0)

@@ -84,7 +84,7 @@ export interface ClientMemo {
 export type Side = 'reached' | 'cutOff'
 
 /** Counts of requests and successful replies on one side of a partition that cut some clients off from the master. */
-export interface Tally {
+interface Tally {
   asked: number
   answered: number
 }

@@ -3,7 +3,7 @@
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import { type Entry, entryAt, idOf } from './log.ts'
-import { appendItem, cellOf, execute, isExecuted, displayValue } from './machine.ts'
+import { appendItem, cellOf, displayValue, execute, isExecuted } from './machine.ts'
 import { configurationOf, isFirst, isReader, mayAct, type ReplicaCtx, type State } from './state.ts'
 
 /**
@@ -83,7 +83,13 @@ function replyToWriter(state: State, entry: Entry, index: number, ctx: ReplicaCt
 }
 
 /** Acknowledges a write only if this replica may act for the group. Otherwise the client has to retry. */
-export function acknowledgeWrite(state: State, to: NodeId, write: WriteId, index: number, ctx: ReplicaCtx): void {
+export function acknowledgeWrite(
+  state: State,
+  to: NodeId,
+  write: WriteId,
+  index: number,
+  ctx: ReplicaCtx,
+): void {
   if (!mayAct(state, ctx)) return ctx.note('mayNotAnswer', to, write.sequenceNum)
   ctx.note('answered', to, write.sequenceNum)
   replyForGroup(state, to, write.sequenceNum, null, idOf(write), index, ctx)

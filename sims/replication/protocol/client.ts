@@ -19,7 +19,7 @@ import { displayValue } from './machine.ts'
 import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
 
 /** An operation for the client to run. */
-export interface Task {
+interface Task {
   readonly op: Op
   readonly key: string
   readonly value: Json

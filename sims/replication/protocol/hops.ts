@@ -17,7 +17,7 @@ import {
 /**
  * Maximum entries per Append. The observers rely on one event changing at most this many entries at the end of a log.
  */
-export const MAX_ENTRIES = 64
+const MAX_ENTRIES = 64
 
 /**
  * The highest index that may be sent. The primary may send entries whose replication delay has passed; other replicas

@@ -5,14 +5,14 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { localValueOf } from './apply.ts'
-import { resolve, findConflictingWrites } from './conflicts.ts'
+import { findConflictingWrites, resolve } from './conflicts.ts'
 import { idOf } from './log.ts'
-import { appendItem, cellOf, isExecuted, frozenCopy, displayValue } from './machine.ts'
+import { appendItem, cellOf, displayValue, frozenCopy, isExecuted } from './machine.ts'
 import type { HandedOver, HandedWrite, Handover, Request } from './messages.ts'
 import { shipNew } from './replication.ts'
 import {
-  type IsolatedWrite,
   configurationOf,
+  type IsolatedWrite,
   isCutOff,
   isFirst,
   mayAct,
@@ -21,10 +21,17 @@ import {
   type State,
 } from './state.ts'
 
-type IsolatedWriteRequest = Pick<Request, 'clientId' | 'sequenceNum' | 'key' | 'value'> & { readonly op: 'write' | 'append' }
+type IsolatedWriteRequest = Pick<Request, 'clientId' | 'sequenceNum' | 'key' | 'value'> & {
+  readonly op: 'write' | 'append'
+}
 
 /** Stores a write on this replica only, and acknowledges it. */
-export function acceptIsolatedWrite(state: State, from: NodeId, m: IsolatedWriteRequest, ctx: ReplicaCtx): void {
+export function acceptIsolatedWrite(
+  state: State,
+  from: NodeId,
+  m: IsolatedWriteRequest,
+  ctx: ReplicaCtx,
+): void {
   const { disk, memory } = state
   const isHere = disk.alone.some(
     ({ clientId, sequenceNum }) => clientId === m.clientId && sequenceNum === m.sequenceNum,
@@ -74,7 +81,8 @@ export function handOver(state: State, ctx: ReplicaCtx): void {
   }
   const writes = handedWrites(state)
   if (first !== ctx.id) ctx.send(first, { type: 'Handover', writes })
-  else if (mayAct(state, ctx) && integrate(state, ctx.id, writes, ctx)) dropHandedOverWrites(state, lastWriteNumber(writes), ctx)
+  else if (mayAct(state, ctx) && integrate(state, ctx.id, writes, ctx))
+    dropHandedOverWrites(state, lastWriteNumber(writes), ctx)
 }
 
 /** Collapses the isolated writes to one per key, with the key's value after its last write, ordered by that write. */
@@ -129,7 +137,12 @@ export function sessionOf(replica: NodeId): string {
 function integrateOne(state: State, from: NodeId, mine: HandedWrite, ctx: ReplicaCtx): void {
   const { disk } = state
   const clientId = sessionOf(from)
-  const theirs = findConflictingWrites(disk.log, valueInLog(state, mine.key), mine, (entry) => entry.clientId === clientId)
+  const theirs = findConflictingWrites(
+    disk.log,
+    valueInLog(state, mine.key),
+    mine,
+    (entry) => entry.clientId === clientId,
+  )
   const { conflicts } = ctx.settings
   const { value, drops } = resolve(conflicts, mine, theirs)
   ctx.append('log', {

@@ -12,7 +12,7 @@ export interface Cell {
 }
 
 /** The sequence number and log index of a client's last applied write. */
-export interface Session {
+interface Session {
   readonly sequenceNum: number
   readonly index: number
 }
@@ -44,7 +44,9 @@ export function isExecuted(machine: Machine, clientId: string, sequenceNum: numb
 export function frozenCopy(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return Object.freeze(value.map(frozenCopy)) as Json
-  return Object.freeze(Object.fromEntries(Object.entries(value).map(([key, part]) => [key, frozenCopy(part)])))
+  return Object.freeze(
+    Object.fromEntries(Object.entries(value).map(([key, part]) => [key, frozenCopy(part)])),
+  )
 }
 
 /** Applies the next log entry. */
@@ -77,7 +79,7 @@ function cellsFromSnapshot(values: Machine['snapshot'], id: string, index: numbe
   )
 }
 
-export function valuesOf(machine: Machine): Record<string, Json> {
+function valuesOf(machine: Machine): Record<string, Json> {
   return Object.fromEntries(Object.entries(machine.cells).map(([key, { value }]) => [key, frozenCopy(value)]))
 }
 

@@ -10,11 +10,11 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { acksFor } from '../settings.ts'
 import type { Ctx, Process, Reason } from '../system.ts'
 import {
-  fenceRepliesNeeded,
   type Choice,
   canKeepPrimary,
   countFenceReplies,
   type FencedLog,
+  fenceRepliesNeeded,
   nextMembers,
   nextPrimary,
   withSpares,
@@ -158,7 +158,8 @@ function watch(state: State, current: Configuration, ctx: MasterCtx): void {
 /** A new epoch restarts the log check, so the deadline backs off: a long chain or slow disk may never meet a fixed one. */
 function watchPending(state: State, pending: Configuration, ctx: MasterCtx): void {
   const { memory } = state
-  const timeoutUs = 2 * withDriftMargin(pending.leaseUs) * (1 << Math.min(memory.readyTimeouts, MAX_DOUBLINGS))
+  const timeoutUs =
+    2 * withDriftMargin(pending.leaseUs) * (1 << Math.min(memory.readyTimeouts, MAX_DOUBLINGS))
   if (ctx.now() - memory.pendingSinceUs <= timeoutUs) return
   memory.readyTimeouts++
   memory.timedOutSize = Math.max(memory.timedOutSize, pending.members.length)

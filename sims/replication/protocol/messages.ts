@@ -59,7 +59,7 @@ export interface View extends Configuration {
 }
 
 /** An operator's request to make the sending replica the primary. */
-export interface Promote {
+interface Promote {
   readonly type: 'Promote'
 }
 
@@ -159,6 +159,6 @@ export interface Reply {
   readonly hint: NodeId | null
 }
 
-export type MasterMessage = Report | Promote
-export type ReplicaMessage = Fence | View | Append | Appended | Handover | HandedOver
+type MasterMessage = Report | Promote
+type ReplicaMessage = Fence | View | Append | Appended | Handover | HandedOver
 export type ReplicationMessage = MasterMessage | ReplicaMessage | Request | Reply

@@ -18,9 +18,9 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
-import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './isolatedWrites.ts'
 import { commit, onApplyTimer } from './apply.ts'
 import { onChainProgress } from './chain.ts'
+import { acceptWaitingWritesLocally, handOver, onHandedOver, onHandover } from './isolatedWrites.ts'
 import type { ReplicationMessage } from './messages.ts'
 import { onBackupProgress, onFallbackTimer } from './primaryBackup.ts'
 import { onAppend, onAppended, onShipTimer } from './replication.ts'

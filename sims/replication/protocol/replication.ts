@@ -7,13 +7,21 @@
 // an acknowledged write.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { commit, applyUpTo } from './apply.ts'
-import { onChainProgress, onTailAck, ackToPredecessor } from './chain.ts'
-import { refuse, sendableIndex, sendNewEntries, sendTo, rewindHop } from './hops.ts'
+import { applyUpTo, commit } from './apply.ts'
+import { ackToPredecessor, onChainProgress, onTailAck } from './chain.ts'
+import { refuse, rewindHop, sendableIndex, sendNewEntries, sendTo } from './hops.ts'
 import { type Entry, epochAt } from './log.ts'
 import type { Append, Appended } from './messages.ts'
 import { onBackupProgress } from './primaryBackup.ts'
-import { configurationOf, truncateLog, type Hop, isFirst, persist, type ReplicaCtx, type State } from './state.ts'
+import {
+  configurationOf,
+  type Hop,
+  isFirst,
+  persist,
+  type ReplicaCtx,
+  type State,
+  truncateLog,
+} from './state.ts'
 
 // The sender.
 

@@ -1,9 +1,9 @@
 // Client request handling on a replica: accept a write, serve a read, redirect or reject.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import { acknowledgeWrite, localValueOf, replyForGroup, replyFromLocalState } from './apply.ts'
 import { acceptIsolatedWrite } from './isolatedWrites.ts'
-import { replyForGroup, replyFromLocalState, acknowledgeWrite, localValueOf } from './apply.ts'
-import { cellOf, isExecuted, displayValue } from './machine.ts'
+import { cellOf, displayValue, isExecuted } from './machine.ts'
 import type { Request } from './messages.ts'
 import { startFallbackTimer } from './primaryBackup.ts'
 import { shipNew } from './replication.ts'

@@ -52,7 +52,7 @@ export interface Hop {
 }
 
 /** A write whose client is waiting for it to commit. */
-export interface WaitingWrite {
+interface WaitingWrite {
   readonly client: NodeId
   readonly clientId: string
   readonly sequenceNum: number
@@ -64,7 +64,7 @@ export interface WaitingWrite {
 }
 
 /** A read that waits until this replica has applied index `seen`. */
-export interface WaitingRead {
+interface WaitingRead {
   readonly client: NodeId
   readonly sequenceNum: number
   readonly key: string
@@ -221,7 +221,7 @@ export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
 // Authority to serve clients.
 
 /** The master promotes no other replica until this lease has expired. A lease does not survive a restart. */
-export function hasLease(state: State, ctx: ReplicaCtx): boolean {
+function hasLease(state: State, ctx: ReplicaCtx): boolean {
   return ctx.now() < state.memory.leaseUntilUs
 }
 

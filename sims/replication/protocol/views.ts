@@ -5,7 +5,7 @@
 
 import { catchUp } from './apply.ts'
 import { onChainProgress } from './chain.ts'
-import { unresponsiveMembers, sendAgain, sendNewEntries } from './hops.ts'
+import { sendAgain, sendNewEntries, unresponsiveMembers } from './hops.ts'
 import { lastEpoch } from './log.ts'
 import type { Fence, View } from './messages.ts'
 import { onBackupProgress, storedBy } from './primaryBackup.ts'
@@ -131,7 +131,10 @@ function adopt(state: State, { epoch, members, shape, acks, leaseUs }: View, ctx
 }
 
 /** The replica's role in its configuration: "primary", "middle", "spare" and so on. */
-export function replicaRoleIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly id: string }): ReplicaRole {
+export function replicaRoleIn(
+  state: Pick<State, 'disk' | 'memory'>,
+  ctx: { readonly id: string },
+): ReplicaRole {
   const configuration = configurationOf(state)
   const at = configuration?.members.indexOf(ctx.id) ?? -1
   if (configuration === null || at < 0) return 'spare'

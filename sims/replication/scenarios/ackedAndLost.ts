@@ -4,15 +4,23 @@
 import {
   clientRows,
   crash,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, hasLoggedWrite, nothingLost, onPrimary, completionWithValue, topology, valueAt } from './cluster.ts'
+import {
+  completionWithValue,
+  hasLoggedWrite,
+  nothingLost,
+  onPrimary,
+  requestOf,
+  topology,
+  valueAt,
+} from './cluster.ts'
 
 const CRASH_US = 440 * MS
 
@@ -23,7 +31,11 @@ function lateRead(story: Story) {
 /** Whether x=7 is acknowledged to c1 before the crash and before any other replica has it. */
 function isAckedUnreplicated(story: Story): boolean {
   const done = completionWithValue(story, 'c1', 7)
-  return done !== null && done.atUs < CRASH_US && !['n2', 'n3'].some((id) => hasLoggedWrite(story, id, done.row, 'x', 7))
+  return (
+    done !== null &&
+    done.atUs < CRASH_US &&
+    !['n2', 'n3'].some((id) => hasLoggedWrite(story, id, done.row, 'x', 7))
+  )
 }
 
 export const ackedAndLost: Scenario = {
@@ -68,7 +80,11 @@ export const ackedAndLost: Scenario = {
     { at: (story) => onPrimary(story, 'crash'), say: 'The primary n1 crashes.' },
     {
       at: (story) =>
-        story.first('promotes', ({ row, fields }) => !hasLoggedWrite(story, fields.primary, row, 'x', 7), CRASH_US),
+        story.first(
+          'promotes',
+          ({ row, fields }) => !hasLoggedWrite(story, fields.primary, row, 'x', 7),
+          CRASH_US,
+        ),
       say: 'The failover manager promotes {primary}, which does not have x=7.',
     },
     {

@@ -5,16 +5,16 @@ import {
   between,
   clientRows,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   type Row,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { requestOf, isRefused, onPrimary, appliedValueAt, topology, valueAt } from './cluster.ts'
+import { appliedValueAt, isRefused, onPrimary, requestOf, topology, valueAt } from './cluster.ts'
 
 const CUT_US = 300 * MS
 const HEAL_US = 1_500 * MS

@@ -5,16 +5,23 @@ import {
   by,
   clientRows,
   cut,
+  guaranteesHold,
   heal,
   MS,
   operation,
-  guaranteesHold,
   read,
   STEADY_LATENCY,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { requestOf, hasLoggedWrite, labeledTopology, onPrimary, appliedValueAt, completionWithValue } from './cluster.ts'
+import {
+  appliedValueAt,
+  completionWithValue,
+  hasLoggedWrite,
+  labeledTopology,
+  onPrimary,
+  requestOf,
+} from './cluster.ts'
 
 const START_US = 190 * MS
 const HEAL_US = 1_000 * MS
@@ -24,7 +31,10 @@ const partitionedRead = (story: Story) => operation(story, 'c2', 1)
 /** The acknowledgement of Alice's second write, if n3 has missed that write. */
 function missedWrite(story: Story): StoryNote<'completed'> | null {
   const done = completionWithValue(story, 'c1', 2)
-  const isMissed = done !== null && hasLoggedWrite(story, 'n2', done.row, 'x', 2) && !hasLoggedWrite(story, 'n3', done.row, 'x', 2)
+  const isMissed =
+    done !== null &&
+    hasLoggedWrite(story, 'n2', done.row, 'x', 2) &&
+    !hasLoggedWrite(story, 'n3', done.row, 'x', 2)
   return isMissed && story.intervention('cut') !== null ? done : null
 }
 
@@ -73,7 +83,9 @@ export const capIntro: Scenario = {
         story.first(
           'completed',
           ({ node, row, fields }) =>
-            node === 'c1' && fields.value === 1 && ['n2', 'n3'].every((id) => hasLoggedWrite(story, id, row, 'x', 1)),
+            node === 'c1' &&
+            fields.value === 1 &&
+            ['n2', 'n3'].every((id) => hasLoggedWrite(story, id, row, 'x', 1)),
         ),
       say: 'Alice writes x=1 to the primary, which copies it to both replicas.',
     },
@@ -81,7 +93,8 @@ export const capIntro: Scenario = {
       at: (story) =>
         story.first(
           'completed',
-          ({ node, row, fields }) => node === 'c2' && fields.value === 1 && !hasLoggedWrite(story, 'n1', row, 'x', 2),
+          ({ node, row, fields }) =>
+            node === 'c2' && fields.value === 1 && !hasLoggedWrite(story, 'n1', row, 'x', 2),
         ),
       say: 'Bob gets a response (availability), and it is the latest value (consistency).',
     },
@@ -99,7 +112,11 @@ export const capIntro: Scenario = {
       at: (story) =>
         missedWrite(story) &&
         story.first('staleRead') &&
-        story.first('appended', ({ node, row }) => node === 'n3' && hasLoggedWrite(story, 'n3', row, 'x', 2), HEAL_US),
+        story.first(
+          'appended',
+          ({ node, row }) => node === 'n3' && hasLoggedWrite(story, 'n3', row, 'x', 2),
+          HEAL_US,
+        ),
       say: 'Only after the partition heals does n3 catch up to x=2.',
     },
   ],

@@ -1,9 +1,16 @@
 // Lesson: the middle server of a chain crashes while holding a write. Its predecessor resends the write to its
 // successor, because every server retains a write until the tail has it (van Renesse and Schneider, §3).
 
-import { clientRows, MS, operation, guaranteesHold, requestLatencyRow, write } from '../../../src/kit/index.ts'
+import {
+  clientRows,
+  guaranteesHold,
+  MS,
+  operation,
+  requestLatencyRow,
+  write,
+} from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, hasLoggedWrite, nothingLost, completionWithValue, topology, valueAt } from './cluster.ts'
+import { completionWithValue, hasLoggedWrite, nothingLost, requestOf, topology, valueAt } from './cluster.ts'
 
 const CRASH_US = 321_500
 const HEAD_CRASH_US = 310_500
@@ -63,7 +70,11 @@ export const chainMiddle: Scenario = {
     },
     {
       at: (story) =>
-        story.first('appended', ({ node, row }) => node === 'n2' && hasLoggedWrite(story, 'n2', row, 'x', 7), 300 * MS),
+        story.first(
+          'appended',
+          ({ node, row }) => node === 'n2' && hasLoggedWrite(story, 'n2', row, 'x', 7),
+          300 * MS,
+        ),
       say: '{node} receives the write and will forward it once it is on disk.',
     },
     {
@@ -78,7 +89,8 @@ export const chainMiddle: Scenario = {
       at: (story) =>
         story.first(
           'appended',
-          ({ node, row, fields }) => node === 'n3' && fields.from === 'n1' && hasLoggedWrite(story, 'n3', row, 'x', 7),
+          ({ node, row, fields }) =>
+            node === 'n3' && fields.from === 'n1' && hasLoggedWrite(story, 'n3', row, 'x', 7),
           CRASH_US,
         ),
       say: 'n1 still has the write and resends it to its new successor, {node}.',

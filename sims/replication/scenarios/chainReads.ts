@@ -1,9 +1,9 @@
 // Lesson: reading from any node of a chain can return stale data. The tail is the first to know that a write is
 // committed, and the other nodes learn it as the acknowledgement travels back to the head.
 
-import { clientRows, count, MS, operation, guaranteesHold, read, write } from '../../../src/kit/index.ts'
+import { clientRows, count, guaranteesHold, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { requestOf, hasLoggedWrite, appliedValueAt, completionWithValue, topology } from './cluster.ts'
+import { appliedValueAt, completionWithValue, hasLoggedWrite, requestOf, topology } from './cluster.ts'
 
 const lateRead = (story: Story) => operation(story, 'c2', 0)
 
@@ -11,7 +11,8 @@ const lateRead = (story: Story) => operation(story, 'c2', 0)
 function staleHeadRead(story: Story): StoryNote<'readHere'> | null {
   return story.first(
     'readHere',
-    ({ node, row, fields }) => node === 'n1' && fields.value === 5 && hasLoggedWrite(story, 'n1', row, 'x', 7),
+    ({ node, row, fields }) =>
+      node === 'n1' && fields.value === 5 && hasLoggedWrite(story, 'n1', row, 'x', 7),
   )
 }
 

@@ -77,7 +77,12 @@ export function isRefused(story: Story, { row, fields }: StoryNote<'refused'>): 
 }
 
 /** The first completion, from `fromUs` on, in which the client reads this value or has a write of it acknowledged. */
-export function completionWithValue(story: Story, client: string, value: Json, fromUs = 0): StoryNote<'completed'> | null {
+export function completionWithValue(
+  story: Story,
+  client: string,
+  value: Json,
+  fromUs = 0,
+): StoryNote<'completed'> | null {
   return story.first('completed', ({ node, fields }) => node === client && fields.value === value, fromUs)
 }
 

@@ -1,9 +1,25 @@
 // Lesson: both sides of a partition add to the same cart. After the heal, the store either keeps both versions for the
 // next reader or, in the variant, merges them into their union.
 
-import { between, clientRows, cut, heal, MS, operation, guaranteesHold, read } from '../../../src/kit/index.ts'
+import {
+  between,
+  clientRows,
+  cut,
+  guaranteesHold,
+  heal,
+  MS,
+  operation,
+  read,
+} from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { append, hasLoggedWrite, nothingLost, appliedValueAt, completionWithValue, topology } from './cluster.ts'
+import {
+  append,
+  appliedValueAt,
+  completionWithValue,
+  hasLoggedWrite,
+  nothingLost,
+  topology,
+} from './cluster.ts'
 
 const HEAL_US = 1_300 * MS
 const MERGED = '["tea","eggs","milk"]'
@@ -65,7 +81,8 @@ export const conflict: Scenario = {
       at: (story) =>
         story.first(
           'takenAlone',
-          ({ node, row, fields }) => node === 'n1' && !hasLoggedWrite(story, 'n1', row, 'cart', fields.value ?? null),
+          ({ node, row, fields }) =>
+            node === 'n1' && !hasLoggedWrite(story, 'n1', row, 'cart', fields.value ?? null),
         ),
       say: '{node} adds {value} to the cart for {client} but cannot replicate the change.',
     },
@@ -79,7 +96,8 @@ export const conflict: Scenario = {
       say: '{replica} sends its cart to the new primary, which has a conflicting version.',
     },
     {
-      at: (story) => (eggsAcknowledged(story) !== null && lastRead(story).includes('either') ? lastReadReply(story) : null),
+      at: (story) =>
+        eggsAcknowledged(story) !== null && lastRead(story).includes('either') ? lastReadReply(story) : null,
       say: '{node} reads the cart and gets both versions: {value}. The application has to merge them.',
     },
     {
@@ -89,7 +107,8 @@ export const conflict: Scenario = {
     },
   ],
   predict: {
-    at: (story) => (eggsAcknowledged(story) !== null && story.count('conflict') > 0 ? story.intervention('heal') : null),
+    at: (story) =>
+      eggsAcknowledged(story) !== null && story.count('conflict') > 0 ? story.intervention('heal') : null,
     question:
       'One cart has tea and milk, the other tea and eggs. The store keeps conflicting versions. What will c2 read?',
     options: [

@@ -5,10 +5,10 @@ import {
   between,
   clientRows,
   cut,
+  guaranteesHold,
   isWaiting,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
@@ -90,7 +90,9 @@ export const consistentAndAvailable: Scenario = {
   predict: {
     at: (story) => {
       const row = story.intervention('cut')
-      return row !== null && isHealthyBeforeCut(story) && appliedValueAt(story, 'n2', row, 'x') === 3 ? row : null
+      return row !== null && isHealthyBeforeCut(story) && appliedValueAt(story, 'n2', row, 'x') === 3
+        ? row
+        : null
     },
     question: 'c2 writes x=4 at n1. Then c1 asks n2, the only replica it can reach, for x. What can n2 do?',
     options: [

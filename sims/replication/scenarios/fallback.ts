@@ -6,9 +6,9 @@ import {
   clientRows,
   crash,
   cut,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   requestLatencyRow,
   write,
 } from '../../../src/kit/index.ts'
@@ -76,7 +76,8 @@ export const fallback: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => (isAckedBeforeCrash(story) && blockedWrite(story) !== null ? story.first('fallsBack') : null),
+      at: (story) =>
+        isAckedBeforeCrash(story) && blockedWrite(story) !== null ? story.first('fallsBack') : null,
       say: 'After {waitedUs:ms} without a response, {node} falls back to async replication and acknowledges the write.',
     },
     { at: (story) => onPrimary(story, 'crash'), say: 'The primary n1 crashes.' },

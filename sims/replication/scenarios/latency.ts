@@ -3,16 +3,16 @@
 
 import {
   count,
+  guaranteesHold,
   isWaiting,
   MS,
-  guaranteesHold,
-  requestLatencyRow,
   type NarratedMoment,
+  requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { requestOf, latenciesUs, topology } from './cluster.ts'
+import { latenciesUs, requestOf, topology } from './cluster.ts'
 
 const ONE_WAY_US = 40 * MS
 

@@ -3,9 +3,9 @@
 import {
   clientRows,
   count,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   withFields,
   write,
@@ -68,7 +68,9 @@ export const mineAndYours: Scenario = {
   ],
   predict: {
     at: (story) =>
-      writersRead(story) !== null && operation(story, 'c1', 0)?.outcome === 'ok' ? requestOf(story, 'yours') : null,
+      writersRead(story) !== null && operation(story, 'c1', 0)?.outcome === 'ok'
+        ? requestOf(story, 'yours')
+        : null,
     question: 'x=7 was acknowledged to c1. Now c2 reads x at {server}. What does it get?',
     options: [
       {

@@ -1,8 +1,8 @@
 // Lesson: replicas are not backups. An accidental deletion of all data is replicated immediately, like any other write.
 
-import { count, MS, nodeNamed, operation, guaranteesHold, read, tell, write } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, MS, nodeNamed, operation, read, tell, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, appliedValueAt, topology, valueAt } from './cluster.ts'
+import { appliedValueAt, requestOf, topology, valueAt } from './cluster.ts'
 
 const WIPE_US = 500 * MS
 const RESTORE_US = 1_000 * MS

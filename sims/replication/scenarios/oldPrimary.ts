@@ -1,9 +1,9 @@
 // Lesson: a primary is paused, replaced, and resumes unaware of the failover. Its expired lease and the fencing of the
 // other replicas stop it, without any notification.
 
-import { breaks, clientRows, MS, operation, guaranteesHold, write } from '../../../src/kit/index.ts'
+import { breaks, clientRows, guaranteesHold, MS, operation, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, isPrimary, onPrimary, completionWithValue, topology, valueAt } from './cluster.ts'
+import { completionWithValue, isPrimary, onPrimary, requestOf, topology, valueAt } from './cluster.ts'
 
 const PAUSE_US = 300 * MS
 const RESUME_US = 900 * MS

@@ -6,14 +6,14 @@ import {
   breaks,
   clientRows,
   cut,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, onPrimary, appliedValueAt, completionWithValue, topology } from './cluster.ts'
+import { appliedValueAt, completionWithValue, onPrimary, requestOf, topology } from './cluster.ts'
 
 const CUT_US = 300 * MS
 

@@ -4,16 +4,16 @@
 import {
   between,
   cut,
+  guaranteesHold,
   heal,
   isWaiting,
   MS,
   operation,
-  guaranteesHold,
   read,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { hasLoggedWrite, appliedValueAt, completionWithValue, topology } from './cluster.ts'
+import { appliedValueAt, completionWithValue, hasLoggedWrite, topology } from './cluster.ts'
 
 const CUT_US = 300 * MS
 const HEAL_US = 1_300 * MS
@@ -69,7 +69,10 @@ export const perOperation: Scenario = {
         story.first(
           'completed',
           ({ node, atUs, row, fields }) =>
-            node === 'c3' && fields.value === 7 && atUs < HEAL_US && !hasLoggedWrite(story, 'n3', row, 'x', 7),
+            node === 'c3' &&
+            fields.value === 7 &&
+            atUs < HEAL_US &&
+            !hasLoggedWrite(story, 'n3', row, 'x', 7),
           CUT_US,
         ),
       say: 'On the other side {server} writes {key}={value} for {node}. The value on n3 is stale now.',

@@ -83,7 +83,9 @@ export const readReplicas: Scenario = {
   ],
   predict: {
     at: (story) =>
-      countSucceeded(story, SHIFT_US, END_US) * 2 < readPhaseCount(story) ? story.intervention('shift') : null,
+      countSucceeded(story, SHIFT_US, END_US) * 2 < readPhaseCount(story)
+        ? story.intervention('shift')
+        : null,
     question: 'With three replicas instead of one, how many writes can the store handle?',
     options: [
       {
@@ -118,9 +120,13 @@ export const readReplicas: Scenario = {
         { name: 'Primary reads', chooseWhen: 'Reads must be current, and one server can handle the load.' },
       ],
       rows: [
-        { measure: (story) => count('Requests completed at 90% reads', readPhaseCount(story)), better: 'higher' },
         {
-          measure: (story) => count('Requests completed at 90% writes', countSucceeded(story, SHIFT_US, END_US)),
+          measure: (story) => count('Requests completed at 90% reads', readPhaseCount(story)),
+          better: 'higher',
+        },
+        {
+          measure: (story) =>
+            count('Requests completed at 90% writes', countSucceeded(story, SHIFT_US, END_US)),
           better: 'neither',
         },
         clientRows.staleReads,

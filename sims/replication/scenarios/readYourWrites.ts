@@ -3,16 +3,16 @@
 
 import {
   clientRows,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, completionWithValue, topology } from './cluster.ts'
+import { completionWithValue, requestOf, topology } from './cluster.ts'
 
 const LAG_US = 800 * MS
 
@@ -51,7 +51,10 @@ export const readYourWrites: Scenario = {
       },
       say: '{server} acknowledges the write. The replicas apply it {delayUs:ms} later, which is called replication lag.',
     },
-    { at: (story) => requestOf(story, 'reload'), say: '{node} reloads the page. This read goes to {server}.' },
+    {
+      at: (story) => requestOf(story, 'reload'),
+      say: '{node} reloads the page. This read goes to {server}.',
+    },
     {
       at: (story) => (operation(story, 'c1', 0)?.outcome === 'ok' ? story.first('foundNothing') : null),
       say: '{server} has not applied the comment yet. This store does not guarantee read-your-writes consistency.',

@@ -5,15 +5,22 @@ import {
   between,
   clientRows,
   crash,
+  guaranteesHold,
   MS,
   operation,
-  guaranteesHold,
   read,
   tell,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestOf, hasLoggedWrite, nothingLost, onPrimary, completionWithValue, topology } from './cluster.ts'
+import {
+  completionWithValue,
+  hasLoggedWrite,
+  nothingLost,
+  onPrimary,
+  requestOf,
+  topology,
+} from './cluster.ts'
 
 const CRASH_US = 400 * MS
 
@@ -62,14 +69,17 @@ export const semiSync: Scenario = {
         story.first(
           'committed',
           ({ row, fields }) =>
-            fields.acks === 1 && hasLoggedWrite(story, 'n2', row, 'x', 7) && !hasLoggedWrite(story, 'n3', row, 'x', 7),
+            fields.acks === 1 &&
+            hasLoggedWrite(story, 'n2', row, 'x', 7) &&
+            !hasLoggedWrite(story, 'n3', row, 'x', 7),
           300 * MS,
         ),
       say: 'n2 has the write on disk. Semi-sync needs only one replica, so {node} commits it.',
       show: 'log',
     },
     {
-      at: (story) => ((completionWithValue(story, 'c1', 7)?.atUs ?? CRASH_US) < CRASH_US ? onPrimary(story, 'crash') : null),
+      at: (story) =>
+        (completionWithValue(story, 'c1', 7)?.atUs ?? CRASH_US) < CRASH_US ? onPrimary(story, 'crash') : null,
       say: 'c1 gets an OK. Then the primary n1 crashes.',
     },
     {

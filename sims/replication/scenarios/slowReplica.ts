@@ -4,17 +4,25 @@
 import {
   count,
   crash,
+  guaranteesHold,
   isOk,
   MS,
   operation,
-  guaranteesHold,
   type Row,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { requestOf, hasLoggedWrite, latenciesUs, slowDisk, completionWithValue, tookUs, topology } from './cluster.ts'
+import {
+  completionWithValue,
+  hasLoggedWrite,
+  latenciesUs,
+  requestOf,
+  slowDisk,
+  tookUs,
+  topology,
+} from './cluster.ts'
 
 const CRASH_US = 900 * MS
 /** A latency threshold that separates the writes that wait for the slow disk from those that do not. */

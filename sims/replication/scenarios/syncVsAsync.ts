@@ -7,17 +7,17 @@ import {
   clientRows,
   crash,
   cut,
+  guaranteesHold,
   isOk,
   MS,
   operation,
-  guaranteesHold,
   read,
   requestLatencyRow,
   withFields,
   write,
 } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { hasLoggedWrite, labeledTopology, onPrimary, completionWithValue, tookUs } from './cluster.ts'
+import { completionWithValue, hasLoggedWrite, labeledTopology, onPrimary, tookUs } from './cluster.ts'
 
 const START_US = 190 * MS
 const CRASH_US = 560 * MS
@@ -29,7 +29,10 @@ const LINK = between(['n1'], ['n2'])
  */
 function acknowledged(story: Story, value: number, isReplicated: boolean): StoryNote<'completed'> | null {
   const done = completionWithValue(story, 'c1', value)
-  if (done?.fields.result !== 'writeDone' || hasLoggedWrite(story, 'n2', done.row, 'x', value) !== isReplicated)
+  if (
+    done?.fields.result !== 'writeDone' ||
+    hasLoggedWrite(story, 'n2', done.row, 'x', value) !== isReplicated
+  )
     return null
   return withFields(done, {
     tookUs: tookUs(story.history.find((one) => one.completedRow === done.row) ?? null),

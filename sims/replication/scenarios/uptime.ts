@@ -1,7 +1,7 @@
 // Lesson: CAP availability is not uptime. Three of four clients are barely affected, but the system is not
 // CAP-available because a live replica rejects requests.
 
-import { between, cut, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { between, cut, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { isRefused, topology } from './cluster.ts'
 

@@ -3,12 +3,12 @@
 import {
   type AnyProcess,
   createWorld,
-  uniformNetwork,
   type Intervention,
   type Settings,
-  constantLatencyDisk,
+  uniformNetwork,
   type World,
 } from '../../../src/kit/index.ts'
+import { constantLatencyDisk } from '../../../src/kit/system/commonSettings.ts'
 import { master } from '../protocol/master.ts'
 import { replica } from '../protocol/replica.ts'
 import { settings as specs } from '../settings.ts'

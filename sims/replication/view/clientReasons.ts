@@ -1,12 +1,12 @@
 // Explains why a client's request was stale, refused or unanswered. Each sentence names the request.
 
 import {
-  pluralize,
   describeStaleRead,
   haltText,
   isDisconnected,
   milliseconds,
   type Operation,
+  pluralize,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'
@@ -83,7 +83,8 @@ function explainUnresponsiveReplica({ id, memory }: Client, view: PictureView): 
   if (level !== 'eventual' && server === view.truth.chief) return null
   const request = level === 'eventual' ? 'local read' : nameRequest(view.history[operation]!)
   const isSlow = view.faults.some(({ command }) => command.kind === 'slow' && command.node === server)
-  const trouble = haltText(view, server) ?? (isDisconnected(view, id, server) ? 'is cut off' : isSlow && 'is slow')
+  const trouble =
+    haltText(view, server) ?? (isDisconnected(view, id, server) ? 'is cut off' : isSlow && 'is slow')
   return trouble
     ? `${id}’s ${request} went to ${server}, which ${trouble}. A client tries the next node only after a ${describeTimeout(view)}`
     : null

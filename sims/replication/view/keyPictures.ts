@@ -4,7 +4,7 @@
 import { agreementOn, type Copy, type Hue, hueOf, type KeyPicture } from '../../../src/kit/index.ts'
 import { localValueOf } from '../protocol/apply.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
-import { isSiblings, displayValue } from '../protocol/machine.ts'
+import { displayValue, isSiblings } from '../protocol/machine.ts'
 import type { LiveReplica, Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
@@ -37,7 +37,9 @@ function copyAt(replica: LiveReplica, key: string): Copy {
 
 export function valueText(value: Parameters<typeof displayValue>[0]): string {
   if (value === null) return '\u2013'
-  return isSiblings(value) ? value.either.map((one) => String(displayValue(one))).join('|') : String(displayValue(value))
+  return isSiblings(value)
+    ? value.either.map((one) => String(displayValue(one))).join('|')
+    : String(displayValue(value))
 }
 
 /** The sum of the numbers in a write id such as "c1#3". */

@@ -6,7 +6,7 @@ import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from
 import type { Truth } from '../observer/truth.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { displayValue } from '../protocol/machine.ts'
-import type { IsolatedWrite, Disk } from '../protocol/state.ts'
+import type { Disk, IsolatedWrite } from '../protocol/state.ts'
 import { activePrimaryOf, type LiveReplica, type Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
@@ -87,7 +87,9 @@ function cell(
   if (entry === undefined) {
     if (struck !== undefined && index >= removed.from) return { ...entryCell(struck), state: 'overwritten' }
     const alone = disk.alone[index - disk.log.length - 1]
-    return alone === undefined ? null : isolatedWriteCell(alone, index - disk.log.length <= (syncedLengths.alone ?? 0))
+    return alone === undefined
+      ? null
+      : isolatedWriteCell(alone, index - disk.log.length <= (syncedLengths.alone ?? 0))
   }
   return {
     ...entryCell(entry),

@@ -10,8 +10,8 @@ import {
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { fenceRepliesNeeded, canKeepPrimary, countFenceReplies } from '../protocol/failover.ts'
-import { type Change, withDriftMargin, currentOf, type MasterMemory } from '../protocol/master.ts'
+import { canKeepPrimary, countFenceReplies, fenceRepliesNeeded } from '../protocol/failover.ts'
+import { type Change, currentOf, type MasterMemory, withDriftMargin } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { PictureView } from '../system.ts'
 
@@ -88,7 +88,10 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
   if (base === null)
     return unfenced.length > 0 ? `waits for ${nameSome(unfenced)} to answer` : 'chooses a primary'
   const { failover } = view.settings
-  const [answered, needed] = [countFenceReplies(base, fenced), failover === 'fastest' ? 1 : fenceRepliesNeeded(base)]
+  const [answered, needed] = [
+    countFenceReplies(base, fenced),
+    failover === 'fastest' ? 1 : fenceRepliesNeeded(base),
+  ]
   if (answered < needed && !canKeepPrimary(base, fenced))
     return `fence: ${answered} of ${base.members.length} replied, needs ${needed}`
   const leased = unfenced.filter((id) => memory.leaseUntilUs[id]! >= clock.monotonicUs)

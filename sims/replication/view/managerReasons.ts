@@ -1,9 +1,9 @@
 // Why the failover manager waits, or why it chose a primary, shown beside its card.
 
-import { haltText, isDisconnected, isCut, listNodes, milliseconds } from '../../../src/kit/index.ts'
+import { haltText, isCut, isDisconnected, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
-import { fenceRepliesNeeded, countFenceReplies, fencedMembers } from '../protocol/failover.ts'
-import { type Change, withDriftMargin, currentOf } from '../protocol/master.ts'
+import { countFenceReplies, fencedMembers, fenceRepliesNeeded } from '../protocol/failover.ts'
+import { type Change, currentOf, withDriftMargin } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { isLeaseExpired, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
@@ -42,7 +42,10 @@ function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: Pi
   if (clock.monotonicUs - sinceUs < 2 * heartbeatUs) return null
   const diskLoss = explainBlockedFailover(view.nodes)
   if (diskLoss !== null || base === null) return diskLoss
-  const [answered, needed] = [countFenceReplies(base, fenced), failover === 'fastest' ? 1 : fenceRepliesNeeded(base)]
+  const [answered, needed] = [
+    countFenceReplies(base, fenced),
+    failover === 'fastest' ? 1 : fenceRepliesNeeded(base),
+  ]
   const primary = base.members[0]!
   if (answered < needed && fenced[primary] === undefined)
     return needed === 1

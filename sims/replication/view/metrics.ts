@@ -1,13 +1,13 @@
 // Replication metrics: lost writes, stale reads, latency, availability on each side of a partition, and diverged keys.
 
 import {
-  type ResponseTimes,
-  responseTimesOf,
   count,
   duration,
   harm,
-  type Metric,
   latencyPercentile,
+  type Metric,
+  type ResponseTimes,
+  responseTimesOf,
 } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
 import { replicasIn } from '../replicas.ts'

@@ -1,7 +1,13 @@
 // Builds the replication picture: a card for each replica and the failover manager, the clients, and the logs side by
 // side.
 
-import { CLIENT, type DrawnNode, type Operation, lastResultCaption, waitingCaption } from '../../../src/kit/index.ts'
+import {
+  CLIENT,
+  type DrawnNode,
+  lastResultCaption,
+  type Operation,
+  waitingCaption,
+} from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { displayValue } from '../protocol/machine.ts'
 import { replicasIn } from '../replicas.ts'

@@ -2,9 +2,9 @@
 
 import {
   ALL_COPIES_LOST,
-  pluralize,
   listNodes,
   milliseconds,
+  pluralize,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
 import { sessionOf } from '../protocol/isolatedWrites.ts'

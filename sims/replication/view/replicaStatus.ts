@@ -1,6 +1,6 @@
 // The last line of a replica's card: what it waits for, or why it refuses requests.
 
-import { pluralize, describeCrashLoss, isCut } from '../../../src/kit/index.ts'
+import { describeCrashLoss, isCut, pluralize } from '../../../src/kit/index.ts'
 import { entryAt } from '../protocol/log.ts'
 import { isSiblings } from '../protocol/machine.ts'
 import type { Configuration } from '../protocol/messages.ts'

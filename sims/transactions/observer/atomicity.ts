@@ -8,7 +8,15 @@ import type { Report, SiteView, WorldView } from '../system.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
 import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'
 import { addPartialTime, onLostRecord, onSagaRecord, onStepRecord } from './sagas.ts'
-import { type Fate, fateOf, hasSplitOutcome, type Logged, type NodeMemo, requestOf, type Truth } from './truth.ts'
+import {
+  type Fate,
+  fateOf,
+  hasSplitOutcome,
+  type Logged,
+  type NodeMemo,
+  requestOf,
+  type Truth,
+} from './truth.ts'
 
 /** Step records tracked per node. This is more than a crash can lose from one unfinished sync. */
 const MAX_STEPS = 512

@@ -6,20 +6,16 @@
 // fails this test is a suspect. Every cycle contains a dependency against commit order, and every such dependency has a
 // suspect at one end, so the graph is built only while the window contains a suspect.
 
-import {
-  type Anomaly,
-  anomalyIn,
-  type Read,
-  type Transaction,
-  type TransactionHistory,
-} from '../../../src/kit/index.ts'
+import type { Anomaly } from '../../../src/check/transactions/anomalies.ts'
+import { anomalyIn } from '../../../src/check/transactions/anomalies.ts'
+import type { Read, Transaction, TransactionHistory } from '../../../src/check/transactions/history.ts'
 import { keysOf } from '../protocol/site/rows.ts'
 import type { Effect } from '../protocol/state.ts'
 import type { Report, SiteView } from '../system.ts'
 import type { Fate, Truth } from './truth.ts'
 
 /** A read of a row. `by` is the transaction that wrote the version read, or empty for the initial value. */
-export interface RowRead {
+interface RowRead {
   readonly node: string
   readonly key: string
   readonly by: string

@@ -10,7 +10,7 @@ import type { NodeView, WorldView } from '../system.ts'
 import { type Setbacks, watchSetbacks } from './setbacks.ts'
 import { oversold, type Truth } from './truth.ts'
 
-export interface Requested extends Pick<TransactionSettings, 'protocol' | 'seat'> {
+interface Requested extends Pick<TransactionSettings, 'protocol' | 'seat'> {
   readonly request: string
   readonly wish: TransactionRequest
 }

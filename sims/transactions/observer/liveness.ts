@@ -18,7 +18,7 @@ const CHARGE_TRIES = 3
  * The fault-free time within which every transaction must finish: enough for all timeouts to fire repeatedly, plus some
  * message delays.
  */
-export function livenessBoundUs(settings: TransactionSettings, hasProvider = false): number {
+function livenessBoundUs(settings: TransactionSettings, hasProvider = false): number {
   const { lockTimeoutUs, voteTimeoutUs, idleUs, inquireUs, resendUs, sendGapUs } = settings
   const patienceUs = lockTimeoutUs + voteTimeoutUs + idleUs + inquireUs + resendUs + 10 * sendGapUs
   const tryUs = lockTimeoutUs + 8 * settings.backoffUs

@@ -20,7 +20,13 @@ export function watchProvider(
   const { touched, charges } = memory!
   const charge = charges[touched]
   if (charge !== undefined)
-    addRecentRecord(truth, { node: id, atUs: world.nowUs, tx: touched, kind: charge.standing, isForced: true })
+    addRecentRecord(truth, {
+      node: id,
+      atUs: world.nowUs,
+      tx: touched,
+      kind: charge.standing,
+      isForced: true,
+    })
   if (charge?.standing !== 'captured') return
   const order = requestOf(touched.split('/')[0]!)
   const before = truth.charged[order]

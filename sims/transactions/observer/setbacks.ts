@@ -6,7 +6,7 @@ import type { SiteView, WorldView } from '../system.ts'
 
 const MAX_SETBACKS = 12
 
-export interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
+interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
   /** The participants that had not replied in this phase. */
   readonly silent: readonly NodeId[]
   /** When the operations were sent to the first of them. */

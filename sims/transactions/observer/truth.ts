@@ -93,7 +93,7 @@ export interface NodeMemo {
   accepting: { readonly at: number; readonly after: number; readonly record: AcceptorRecord }[]
 }
 
-export interface WrongResult extends WrongAnswer {
+interface WrongResult extends WrongAnswer {
   readonly operation: number
 }
 

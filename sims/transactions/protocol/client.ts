@@ -1,10 +1,15 @@
 // A client that runs one transaction at a time and retries with the same request id until it gets a reply. It persists
 // its request counter so that no id is reused.
 
-import { type NodeId, type NodeState, type Order as Told, scheduleNextOperation } from '../../../src/kit/index.ts'
+import {
+  type NodeId,
+  type NodeState,
+  scheduleNextOperation,
+  type Order as Told,
+} from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Answer } from './messages.ts'
-import { accountName, amountOf, keyOf, partsOf, total, type TransactionRequest } from './requests.ts'
+import { accountName, amountOf, keyOf, partsOf, type TransactionRequest, total } from './requests.ts'
 
 export interface ClientDisk {
   readonly n: number

@@ -139,7 +139,7 @@ export interface Unsure {
 }
 
 /** A message from a node to itself, delivered once its earlier writes are on disk. */
-export interface Logged {
+interface Logged {
   readonly type: 'Logged'
   readonly tx: string
 }

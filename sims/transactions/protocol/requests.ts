@@ -7,7 +7,7 @@ import type { TransactionSettings } from '../settings.ts'
 import type { AcceptorGroup, Op, Part, ReadValue } from './messages.ts'
 import { isSagaIn } from './state.ts'
 
-export const PRICE = 40
+const PRICE = 40
 
 /** The key of the row that holds the number of items in stock. */
 export const ITEM = 'item'

@@ -32,10 +32,10 @@ import {
   onVote,
   onWorked,
 } from './commit/coordinator.ts'
-import { resumeIfLocksHeld, onAbort, onCancel, onCommit, onPrepare, onWork } from './commit/participant.ts'
+import { onAbort, onCancel, onCommit, onPrepare, onWork, resumeIfLocksHeld } from './commit/participant.ts'
 import { onGiveWay, onProbe } from './commit/probes.ts'
 import { onClientReply, onProposalDue } from './commit/replicated.ts'
-import { onTaskTimeout, onPeerInquiry, onUnsure } from './commit/termination.ts'
+import { onPeerInquiry, onTaskTimeout, onUnsure } from './commit/termination.ts'
 import { onLearned, onPreAck, onRecovered } from './commit/thirdPhase.ts'
 import { onPreCommit, onStateAsk, onStateTell } from './commit/threePhase.ts'
 import type { Event, Order, TransactionMessage } from './messages.ts'
@@ -44,11 +44,11 @@ import { onAccepted, onOutbid, onPromised, onSettled } from './paxosCommit/leade
 import { onAcceptedHere } from './paxosCommit/voter.ts'
 import type { ProviderReply } from './payment/providerMessages.ts'
 import { recover } from './recovery.ts'
-import { emit, onEnded, onGot, onChoreographedOrder } from './saga/outbox.ts'
+import { emit, onChoreographedOrder, onEnded, onGot } from './saga/outbox.ts'
 import { onSagaDue, onSagaOrder, onStepped } from './saga/saga.ts'
 import { onChargeReply, onProviderTimeout } from './saga/settlement.ts'
 import { onStep, onStepLogged, onUndo, refuse, wake } from './saga/steps.ts'
-import { stillDue, addRecoveredDeadlines, nextDeadlineUs, takeDue } from './site/deadlines.ts'
+import { addRecoveredDeadlines, nextDeadlineUs, stillDue, takeDue } from './site/deadlines.ts'
 import { nextLocalMessage, onForced, wakeAt } from './site/siteLog.ts'
 import type { Disk, Memory, PendingStep, SiteCtx, State } from './state.ts'
 
@@ -239,7 +239,8 @@ function onTick(state: State, ctx: SiteCtx): void {
   const due = takeDue(memory, nowUs)
   memory.tickUs = -1
   for (const task of stillDue(memory.tasks, due.tasks, nowUs)) onTaskTimeout(state, task, ctx)
-  for (const transaction of stillDue(memory.deals, due.deals, nowUs)) onTransactionDue(state, transaction, ctx)
+  for (const transaction of stillDue(memory.deals, due.deals, nowUs))
+    onTransactionDue(state, transaction, ctx)
   for (const pendingStep of stillDue(memory.errands, due.errands, nowUs))
     onPendingStepDue(state, pendingStep, ctx)
   for (const hold of stillDue(memory.holds, due.holds, nowUs)) onHoldDue(state, hold, ctx)

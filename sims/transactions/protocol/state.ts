@@ -5,16 +5,16 @@ import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Ctx, NodeView } from '../system.ts'
 import type {
+  AcceptedVote,
   AcceptorGroup,
   Choice,
   Event,
-  AcceptedVote,
   Op,
   Part,
   Presumption,
   ReadValue,
-  TerminationState,
   Step,
+  TerminationState,
   TransactionMessage,
   Undo,
 } from './messages.ts'

@@ -1,8 +1,8 @@
 // Lesson: an order commits, but the reply is lost and the client retries.
 
-import { isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { onMessage, order, paidOnce, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 /** Whether the reply was dropped after the decision, and the coordinator then received c1's retry. */

@@ -1,9 +1,9 @@
 // Lesson: a client retries while its first request is still in progress. Storing the idempotency key before the work
 // stops the duplicate; checking first and storing the key last does not.
 
-import { breaks, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'
-import { requestSentBy, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
+import { order, paidOnce, requestSentBy, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
 export const askedWhileUnderWay: Scenario = {

@@ -1,8 +1,8 @@
 // Lesson: an audit sums all accounts while a transfer between two of them is half done.
 
-import { crash, MS, operation, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, operation, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, requestSentBy, LONG_TIMEOUTS, tookUs, valueIn } from './cluster.ts'
+import { accountsTopology, LONG_TIMEOUTS, requestSentBy, tookUs, valueIn } from './cluster.ts'
 import { inconsistentReads, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const BACK_MS = 900

@@ -1,16 +1,16 @@
 // Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and neither
 // waiting nor asking each other resolves the transaction. A second client is blocked by the locked stock.
 
-import { by, crash, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { by, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestSentBy,
   firstAfter,
   isOf,
   isQuiet,
+  LONG_TIMEOUTS,
   lastOf,
   order,
-  LONG_TIMEOUTS,
+  requestSentBy,
   SHOP,
   shop,
   tookUs,

@@ -1,9 +1,9 @@
 // One short lesson for each crash point of two-phase commit, generated from the table of crash points.
 
-import { crash, MS, nodeNamed, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import { CRASH_POINT_SETTINGS, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
 import type { Beat, Scenario, Story, StoryNote } from '../system.ts'
-import { requestSentBy, firstAfter, isOf, isQuiet, order, SHOP, shop, topology } from './cluster.ts'
+import { firstAfter, isOf, isQuiet, order, requestSentBy, SHOP, shop, topology } from './cluster.ts'
 
 const ORDER_MS = 100
 const DOWNTIME_MS = 900

@@ -1,9 +1,9 @@
 // Lesson: two transfers deadlock, each holding the lock that the other needs next, until a lock timeout aborts one.
 
-import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { accountsTopology, requestSentBy, isQuiet } from './cluster.ts'
-import { longestLockWait, confirmedRequests } from './tradeoffs.ts'
+import { accountsTopology, isQuiet, requestSentBy } from './cluster.ts'
+import { confirmedRequests, longestLockWait } from './tradeoffs.ts'
 
 const outcomes = (story: Story) => ['c1', 'c2'].map((client) => operation(story, client, 0)?.outcome)
 

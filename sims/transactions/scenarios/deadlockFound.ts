@@ -1,10 +1,10 @@
 // Lesson: the same two deadlocked transfers as in the lock timeout lesson, this time detected by probes.
 
-import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, requestSentBy, isQuiet } from './cluster.ts'
+import { accountsTopology, isQuiet, requestSentBy } from './cluster.ts'
 import { crossedLinkDelays } from './deadlock.ts'
-import { longestLockWait, occurrences, confirmedRequests } from './tradeoffs.ts'
+import { confirmedRequests, longestLockWait, occurrences } from './tradeoffs.ts'
 
 const LOCK_TIMEOUT_US = 200 * MS
 

@@ -1,9 +1,9 @@
 // Lesson: two clients book the last seat. The first cannot pay, but its saga's compensation comes too late for the
 // second.
 
-import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isOf, order, tookUs, topology, valueAt, valueIn } from './cluster.ts'
+import { isOf, order, requestSentBy, tookUs, topology, valueAt, valueIn } from './cluster.ts'
 import { finalValue, latencyOf, longestLockWait, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 /** Whether neither client gets the seat and it ends up unsold. */
@@ -36,7 +36,12 @@ export const lastSeat: Scenario = {
     2,
     2,
   ),
-  settings: { ...STEADY_LATENCY, protocol: 'orchestrated', lockTimeoutUs: 1_000 * MS, voteTimeoutUs: 1_500 * MS },
+  settings: {
+    ...STEADY_LATENCY,
+    protocol: 'orchestrated',
+    lockTimeoutUs: 1_000 * MS,
+    voteTimeoutUs: 1_500 * MS,
+  },
   rules: [],
   interventions: [order('first', 50, 'c1'), order('second', 70, 'c2')],
   durationUs: 600 * MS,

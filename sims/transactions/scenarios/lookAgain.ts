@@ -1,10 +1,19 @@
 // Lesson: optimistic versus pessimistic concurrency control. Four transfers contend for the same two accounts. The
 // later ones either fail validation or, in the variant, wait for locks.
 
-import { by, duration, isOk, MS, operation, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import {
+  by,
+  duration,
+  guaranteesHold,
+  isOk,
+  MS,
+  operation,
+  STEADY_LATENCY,
+  tell,
+} from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
-import { accountsTopology, requestSentBy, isQuiet, order, tookUs, valueAt } from './cluster.ts'
-import { longestLockWait, confirmedRequests } from './tradeoffs.ts'
+import { accountsTopology, isQuiet, order, requestSentBy, tookUs, valueAt } from './cluster.ts'
+import { confirmedRequests, longestLockWait } from './tradeoffs.ts'
 
 const TRANSFER = { name: 'transfer', from: 'a1', to: 'a2', amount: 10 } as const
 const CLIENTS = ['c1', 'c2', 'c3', 'c4'] as const
@@ -141,7 +150,8 @@ export const lookAgain: Scenario = {
     guaranteesHold,
     {
       text: 'One is done, and three are aborted',
-      holds: (story) => countOutcomes(story, 'ok') === 1 && countOutcomes(story, 'fail') === 3 && conflicts(story) >= 3,
+      holds: (story) =>
+        countOutcomes(story, 'ok') === 1 && countOutcomes(story, 'fail') === 3 && conflicts(story) >= 3,
     },
     {
       text: 'Nobody waits for a lock, and all four are answered within 150 ms',

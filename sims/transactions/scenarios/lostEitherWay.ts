@@ -1,10 +1,10 @@
 // Lesson: a lost request and a lost reply look the same to the sender, although only one of them leaves the card
 // charged. Exactly-once delivery is impossible, so the sender retries and the receiver deduplicates.
 
-import { count, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { count, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, beatsOnlyIf } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, amountCharged, providerTopology, REQUEST_MS } from './paid.ts'
+import { beatsOnlyIf, onMessage, order, requestSentBy } from './cluster.ts'
+import { ANSWER_MS, amountCharged, PROVIDER, providerTopology, REQUEST_MS } from './paid.ts'
 import { chargedToClient, occurrences } from './tradeoffs.ts'
 
 /** The card service's notes up to its timeout, which are the same in both variants. */

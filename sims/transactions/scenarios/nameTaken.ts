@@ -1,21 +1,21 @@
 // Lesson: the reply is lost, and a unique constraint deduplicates the retry. Nothing runs twice, but the retry gets an
 // error, so the client does not learn the result of its first request.
 
-import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestSentBy,
+  beatsOnlyIf,
   firstAfter,
   onMessage,
   order,
   paidOnce,
+  requestSentBy,
   shop,
-  beatsOnlyIf,
   topology,
   valueAt,
   valueIn,
 } from './cluster.ts'
-import { itemsLeft, confirmedRequests } from './tradeoffs.ts'
+import { confirmedRequests, itemsLeft } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   firstAfter(story, 'lost', 'isDuplicate') !== null &&

@@ -1,9 +1,9 @@
 // Lesson: a choreographed saga, in which each site triggers the next. A site crashes after committing its step but
 // before its event is delivered, and the outbox recovers the event.
 
-import { by, crash, isOk, MS, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { by, crash, guaranteesHold, isOk, MS, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isQuiet, onMessage, order, shop, beatsOnlyIf, topology, valueAt } from './cluster.ts'
+import { beatsOnlyIf, isQuiet, onMessage, order, requestSentBy, shop, topology, valueAt } from './cluster.ts'
 import { itemsLeft, occurrences, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

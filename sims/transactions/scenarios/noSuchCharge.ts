@@ -1,10 +1,10 @@
 // Lesson: a provider's "charge not found" is not final, because the charge request may still be in flight.
 
-import { breaks, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, beatsOnlyIf } from './cluster.ts'
-import { PROVIDER, amountCharged, providerTopology, REQUEST_MS } from './paid.ts'
-import { chargedToClient, revenue, confirmedRequests } from './tradeoffs.ts'
+import { beatsOnlyIf, onMessage, order, requestSentBy } from './cluster.ts'
+import { amountCharged, PROVIDER, providerTopology, REQUEST_MS } from './paid.ts'
+import { chargedToClient, confirmedRequests, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>
   story.count('keyKnown') > 0 &&

@@ -1,16 +1,16 @@
 // Lesson: two-phase commit without failures. One order gets all yes votes, and another gets one no. In the variant, a
 // vote is lost.
 
-import { isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestSentBy,
+  beatsOnlyIf,
   isOf,
   isQuiet,
   onMessage,
   order,
+  requestSentBy,
   shop,
-  beatsOnlyIf,
   tookUs,
   topology,
   valueAt,
@@ -81,7 +81,10 @@ export const oneSaysNo: Scenario = {
         at: (story) => story.last('commits', first),
         say: 'Phase 2: all three participants have been told to commit. The changes are visible, and the locks are released.',
       },
-      { at: (story) => requestSentBy(story, 'second'), say: '{node} places an order too. The item is sold out.' },
+      {
+        at: (story) => requestSentBy(story, 'second'),
+        say: '{node} places an order too. The item is sold out.',
+      },
       { at: (story) => story.last('votesNo', second), say: '{node} votes no on {tx}: it is sold out.' },
       {
         at: (story) => story.last('decides', second),

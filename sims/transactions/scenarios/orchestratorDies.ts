@@ -1,9 +1,19 @@
 // Lesson: the orchestrator of a saga crashes mid-order. Unlike in two-phase commit, no other order is blocked, but the
 // half-finished order is visible for a while.
 
-import { by, crash, isOk, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { by, crash, guaranteesHold, isOk, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isQuiet, order, LONG_TIMEOUTS, shop, beatsOnlyIf, tookUs, topology, valueAt } from './cluster.ts'
+import {
+  beatsOnlyIf,
+  isQuiet,
+  LONG_TIMEOUTS,
+  order,
+  requestSentBy,
+  shop,
+  tookUs,
+  topology,
+  valueAt,
+} from './cluster.ts'
 import { halfFinished, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
@@ -127,7 +137,10 @@ export const orchestratorDies: Scenario = {
   },
   claims: [
     guaranteesHold,
-    { text: 'Stock and card had done their steps when it died', holds: (story) => stepsBeforeCrash(story) === 2 },
+    {
+      text: 'Stock and card had done their steps when it died',
+      holds: (story) => stepsBeforeCrash(story) === 2,
+    },
     {
       text: 'c2 is served within 200 ms',
       holds: (story) => (tookUs(operation(story, 'c2', 0)) ?? BACK_MS * MS) < 200 * MS,

@@ -1,17 +1,17 @@
 // Lesson: a coordinator crash under Paxos Commit. The three coordinators act as acceptors and store the votes, so
 // another one finishes the transaction.
 
-import { by, count, crash, isOk, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, guaranteesHold, isOk, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
-  requestSentBy,
+  beatsOnlyIf,
   firstAfter,
   isOf,
   isQuiet,
-  order,
   LONG_TIMEOUTS,
+  order,
+  requestSentBy,
   shop,
-  beatsOnlyIf,
   tookUs,
   topology,
 } from './cluster.ts'
@@ -25,7 +25,8 @@ const BACK_MS = 1_200
 const TX = 'c1.1'
 
 const isFirstOrder = isOf(TX)
-const lastEndUs = (story: Story, code: 'commits' | 'aborts') => story.last(code, isFirstOrder)?.atUs ?? BACK_MS * MS
+const lastEndUs = (story: Story, code: 'commits' | 'aborts') =>
+  story.last(code, isFirstOrder)?.atUs ?? BACK_MS * MS
 
 const goesAsScripted = (story: Story) =>
   story.settings.protocol === 'paxosCommit' &&
@@ -143,7 +144,8 @@ export const paxosCommit: Scenario = {
       {
         text: 'All three databases stay blocked until k1 restarts, and then abort',
         holds: (story) =>
-          story.count('commits', isFirstOrder) === 0 && (story.first('aborts', isFirstOrder)?.atUs ?? 0) > BACK_MS * MS,
+          story.count('commits', isFirstOrder) === 0 &&
+          (story.first('aborts', isFirstOrder)?.atUs ?? 0) > BACK_MS * MS,
       },
     ],
     tradeoff: {
@@ -171,7 +173,8 @@ export const paxosCommit: Scenario = {
     { text: 'All had voted yes', holds: (story) => story.count('votesYes', isFirstOrder) === 3 },
     {
       text: 'All three committed while k1 was down',
-      holds: (story) => story.count('commits', isFirstOrder) === 3 && lastEndUs(story, 'commits') < BACK_MS * MS,
+      holds: (story) =>
+        story.count('commits', isFirstOrder) === 3 && lastEndUs(story, 'commits') < BACK_MS * MS,
     },
     {
       text: 'c2 was served while k1 was down',

@@ -1,9 +1,9 @@
 // Lesson: two-phase commit with an external provider that cannot vote. The payment is authorized before the vote, and
 // captured or voided after the decision.
 
-import { by, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { by, guaranteesHold, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, order, shop, beatsOnlyIf, valueAt } from './cluster.ts'
+import { beatsOnlyIf, order, requestSentBy, shop, valueAt } from './cluster.ts'
 import { amountCharged, providerTopology } from './paid.ts'
 import { longestLock, occurrences } from './tradeoffs.ts'
 

@@ -1,9 +1,19 @@
 // Lesson: a coordinator crash with decisions stored in a Raft cluster. Another coordinator finishes the transaction
 // without manual intervention.
 
-import { by, count, crash, MS, operation, guaranteesHold, restart } from '../../../src/kit/index.ts'
+import { by, count, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isOf, isQuiet, order, LONG_TIMEOUTS, shop, beatsOnlyIf, tookUs, topology } from './cluster.ts'
+import {
+  beatsOnlyIf,
+  isOf,
+  isQuiet,
+  LONG_TIMEOUTS,
+  order,
+  requestSentBy,
+  shop,
+  tookUs,
+  topology,
+} from './cluster.ts'
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 
 /** Late enough that a Raft leader has been elected with any seed. */

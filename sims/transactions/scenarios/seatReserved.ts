@@ -1,8 +1,8 @@
 // Lesson: two sagas check that the last seat is free and take it later. Without a semantic lock, it is sold twice.
 
-import { breaks, by, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, by, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, order, beatsOnlyIf, topology, valueAt } from './cluster.ts'
+import { beatsOnlyIf, order, requestSentBy, topology, valueAt } from './cluster.ts'
 import { occurrences, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

@@ -1,10 +1,10 @@
 // Lesson: a timeout is not a failure. In the variant, the shop treats it as one and aborts the saga without refunding a
 // charge that succeeded.
 
-import { breaks, isOk, MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, beatsOnlyIf, valueAt } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, amountCharged, providerTopology } from './paid.ts'
+import { beatsOnlyIf, onMessage, order, requestSentBy, valueAt } from './cluster.ts'
+import { ANSWER_MS, amountCharged, PROVIDER, providerTopology } from './paid.ts'
 import { chargedToClient, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

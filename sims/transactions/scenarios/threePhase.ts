@@ -1,9 +1,9 @@
 // Lesson: three-phase commit does not block when the coordinator crashes, but in a partition one side commits and the
 // other aborts.
 
-import { between, MS, guaranteesHold } from '../../../src/kit/index.ts'
+import { between, guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isQuiet, order, shop, beatsOnlyIf, topology } from './cluster.ts'
+import { beatsOnlyIf, isQuiet, order, requestSentBy, shop, topology } from './cluster.ts'
 import { longestInDoubt, splitDecisions, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50

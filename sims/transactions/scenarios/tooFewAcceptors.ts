@@ -1,8 +1,8 @@
 // Lesson: Paxos Commit without a majority of acceptors. The leader must wait, even though it has every vote.
 
-import { by, crash, isOk, MS, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { by, crash, guaranteesHold, isOk, MS, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isOf, isQuiet, order, paidOnce, shop, beatsOnlyIf, topology } from './cluster.ts'
+import { beatsOnlyIf, isOf, isQuiet, order, paidOnce, requestSentBy, shop, topology } from './cluster.ts'
 import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50

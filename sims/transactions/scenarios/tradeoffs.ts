@@ -1,6 +1,7 @@
 // The columns and rows that several trade-off tables share.
 
-import { count, duration, operation, type TradeoffRow, type TradeoffSide } from '../../../src/kit/index.ts'
+import { count, duration, operation, type TradeoffRow } from '../../../src/kit/index.ts'
+import type { TradeoffSide } from '../../../src/kit/story/tradeoff.ts'
 import { longestPartialTime } from '../observer/sagas.ts'
 import { longestOf } from '../observer/spans.ts'
 import type { SpanKind } from '../observer/truth.ts'
@@ -35,7 +36,10 @@ export const longestInDoubt = longest('Longest time in doubt', 'doubts')
  */
 export const halfFinished: Row = {
   measure: ({ truth, endUs }) =>
-    duration('Partial result visible', truth.sagaNames.length === 0 ? 0 : longestPartialTime(truth, endUs).us),
+    duration(
+      'Partial result visible',
+      truth.sagaNames.length === 0 ? 0 : longestPartialTime(truth, endUs).us,
+    ),
 }
 
 export const inconsistentReads: Row = {
@@ -50,7 +54,9 @@ export const confirmedRequests: Row = {
 export const splitDecisions: Row = {
   measure: ({ truth }) => count('Transactions both committed and aborted', truth.parted),
 }
-export const chargedToClient: Row = { measure: (story) => count('Charged to c1 ($)', amountCharged(story, 'c1')) }
+export const chargedToClient: Row = {
+  measure: (story) => count('Charged to c1 ($)', amountCharged(story, 'c1')),
+}
 
 export function latencyOf(client: string): Row {
   return { measure: (story) => duration(`Latency for ${client}`, tookUs(operation(story, client))) }

@@ -1,8 +1,8 @@
 // The first lesson: one transfer that succeeds and one whose coordinator crashes, with 2PC and then as a saga.
 
-import { by, count, crash, isOk, MS, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
+import { by, count, crash, guaranteesHold, isOk, MS, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, isOf, lastOf, beatsOnlyIf, topology, valueAt, withLabels } from './cluster.ts'
+import { beatsOnlyIf, isOf, lastOf, requestSentBy, topology, valueAt, withLabels } from './cluster.ts'
 import { halfFinished, inconsistentReads, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const LABELS: Readonly<Record<string, string>> = {

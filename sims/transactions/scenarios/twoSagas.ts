@@ -1,8 +1,8 @@
 // Lesson: two sagas read the same account before either writes it. Without a semantic lock, one update is lost.
 
-import { isOk, MS, guaranteesHold, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
+import { guaranteesHold, isOk, MS, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { accountsTopology, requestSentBy, isOf, isQuiet, beatsOnlyIf, valueAt } from './cluster.ts'
+import { accountsTopology, beatsOnlyIf, isOf, isQuiet, requestSentBy, valueAt } from './cluster.ts'
 import { finalValue, latencyOf } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

@@ -1,8 +1,8 @@
 // Lesson: a compensation overtakes its step. It must leave a tombstone, although there is nothing to undo yet.
 
-import { MS, operation, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { guaranteesHold, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, shop, beatsOnlyIf, topology, valueAt } from './cluster.ts'
+import { beatsOnlyIf, onMessage, order, requestSentBy, shop, topology, valueAt } from './cluster.ts'
 import { cardBalance, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

@@ -1,10 +1,10 @@
 // Lesson: the card is charged, but the provider's reply is lost. The outcome is unknown rather than failed, and a retry
 // is safe only with the same idempotency key.
 
-import { breaks, isOk, MS, guaranteesHold, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import { breaks, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, onMessage, order, beatsOnlyIf, valueAt } from './cluster.ts'
-import { ANSWER_MS, PROVIDER, amountCharged, providerTopology } from './paid.ts'
+import { beatsOnlyIf, onMessage, order, requestSentBy, valueAt } from './cluster.ts'
+import { ANSWER_MS, amountCharged, PROVIDER, providerTopology } from './paid.ts'
 import { chargedToClient, revenue } from './tradeoffs.ts'
 
 const goesAsScripted = (story: Story) =>

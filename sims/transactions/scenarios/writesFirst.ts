@@ -1,9 +1,17 @@
 // Lesson: a site crashes just before charging a card. It logs its intent before calling the provider, because after a
 // crash the log is its only record of the charge.
 
-import { breaks, crash, MS, operation, guaranteesHold, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
+import {
+  breaks,
+  crash,
+  guaranteesHold,
+  MS,
+  operation,
+  restart,
+  STEADY_LATENCY,
+} from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { requestSentBy, order, beatsOnlyIf, valueAt } from './cluster.ts'
+import { beatsOnlyIf, order, requestSentBy, valueAt } from './cluster.ts'
 import { amountCharged, providerTopology } from './paid.ts'
 import { chargedToClient, revenue } from './tradeoffs.ts'
 

@@ -1,9 +1,10 @@
 // Measures how often a coordinator crash at a random time blocks two-phase commit, and how many steps a saga
 // compensates. Results over many runs are compared with the analytical values, within three standard errors.
 
-import { createStreams, exp, ln, type Table, type TableRow } from '../../../src/kit/index.ts'
+import { createStreams } from '../../../src/engine/random.ts'
+import { exp, ln, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
-import { ORDER_SENT_US, benchWorld, LATENCY_US, SYNC_US } from './bench.ts'
+import { benchWorld, LATENCY_US, ORDER_SENT_US, SYNC_US } from './bench.ts'
 
 const SITES = 4
 const END_US = 1_500_000

@@ -36,7 +36,14 @@ function coordinatorCard(site: Site): DrawnNode {
   const card = (role: string): DrawnNode => {
     const open = Object.keys(site.state.deals).length + Object.keys(site.state.sagas).length
     const value = open === 0 ? 'idle' : `${open} open`
-    return { ...PLAIN_NODE, glyph: 'coordinator', letter: 'K', role, caption: site.isUp ? role : 'crashed', value }
+    return {
+      ...PLAIN_NODE,
+      glyph: 'coordinator',
+      letter: 'K',
+      role,
+      caption: site.isUp ? role : 'crashed',
+      value,
+    }
   }
   if (protocol === 'choreographed' || place === 'beside') {
     const detail =

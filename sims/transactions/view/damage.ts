@@ -26,7 +26,8 @@ export function explainDamage(view: PictureView, sites: readonly Site[]): Map<No
   const orphans = listOrphans(sites, truth)
   const reasons = new Map<NodeId, string>()
   const participants = sites.filter(({ node }) => node.process === 'participant')
-  const split = truth.parted > 0 ? truth.names.map((tx) => truth.fates[tx]!).findLast(hasSplitOutcome) : undefined
+  const split =
+    truth.parted > 0 ? truth.names.map((tx) => truth.fates[tx]!).findLast(hasSplitOutcome) : undefined
   for (const site of sites) {
     const reason =
       site.node.process === 'participant'

@@ -192,5 +192,6 @@ const isRaft = ({ type }: Message) => /^(?:Append|Request|Client)/.test(type)
 /** Starts with the label, because some released type names are not the standard terms. */
 export const describe = (m: Message) =>
   isRaft(m) ? raft.describe(m) : own.describe(m).replace(m.type, own.look(m).label)
-export const look = (m: Message) => (isRaft(m) ? raft : own).look(m)
-export const arrival = (m: Message, from: NodeId, to: NodeId) => (isRaft(m) ? raft : own).arrival(m, from, to)
+export const look = (m: Message) => (isRaft(m) ? raft.look(m) : own.look(m))
+export const arrival = (m: Message, from: NodeId, to: NodeId) =>
+  isRaft(m) ? raft.arrival(m, from, to) : own.arrival(m, from, to)

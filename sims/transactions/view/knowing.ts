@@ -1,11 +1,11 @@
 // The "See as one node" view: a server's own card, from its state and the messages that it has received.
 
-import { CLIENT, type LocalViewRenderer, type KnownNode, type LocalHistory } from '../../../src/kit/index.ts'
+import { CLIENT, type KnownNode, type LocalHistory, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { TransactionMessage } from '../protocol/messages.ts'
 import { isAccount } from '../protocol/requests.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { serverCard } from './cards.ts'
-import { resultText, label, MAX_RECENT_REQUESTS } from './picture.ts'
+import { label, MAX_RECENT_REQUESTS, resultText } from './picture.ts'
 
 export const knowing: LocalViewRenderer = { self }
 

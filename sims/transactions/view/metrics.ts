@@ -1,7 +1,15 @@
 // Transaction metrics: commits and aborts, time spent in doubt and waiting for locks, client latency, and forced writes
 // per transaction.
 
-import { responseTimesOf, count, duration, harm, type Metric, rowTime, latencyPercentile } from '../../../src/kit/index.ts'
+import {
+  count,
+  duration,
+  harm,
+  latencyPercentile,
+  type Metric,
+  responseTimesOf,
+} from '../../../src/kit/index.ts'
+import { rowTime } from '../../../src/kit/metrics/metric.ts'
 import { auditRequests } from '../observer/effects.ts'
 import { cardsOf, hasUnreconciledCharge } from '../observer/payments.ts'
 import { longestPartialTime } from '../observer/sagas.ts'
@@ -59,7 +67,10 @@ function chargeMetrics({ truth, nowUs, nodes }: PictureView): readonly Metric[] 
   return [
     count('charges unresolved', openSpans(truth).filter(({ kind }) => kind === 'unknown').length),
     harm('double charges', doubleCharges),
-    { ...count('charged amount recorded', sum('booked'), sum('paid')), isBroken: hasUnreconciledCharge(truth, nodes) },
+    {
+      ...count('charged amount recorded', sum('booked'), sum('paid')),
+      isBroken: hasUnreconciledCharge(truth, nodes),
+    },
     longest('longest unresolved charge', longestOf(truth, 'unknown', nowUs)),
   ]
 }

@@ -1,6 +1,12 @@
 // A participant's card under a commit protocol: its rows, who holds or waits for their locks, and recent outcomes.
 
-import { type DrawnNode, type NodePart, PLAIN_NODE, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import {
+  type DrawnNode,
+  type NodePart,
+  PLAIN_NODE,
+  type RowPicture,
+  tablePart,
+} from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
 import { blockersOf } from '../protocol/site/locks.ts'
 import { keysOf } from '../protocol/site/rows.ts'

@@ -154,7 +154,13 @@ const ABORTED: Readonly<Record<string, string>> = {
   unheard: 'undone, charge unknown',
 }
 
-export function resultText({ outcome, result }: { readonly outcome: string; readonly result: unknown }): string {
+export function resultText({
+  outcome,
+  result,
+}: {
+  readonly outcome: string
+  readonly result: unknown
+}): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'

@@ -3,12 +3,12 @@
 import {
   type CellPicture,
   type DrawnNode,
-  type LedgerPicture,
   PLAIN_NODE,
   type RowPicture,
   type TableRowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
+import type { LedgerPicture } from '../../../src/kit/pictures/transactionsPicture.ts'
 import { heldOn, type ProviderMemory, type ProviderRecord, takenFrom } from '../protocol/payment/provider.ts'
 import type { ChargeStatus } from '../protocol/payment/providerMessages.ts'
 import type { PictureView } from '../system.ts'

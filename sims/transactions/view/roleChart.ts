@@ -10,7 +10,7 @@ import type { SiteView } from '../system.ts'
 
 export type ChartName = 'coordinator' | 'participant' | 'leader' | 'acceptor' | 'saga' | 'step'
 
-export interface Move {
+interface Move {
   readonly from: string
   readonly to: string
   readonly event: string

@@ -31,7 +31,7 @@ export interface Context {
   readonly isRequestLost?: (tx: string, participant: NodeId) => boolean
 }
 
-export interface RecentRecord {
+interface RecentRecord {
   readonly record: LogRecord
   readonly isVolatile: boolean
 }

@@ -1,6 +1,6 @@
 // Draws the current sagas as rows of steps with their compensations, from the logs and the requests in progress.
 
-import type { StepPicture, StepsPicture } from '../../../src/kit/index.ts'
+import type { StepPicture, StepsPicture } from '../../../src/kit/pictures/transactionsPicture.ts'
 import type { SagaFate } from '../observer/truth.ts'
 import type { Part } from '../protocol/messages.ts'
 import { stepName } from '../protocol/site/step.ts'
@@ -17,7 +17,9 @@ export function stepsOf(view: PictureView): readonly StepsPicture[] {
   const known = truth.sagaNames.map((tx) => truth.sagas[tx]!).filter(hasWrites)
   const open = known.filter(({ ended }) => ended === null)
   const over = known.filter(({ ended }) => ended !== null)
-  return [...over.slice(-MAX_SAGAS_SHOWN), ...open].slice(-MAX_SAGAS_SHOWN).map((saga) => pictureOf(saga, view))
+  return [...over.slice(-MAX_SAGAS_SHOWN), ...open]
+    .slice(-MAX_SAGAS_SHOWN)
+    .map((saga) => pictureOf(saga, view))
 }
 
 /** Whether the saga writes anything. Read-only sagas have nothing to compensate and are not shown. */

@@ -1,7 +1,12 @@
 // Transaction data for the timeline lanes and the ledger: lock spans, log records, the wait-for graph, and each site's
 // current rows.
 
-import type { HoldPicture, LedgerPicture, TransactionsPicture, WaitPicture } from '../../../src/kit/index.ts'
+import type { HoldPicture } from '../../../src/kit/index.ts'
+import type {
+  LedgerPicture,
+  TransactionsPicture,
+  WaitPicture,
+} from '../../../src/kit/pictures/transactionsPicture.ts'
 import { isPartlyCommitted } from '../observer/sagas.ts'
 import { hasSplitOutcome, openSpans, type Span, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'

@@ -90,7 +90,8 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   const { request, coordinator } = memory
   const halt = haltText(view, coordinator)
   if (halt !== null) return singleFactAnswer(`${coordinator}, which it asked, ${halt}`)
-  if (isDisconnected(view, client, coordinator)) return singleFactAnswer(`${client} is cut off from ${coordinator}`)
+  if (isDisconnected(view, client, coordinator))
+    return singleFactAnswer(`${client} is cut off from ${coordinator}`)
   const transaction = Object.values(memoryOf(view, coordinator)?.deals ?? {}).find(
     ({ tx }) => requestOf(tx) === request,
   )
@@ -109,7 +110,8 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
     return singleFactAnswer(`${coordinator} waits until the Raft cluster has decided`, true)
   if (transaction.phase === 'decides')
     return singleFactAnswer(`${coordinator} has decided, and answers when its disk has it`, true)
-  if (transaction.phase === 'tells') return singleFactAnswer(`${coordinator}’s response is in flight, or was lost`, true)
+  if (transaction.phase === 'tells')
+    return singleFactAnswer(`${coordinator}’s response is in flight, or was lost`, true)
   if (transaction.phase === 'precommits')
     return singleFactAnswer(`${coordinator} waits until all have the pre-commit`, true)
   if (transaction.phase === 'asks')

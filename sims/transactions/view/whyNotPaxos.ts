@@ -2,12 +2,12 @@
 // determine the outcome.
 
 import {
-  pluralize,
   type Fact,
   haltText,
   isDisconnected,
   joinWithAnd,
   type NodeId,
+  pluralize,
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
@@ -66,8 +66,14 @@ const WAITS: Partial<Record<Transaction['phase'], string>> = {
   proposes: 'leads a ballot, and waits until a majority of acceptors has accepted its proposal',
 }
 
-function unreachableAcceptors(view: PictureView, id: NodeId, { acceptors }: AcceptorGroup): readonly NodeId[] {
-  return acceptors.filter((one) => one !== id && (haltText(view, one) !== null || isDisconnected(view, id, one)))
+function unreachableAcceptors(
+  view: PictureView,
+  id: NodeId,
+  { acceptors }: AcceptorGroup,
+): readonly NodeId[] {
+  return acceptors.filter(
+    (one) => one !== id && (haltText(view, one) !== null || isDisconnected(view, id, one)),
+  )
 }
 
 function acceptorFact(

@@ -94,7 +94,11 @@ function explainUnackedEvent(view: PictureView, id: NodeId, { to }: Outgoing): A
       : isDisconnected(view, id, to)
         ? `${id} has finished its step, and is cut off from the next participant ${to}`
         : `${id} has finished its step, and the event for ${to} is in flight`
-  return { say: text, facts: [{ holds: halt === null && !isDisconnected(view, id, to), text }], rule: 'outbox' }
+  return {
+    say: text,
+    facts: [{ holds: halt === null && !isDisconnected(view, id, to), text }],
+    rule: 'outbox',
+  }
 }
 
 function ordinal(n: number): string {

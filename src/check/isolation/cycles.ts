@@ -3,8 +3,8 @@
 import { cyclicEdges } from '../components.ts'
 import { pathBetween, shortestCycle } from '../cycle.ts'
 import { type History, precedes } from '../history.ts'
-import type { Anomaly } from '../verdict.ts'
 import { checkMessage } from '../messages.ts'
+import type { Anomaly } from '../verdict.ts'
 import { type Dependency, dependenciesOf, Events } from './graph.ts'
 import { ANOMALY_NAMES, anomalyNamed, type Violation } from './levels.ts'
 

@@ -1,10 +1,10 @@
 // Checks a history of transactions against an isolation level, looking for the most severe anomalies first.
 
+import { Budget, type Checker } from '../checkContext.ts'
 import { cyclicEdges } from '../components.ts'
 import type { History } from '../history.ts'
-import { Budget, type Checker } from '../checkContext.ts'
-import type { Evidence, VerdictBase } from '../verdict.ts'
 import { checkMessage } from '../messages.ts'
+import type { Evidence, VerdictBase } from '../verdict.ts'
 import { explainAlternatives, explainCycle, findCycle, findCycleOf } from './cycles.ts'
 import { buildGraph, type Dependency, Events, type Graph, realTimeEdges } from './graph.ts'
 import { describeAnomaly, type IsolationLevel, type Violation } from './levels.ts'

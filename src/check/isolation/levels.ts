@@ -1,7 +1,7 @@
 // Isolation levels and the anomalies that define them. Names follow Adya (1999) and Elle.
 
-import type { Anomaly, CitedOperation } from '../verdict.ts'
 import type { CheckMessage } from '../messages.ts'
+import type { Anomaly, CitedOperation } from '../verdict.ts'
 
 /** Weakest first. Each level forbids everything that the previous one forbids. */
 export const ISOLATION_LEVELS = [

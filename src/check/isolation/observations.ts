@@ -1,8 +1,8 @@
 // Traces every value read back to the write that produced it. This needs each value to be written to its key only once.
 
 import type { History } from '../history.ts'
-import { isEmpty, isList, textOf, type Value } from '../values.ts'
 import { type CheckMessage, checkMessage } from '../messages.ts'
+import { isEmpty, isList, textOf, type Value } from '../values.ts'
 import { type AnomalyName, anomalyNamed, type Violation } from './levels.ts'
 import { type Step, stepsOf } from './steps.ts'
 
@@ -131,11 +131,13 @@ function addListRead(target: KeyHistory, { reader, id, value, own }: ReadStep): 
     if (write === undefined) return ['garbage-read', checkMessage('wasInvented', id, item)]
     writes.push(write)
   }
-  if (new Set(writes).size < writes.length) return ['duplicate-elements', checkMessage('listRepeats', target.key)]
+  if (new Set(writes).size < writes.length)
+    return ['duplicate-elements', checkMessage('listRepeats', target.key)]
   const ownFrom = writes.length - own.length
   if (writes.filter(({ writer }) => writer === reader).length > own.length)
     return ['future-read', checkMessage('readOwnFuture')]
-  if (own.some((write, i) => writes[ownFrom + i] !== write)) return ['internal', checkMessage('missesOwnWrite')]
+  if (own.some((write, i) => writes[ownFrom + i] !== write))
+    return ['internal', checkMessage('missesOwnWrite')]
   target.reads.push({ reader, value, writes, version: writes[ownFrom - 1] ?? null })
   return null
 }

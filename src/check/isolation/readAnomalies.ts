@@ -1,9 +1,9 @@
 // Anomalies that can be detected from the reads of a single key, without a dependency graph.
 
 import type { History } from '../history.ts'
+import { checkMessage } from '../messages.ts'
 import { textOf } from '../values.ts'
 import type { CitedOperation } from '../verdict.ts'
-import { checkMessage } from '../messages.ts'
 import { anomalyNamed, type Violation } from './levels.ts'
 import type { KeyHistory, Read, Write } from './observations.ts'
 

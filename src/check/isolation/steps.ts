@@ -26,7 +26,11 @@ export function stepsOf(operation: HistoryOperation): readonly Step[] {
     f === 'txn' ? listOf(outcome === 'ok' ? output : input) : [[f, key, f === 'read' ? output : input]]
   return asked.map((step) => {
     const [name = null, on = null, value = null] = listOf(step)
-    return { f: NAMES.get(normalizeStepName(name)) ?? 'read', key: typeof on === 'string' ? on : textOf(on), value }
+    return {
+      f: NAMES.get(normalizeStepName(name)) ?? 'read',
+      key: typeof on === 'string' ? on : textOf(on),
+      value,
+    }
   })
 }
 

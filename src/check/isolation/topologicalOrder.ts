@@ -1,8 +1,8 @@
 // A topological order that is repaired locally as edges are added, and rejects an edge that would close a cycle.
 
+import type { Budget } from '../checkContext.ts'
 import { postorder } from '../components.ts'
 import type { Edge } from '../cycle.ts'
-import type { Budget } from '../checkContext.ts'
 
 /** Moving a node is much cheaper than visiting its edges. */
 const MOVES_PER_STEP = 64

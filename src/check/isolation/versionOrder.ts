@@ -2,8 +2,8 @@
 // completion order is usually almost right. The search starts there and only decides pairs of writes that conflict. On a dead
 // end it reverses the latest decision involved and keeps unrelated ones (dynamic backtracking).
 
-import { endOf, type History } from '../history.ts'
 import type { Budget } from '../checkContext.ts'
+import { endOf, type History } from '../history.ts'
 import type { Cycle } from './cycles.ts'
 import {
   type Dependency,

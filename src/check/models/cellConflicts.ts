@@ -85,7 +85,11 @@ function findStaleObservation(
  * Adds an operation and keeps at most two observations: the latest invoked, and the latest invoked with a different
  * value.
  */
-function addObservation(latest: readonly ValueObservation[], operation: HistoryOperation, stepOf: StepOf): readonly ValueObservation[] {
+function addObservation(
+  latest: readonly ValueObservation[],
+  operation: HistoryOperation,
+  stepOf: StepOf,
+): readonly ValueObservation[] {
   const step = stepOf(operation)
   const sign = writtenTagOf(step) ?? (step.needs === null ? null : cellTagOf(step.needs))
   if (sign === null) return latest

@@ -3,15 +3,15 @@
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
 import { type Cell, cellOf, cellText, List } from './cell.ts'
+import { findCellConflict } from './cellConflicts.ts'
 import { createHelperLookup } from './cellHelpers.ts'
 import { type CellOperationName, type CellStep, cellOperation } from './cellOperations.ts'
-import { relevantOperations } from './relevantOperations.ts'
-import { findCellConflict } from './cellConflicts.ts'
 import { CellPruner } from './cellPruner.ts'
 import { forcedOrder } from './forcedOrder.ts'
 import { findListConflict } from './listConflicts.ts'
 import { ListPruner } from './listPruner.ts'
 import type { Machine, Model } from './model.ts'
+import { relevantOperations } from './relevantOperations.ts'
 
 export function cellModel(name: string, operations: readonly CellOperationName[], initial: Value): Model {
   return {
@@ -44,7 +44,8 @@ function start(hasOnlyLists: boolean): Machine<Cell> {
     stepOf,
     serving: (operations) => relevantOperations(operations, stepOf),
     seenAtOnce: (operations, initial) =>
-      (isAppendOnly(operations) && findListConflict(operations, stepOf)) || findCellConflict(operations, initial, stepOf),
+      (isAppendOnly(operations) && findListConflict(operations, stepOf)) ||
+      findCellConflict(operations, initial, stepOf),
     helpers: (open) => createHelperLookup(open, stepOf),
     watch(operations, isInTime) {
       const made = operations.map(stepOf)

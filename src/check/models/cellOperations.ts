@@ -1,9 +1,9 @@
 // The operations on a single key. Each model allows a subset of them.
 
 import type { HistoryOperation } from '../history.ts'
-import { isList, textOf, type Value } from '../values.ts'
 import { type CheckMessage, checkMessage } from '../messages.ts'
-import { type Cell, cellOf, type Item, itemOf, List, displayValue } from './cell.ts'
+import { isList, textOf, type Value } from '../values.ts'
+import { type Cell, cellOf, displayValue, type Item, itemOf, List } from './cell.ts'
 import type { Step } from './model.ts'
 
 /** A compiled operation, with the facts about it that do not depend on the current state. */
@@ -65,7 +65,9 @@ const cas: CellOperation = {
   },
   refusal({ input, output }, held) {
     const expected = displayValue(pairOf(input)[0])
-    return output === false ? checkMessage('casMatches', expected) : checkMessage('casDiffers', expected, held)
+    return output === false
+      ? checkMessage('casMatches', expected)
+      : checkMessage('casDiffers', expected, held)
   },
 }
 

@@ -1,8 +1,8 @@
 // The interface of a model: the sequential specification against which a history is checked.
 
 import type { HistoryOperation } from '../history.ts'
-import type { Value } from '../values.ts'
 import type { CheckMessage } from '../messages.ts'
+import type { Value } from '../values.ts'
 
 export interface Model {
   readonly name: string

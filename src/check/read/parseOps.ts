@@ -5,7 +5,7 @@ import { BadHistory, inputExcerpt } from './badHistory.ts'
 import type { Form } from './reader.ts'
 import { type Nanoseconds, nanosecondsOf } from './times.ts'
 
-export type ParsedOpType = 'invoke' | 'ok' | 'fail' | 'info'
+type ParsedOpType = 'invoke' | 'ok' | 'fail' | 'info'
 
 export interface ParsedOp {
   readonly line: number
@@ -81,7 +81,10 @@ function typeOf({ type = null }: Fields, line: number): ParsedOpType {
 }
 
 /** Parses the function and the value. `f` may be omitted if the value is a transaction. */
-function parseFunctionAndValue({ f = null, value = null }: Fields, line: number): Pick<ParsedOp, 'f' | 'value'> {
+function parseFunctionAndValue(
+  { f = null, value = null }: Fields,
+  line: number,
+): Pick<ParsedOp, 'f' | 'value'> {
   if (f === null && isTransaction(value)) return { f: 'txn', value }
   if (typeof f !== 'string') throw new BadHistory(line, `f is ${inputExcerpt(textOf(f))}: it must be a name`)
   const name = normalizeOpName(f)
@@ -109,7 +112,8 @@ export function unwrapSingleSteps(ops: readonly ParsedOp[]): readonly ParsedOp[]
 function isFullStep(step: Value): boolean {
   return (
     isList(step) &&
-    (step.length === 3 || (step.length === 2 && !/^(?:w|write|append)$/.test(normalizeOpName(String(step[0])))))
+    (step.length === 3 ||
+      (step.length === 2 && !/^(?:w|write|append)$/.test(normalizeOpName(String(step[0])))))
   )
 }
 
@@ -128,7 +132,10 @@ function isTransaction(value: Value): boolean {
 function timeOf({ time = null }: Fields, line: number): ParsedOp['time'] {
   const nanoseconds = nanosecondsOf(time)
   if (nanoseconds !== null || time === null) return nanoseconds
-  throw new BadHistory(line, `time is ${inputExcerpt(textOf(time))}: it must be nanoseconds, or a date and a time`)
+  throw new BadHistory(
+    line,
+    `time is ${inputExcerpt(textOf(time))}: it must be nanoseconds, or a date and a time`,
+  )
 }
 
 /** Normalizes the spelling of a name, so that ":Write" becomes "write". */

@@ -109,7 +109,10 @@ function operationOf({ begin, calledAt, end, endedAt }: Pair, arePairs: boolean)
  * The outcome and output of an operation. A failed operation had no effect, except that a cas reporting a mismatch
  * counts as a successful read.
  */
-function completionResult(end: ParsedOp | null, arePairs: boolean): Pick<HistoryOperation, 'outcome' | 'output'> {
+function completionResult(
+  end: ParsedOp | null,
+  arePairs: boolean,
+): Pick<HistoryOperation, 'outcome' | 'output'> {
   if (end === null || end.type === 'info') return { outcome: 'unknown', output: null }
   const { type, f, answer } = end
   if (f === 'cas' && answer === false) return { outcome: 'ok', output: false }

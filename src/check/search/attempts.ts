@@ -1,8 +1,8 @@
 // Repeatedly searches for a legal order of the same operations, each time treating a subset as completed and the rest
 // as open.
 
-import { type HistoryOperation, withUnknownOutcome } from '../history.ts'
 import type { Budget } from '../checkContext.ts'
+import { type HistoryOperation, withUnknownOutcome } from '../history.ts'
 import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
 

@@ -1,8 +1,8 @@
 // Replays an order of operations to get the state after each one, and to explain why another operation cannot follow.
 
 import type { HistoryOperation } from '../history.ts'
-import type { PlacedOperation } from '../verdict.ts'
 import { type CheckMessage, checkMessage } from '../messages.ts'
+import type { PlacedOperation } from '../verdict.ts'
 import type { Rules } from './rules.ts'
 
 export class Replay {

@@ -1,8 +1,8 @@
 // The definition of a legal order (a model plus a precedence relation), with cached facts about each operation.
 
+import type { CheckContext } from '../checkContext.ts'
 import type { HistoryOperation } from '../history.ts'
 import type { Machine, Model } from '../models/model.ts'
-import type { CheckContext } from '../checkContext.ts'
 import { textOf, type Value } from '../values.ts'
 import { type Precedence, realTime } from './precedence.ts'
 

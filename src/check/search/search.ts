@@ -10,7 +10,7 @@
 // - Candidates that enable the earliest-completing operation are tried first.
 // - The model's pruner may detect dead ends early.
 
-import type { Step, Pruner } from '../models/model.ts'
+import type { Pruner, Step } from '../models/model.ts'
 import { AvailableOperations } from './available.ts'
 import { Bits, Configurations, mix } from './configurations.ts'
 import type { Edges } from './precedence.ts'

@@ -5,7 +5,7 @@ import { endOf, groupOperations, type HistoryOperation, isOpen } from '../histor
 import { placeAroundUpdates } from './knownOrder.ts'
 import { legalPrefix } from './legalPrefix.ts'
 import type { Rules } from './rules.ts'
-import { type SearchStatus, Search } from './search.ts'
+import { Search, type SearchStatus } from './search.ts'
 import { twinsAmong } from './twins.ts'
 
 export class Trial {
@@ -89,7 +89,10 @@ export class Trial {
 /**
  * Under real-time order, drops the operations invoked after the last completion, since they cannot affect any result.
  */
-function dropTrailingOperations(operations: readonly HistoryOperation[], { isInTime }: Rules): readonly HistoryOperation[] {
+function dropTrailingOperations(
+  operations: readonly HistoryOperation[],
+  { isInTime }: Rules,
+): readonly HistoryOperation[] {
   if (!isInTime) return operations
   const lastEnd = operations.reduce((last, { endedAt }) => Math.max(last, endedAt ?? last), -1)
   return operations.filter(({ calledAt }) => calledAt < lastEnd)

@@ -50,7 +50,11 @@ export function packBranchTree({ branches, shown, beside }: LinkBranchTree, own:
 }
 
 /** Unpacks the branches stored relative to the run `own`. Returns null if any part is invalid. */
-export function unpackBranchTree(packed: unknown, own: RunDocument, sims: readonly Sim[]): LinkBranchTree | null {
+export function unpackBranchTree(
+  packed: unknown,
+  own: RunDocument,
+  sims: readonly Sim[],
+): LinkBranchTree | null {
   if (!Array.isArray(packed) || !Array.isArray(packed[0]) || packed[0].length > MAX_BRANCHES) return null
   const branches = packed[0].map((entry, place) => unpackLinkBranch(entry, place, own, sims))
   const [, shown, beside = null] = packed as unknown[]

@@ -6,12 +6,12 @@ import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { readSetting, readTimeUs } from '../../kit/system/worldSpec.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
-import { summarizeProblems, quoted } from '../../kit/util/result.ts'
+import { quoted, summarizeProblems } from '../../kit/util/result.ts'
 import {
+  type DocumentReadResult,
   defaultPlace,
   findPlace,
   type Place,
-  type DocumentReadResult,
   type RunDocument,
   readDocument,
   scenarioOf,
@@ -117,7 +117,11 @@ const ADDRESS = /^[\w/.:~-]+$/
  * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that specifies
  * neither predates both, so it uses version 1.
  */
-async function readFragment(fragment: string, isName: boolean, sims: readonly Sim[]): Promise<LinkReadResult> {
+async function readFragment(
+  fragment: string,
+  isName: boolean,
+  sims: readonly Sim[],
+): Promise<LinkReadResult> {
   const [path = '', ...rest] = fragment.split('?')
   const id = unescaped(path).replace(/^\/+|\/+$/g, '')
   if (id === '') return { document: stockDocument(defaultPlace(sims)), problem: null }

@@ -6,7 +6,9 @@ export function normalizePastedText(text: string): string {
   const trimmed = text.replace(/^\uFEFF/, '').trim()
   if (trimmed.startsWith('{') || !/[#?]|%23/.test(trimmed)) return trimmed
   const line = joinWrappedLines(decodeQuotedPrintable(trimmed)).replace(/&(?:amp;|#38;)+/g, '&')
-  return removeWrapArtifacts(undoPercentEncoding(stripTrailingPunctuation(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))))
+  return removeWrapArtifacts(
+    undoPercentEncoding(stripTrailingPunctuation(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))),
+  )
 }
 
 /** Undoes quoted-printable encoding, which breaks lines after a "=" and writes a literal "=" as "=3D". */

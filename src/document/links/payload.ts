@@ -4,8 +4,8 @@
 import type { Json } from '../../engine/json.ts'
 import { quoted } from '../../kit/util/result.ts'
 import type { RunDocument } from '../document.ts'
-import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from './codec.ts'
 import { type LinkBranchTree, packBranchTree } from './branchTree.ts'
+import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from './codec.ts'
 import { packInterventions } from './pack.ts'
 
 interface Payload {

@@ -17,7 +17,11 @@ export function haltedStatusOf({ faults }: View, id: NodeId): 'down' | 'paused' 
 
 /** True if both nodes are running and messages get through in both directions. */
 export function canTalk(view: View, a: NodeId, b: NodeId): boolean {
-  return haltedStatusOf(view, a) === null && haltedStatusOf(view, b) === null && (a === b || !isBlocked(view, a, b))
+  return (
+    haltedStatusOf(view, a) === null &&
+    haltedStatusOf(view, b) === null &&
+    (a === b || !isBlocked(view, a, b))
+  )
 }
 
 function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {

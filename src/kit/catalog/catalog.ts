@@ -11,7 +11,7 @@ export interface Catalog {
   readonly termStories?: Readonly<Record<string, readonly string[]>>
 }
 
-export interface LessonTopic {
+interface LessonTopic {
   readonly title: string
   /** The system's name in the sandbox. Defaults to `title`. */
   readonly sandbox?: string

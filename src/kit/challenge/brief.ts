@@ -36,7 +36,7 @@ export interface UnitCost {
   readonly cost: number
 }
 
-export interface DrillBrief {
+interface DrillBrief {
   readonly id: string
   /** For example "Primary crash". */
   readonly title: string

@@ -8,8 +8,16 @@ import { type Command, type Intervention, type Link, PERSISTENT } from '../../en
 import type { NodeId, Order, Settings } from '../../engine/process.ts'
 import type { SettingValue } from '../system/worldSpec.ts'
 import type { FaultPlan } from './faultPlan.ts'
-import { bridge, cutRegion, cutInboundLinks, isolate, majoritiesRing, cutOutboundLinks, split } from './partitions.ts'
-import { type RandomSource, createRandomSource, drawOne } from './random.ts'
+import {
+  bridge,
+  cutInboundLinks,
+  cutOutboundLinks,
+  cutRegion,
+  isolate,
+  majoritiesRing,
+  split,
+} from './partitions.ts'
+import { createRandomSource, drawOne, type RandomSource } from './random.ts'
 
 export interface ChaosOptions {
   readonly seed: string
@@ -144,7 +152,13 @@ function stepsOf(draw: ChaosOptions['operations'], name: string, options: ChaosO
   if (!draw) return []
   const { seed, servers, everyone, settings = {}, fromUs, untilUs } = options
   const clients = everyone.filter((id) => !servers.includes(id))
-  const steps = draw(createRandomSource(seed, `${name} faults`), { servers, clients, settings, fromUs, untilUs })
+  const steps = draw(createRandomSource(seed, `${name} faults`), {
+    servers,
+    clients,
+    settings,
+    fromUs,
+    untilUs,
+  })
   return steps.flatMap(({ atUs, do: command, forUs }, i) => {
     const id = `${name}-${i}`
     const step = { id, atUs, do: command }

@@ -6,7 +6,7 @@
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
 import { RetryLoop } from './retryLoop.ts'
-import { drawOperation, uniqueWriteValue, scheduleNextOperation } from './workload.ts'
+import { drawOperation, scheduleNextOperation, uniqueWriteValue } from './workload.ts'
 
 /** A client has no durable state. After a restart it is a new client with a new `clientId`. */
 export type ClientDisk = Record<string, never>

@@ -26,7 +26,14 @@ export interface LoadEstimate {
 const SECONDS_A_DAY = 86_400
 const DAYS_A_YEAR = 365
 
-export function estimateLoad({ usersADay, requests, bytes, writes, peak, years }: EstimateInput): LoadEstimate {
+export function estimateLoad({
+  usersADay,
+  requests,
+  bytes,
+  writes,
+  peak,
+  years,
+}: EstimateInput): LoadEstimate {
   const aDay = usersADay * requests
   const perS = aDay / SECONDS_A_DAY
   const peakPerS = perS * peak

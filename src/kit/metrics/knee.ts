@@ -3,7 +3,7 @@
 import type { World } from '../../engine/world.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
 
-export type Resource =
+type Resource =
   | 'workers'
   | 'rate limit'
   | 'threads'
@@ -30,7 +30,7 @@ export interface ComponentLoad {
   readonly autoscaling?: { readonly servers: number; readonly isAboveTarget: boolean }
 }
 
-export interface Imbalance {
+interface Imbalance {
   /** The busiest server and those close to it, busiest first. `role` is "primary" or "leader". */
   readonly hot: readonly {
     readonly server: string

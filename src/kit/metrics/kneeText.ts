@@ -128,5 +128,7 @@ function formatRate(perS: number): string {
 }
 
 function formatNumber(value: number): string {
-  return value >= 100 ? formatThousands(Math.round(value)) : String(Number(value.toPrecision(value < 10 ? 2 : 3)))
+  return value >= 100
+    ? formatThousands(Math.round(value))
+    : String(Number(value.toPrecision(value < 10 ? 2 : 3)))
 }

@@ -13,7 +13,11 @@ export interface ResponseTimes {
   readonly failedUs: readonly number[]
 }
 
-export function responseTimesOf(operations: readonly Operation[], nowUs: number, isAnswer?: IsAnswer): ResponseTimes {
+export function responseTimesOf(
+  operations: readonly Operation[],
+  nowUs: number,
+  isAnswer?: IsAnswer,
+): ResponseTimes {
   const groups = groupByStatus(operations, isAnswer)
   const sortedWaitsUs = (group: readonly Operation[]) =>
     group.map(({ invokedUs, completedUs }) => (completedUs ?? nowUs) - invokedUs).sort((a, b) => a - b)
@@ -43,14 +47,20 @@ export function maxLatency(title: string, { tookUs, waitingUs, failedUs }: Respo
 
 export function longestWait({ waitingUs }: ResponseTimes): Metric {
   const us = waitingUs.at(-1)
-  return us === undefined ? { ...duration('waiting now', null), none: 'nobody' } : pendingDuration('waiting now', us)
+  return us === undefined
+    ? { ...duration('waiting now', null), none: 'nobody' }
+    : pendingDuration('waiting now', us)
 }
 
 /**
  * The latency within which the share `at` of operations was answered (nearest rank). A pending operation counts only if
  * it has already waited longer than the candidate latency.
  */
-export function latencyPercentile(title: string, at: number, { tookUs, waitingUs, failedUs }: ResponseTimes): Metric {
+export function latencyPercentile(
+  title: string,
+  at: number,
+  { tookUs, waitingUs, failedUs }: ResponseTimes,
+): Metric {
   const over = tookUs.length + failedUs.length
   if (over + waitingUs.length === 0) return duration(title, null)
   let late = waitingUs.length

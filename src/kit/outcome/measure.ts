@@ -2,7 +2,8 @@
 
 import type { World } from '../../engine/world.ts'
 import type { Sim } from '../system/sim.ts'
-import { pluralize, formatThousands, milliseconds } from '../system/words.ts'
+import { milliseconds, pluralize } from '../system/words.ts'
+import { formatThousands } from '../util/result.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 import { errorFraction } from './requests.ts'
@@ -83,10 +84,22 @@ function listHarms(
     toHarm('lostWrites', lostWrites, (n) => `${pluralize(n, 'acknowledged write')} lost`),
     toHarm('duplicateWrites', duplicateWrites, (n) => `${pluralize(n, 'write')} applied more than once`),
     toHarm('staleReads', staleReads, (n) => pluralize(n, 'stale read')),
-    toHarm('conflictingReads', conflictingReads, (n) => `${pluralize(n, 'read')} returned conflicting values`),
+    toHarm(
+      'conflictingReads',
+      conflictingReads,
+      (n) => `${pluralize(n, 'read')} returned conflicting values`,
+    ),
     ...details.map(({ id, harm }) => toHarm(id, harm, () => harm!.text)),
-    toHarm('errors', explain(errors), (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} failed`),
-    toHarm('overdue', explain(overdue), (n) => `${pluralize(n, 'request')} unanswered past the client timeout`),
+    toHarm(
+      'errors',
+      explain(errors),
+      (n) => `${formatThousands(n)} of ${pluralize(requests, 'request')} failed`,
+    ),
+    toHarm(
+      'overdue',
+      explain(overdue),
+      (n) => `${pluralize(n, 'request')} unanswered past the client timeout`,
+    ),
     toHarm('slow', slow, (n) => `${pluralize(n, 'request')} delayed past the client timeout`),
     toHarm(
       'stalls',

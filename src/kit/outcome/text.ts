@@ -1,7 +1,8 @@
 // Formats the outcome of a run as text. The page and the command line share these functions, so that they always agree.
 
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
-import { pluralize, formatThousands, milliseconds } from '../system/words.ts'
+import { milliseconds, pluralize } from '../system/words.ts'
+import { formatThousands } from '../util/result.ts'
 import type { MeasuredOutcome } from './measure.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 
@@ -17,7 +18,10 @@ export function describeRequests({ requests, succeeded, failed, declined, pendin
   if (requests === 0) return 'No client requests'
   if (succeeded === requests) return `${pluralize(requests, 'request')} succeeded`
   const others = Object.entries({ failed: failed - declined, declined, pending }).filter(([, n]) => n > 0)
-  const parts = [`${formatThousands(succeeded)} succeeded`, ...others.map(([label, n]) => `${formatThousands(n)} ${label}`)]
+  const parts = [
+    `${formatThousands(succeeded)} succeeded`,
+    ...others.map(([label, n]) => `${formatThousands(n)} ${label}`),
+  ]
   return `${pluralize(requests, 'request')}: ${parts.join(', ')}`
 }
 

@@ -2,7 +2,7 @@
 
 import type { Hue } from './picture.ts'
 
-export interface SessionPicture {
+interface SessionPicture {
   readonly node: string
   /** The hue of its open transaction. */
   readonly hue: Hue

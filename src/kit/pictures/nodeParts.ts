@@ -7,7 +7,7 @@
 import type { Hue } from './picture.ts'
 
 /** The legend explains each state in the system's own words: see `Legend`. */
-export type ValueState = 'committed' | 'pending' | 'stale' | 'lost'
+type ValueState = 'committed' | 'pending' | 'stale' | 'lost'
 
 export interface PartValue {
   readonly text: string

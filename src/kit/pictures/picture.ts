@@ -156,7 +156,7 @@ export interface LinkPicture {
   readonly disturbed: string | null
 }
 
-export interface MapNode extends Pick<ClusterNode, 'id' | 'region' | 'place'> {
+interface MapNode extends Pick<ClusterNode, 'id' | 'region' | 'place'> {
   readonly isClient: boolean
 }
 

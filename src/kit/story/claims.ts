@@ -4,7 +4,7 @@ import type { Scalar } from '../../engine/json.ts'
 import type { NodeView, Operation } from '../../engine/observer.ts'
 import type { AnySystem, GuaranteeId, SystemTypes } from '../../engine/systemTypes.ts'
 import { asProcess } from '../system/nodes.ts'
-import type { Claim, Row, Story, StoryNote, NarratedMoment } from './scenario.ts'
+import type { Claim, NarratedMoment, Row, Story, StoryNote } from './scenario.ts'
 
 /**
  * Returns the node with this id from a story or view. Throws if it is missing, or if `process` is given and the node

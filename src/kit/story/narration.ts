@@ -2,7 +2,7 @@
 // The page, the run comparison and the command line all use it, so that they agree.
 
 import { fill } from '../system/words.ts'
-import type { Prediction, Row, Scenario, StepFigure, Story, NarratedMoment } from './scenario.ts'
+import type { NarratedMoment, Prediction, Row, Scenario, StepFigure, Story } from './scenario.ts'
 
 export interface Sentence {
   readonly row: Row

@@ -4,7 +4,7 @@
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
 import { MS } from '../util/time.ts'
-import type { Change, Row, Story, NarratedMoment } from './scenario.ts'
+import type { Change, NarratedMoment, Row, Story } from './scenario.ts'
 
 /** One condition of a goal. Most goals have only one. */
 export interface GoalPart<S extends SystemTypes = AnySystem> {

@@ -60,7 +60,7 @@ export type StoryNote<S extends SystemTypes = AnySystem, Code extends NoteCode<S
   readonly params: readonly Scalar[]
 } & IfTyped<S, NamedNote<S['notes'], Code>, { readonly code: string; readonly fields: Fields }>
 
-export type StoryViolation<S extends SystemTypes = AnySystem> = Violation &
+type StoryViolation<S extends SystemTypes = AnySystem> = Violation &
   {
     [Id in GuaranteeId<S>]: { readonly invariant: Id; readonly fields: S['guarantees'][Id]['fields'] }
   }[GuaranteeId<S>]
@@ -136,7 +136,7 @@ export interface Beat<S extends SystemTypes = AnySystem> {
   readonly showsAnswer?: true
 }
 
-export interface PredictionOption<S extends SystemTypes = AnySystem> {
+interface PredictionOption<S extends SystemTypes = AnySystem> {
   readonly text: string
   /** Shown to a user who chose this option. Use a function if the explanation depends on the run. */
   readonly feedback: string | ((story: Story<S>) => string)

@@ -5,7 +5,7 @@ import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import { withWorkloadOrder } from '../client/workload.ts'
 import { describeOperation } from '../pictures/drawNodes.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
-import { uniformNetwork, constantLatencyDisk } from './commonSettings.ts'
+import { constantLatencyDisk, uniformNetwork } from './commonSettings.ts'
 import type {
   SimChaos,
   SimChecks,

@@ -25,7 +25,7 @@ import type { RandomDesigns } from '../chaos/randomDesigns.ts'
 import type { ClusterKit } from '../cluster/cluster.ts'
 import type { CapacityModel } from '../metrics/knee.ts'
 import type { Metric } from '../metrics/metric.ts'
-import type { RecoveryGoal, Levels, RequestGauges, Samples, TimeChart } from '../metrics/timeCharts.ts'
+import type { Levels, RecoveryGoal, RequestGauges, Samples, TimeChart } from '../metrics/timeCharts.ts'
 import type { Findings, OutcomeView } from '../outcome/findings.ts'
 import type { IsAnswer } from '../outcome/requests.ts'
 import type { ClockLabel } from '../pictures/clockPicture.ts'
@@ -56,12 +56,12 @@ import type { Swarm } from './settings.ts'
 import type {
   ActionSpec,
   Electorate,
-  InvariantSpec,
   HistoryCheckOptions,
-  RetainedNote,
+  InvariantSpec,
   NodeAction,
   NodeActionsView,
   PictureView,
+  RetainedNote,
   RuleSwitch,
   SettingSpec,
   WhyNot,

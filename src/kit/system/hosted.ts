@@ -50,7 +50,7 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
   holdings?(disk: Disk, incoming: readonly Message[]): readonly (readonly [key: string, value: number])[]
 }
 
-export interface HostedLog<Disk, Memory> {
+interface HostedLog<Disk, Memory> {
   /**
    * Returns the log entries on a disk. `stampUs` is the time at which the leader accepted an entry, if the protocol
    * records it.

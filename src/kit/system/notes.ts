@@ -102,7 +102,7 @@ export function nameFields(
   return fields
 }
 
-export interface RecordedNote {
+interface RecordedNote {
   readonly code: string
   readonly params: readonly Scalar[]
 }

@@ -6,6 +6,7 @@
 // - `{3?; learners }`: the text after "?" and then the parameter, or nothing if the parameter is empty.
 
 import type { Scalar } from '../../engine/json.ts'
+import { formatThousands } from '../util/result.ts'
 
 export interface Words {
   /** The template for each note, by code. At most 25 words, cause before effect, no full stop. */
@@ -89,11 +90,6 @@ export function percent(share: number): number {
   return Math.round(100 * share)
 }
 
-/** Adds thousands separators to an integer: "12,345". */
-export function formatThousands(digits: string | number): string {
-  return String(digits).replace(/\B(?=(\d{3})+$)/g, ',')
-}
-
 /**
  * Formats µs as milliseconds with thousands separators: whole numbers from 10 ms, one decimal below 10 ms, and two
  * below 1 ms.
@@ -103,6 +99,8 @@ export function milliseconds(us: number): string {
   const digits = ms >= 10 || ms === 0 ? 0 : ms >= 1 ? 1 : 2
   const [whole = '0', rest] = Math.abs(ms).toFixed(digits).split('.')
   return (
-    (us < 0 ? '\u2212' : '') + formatThousands(whole) + (rest === undefined || /^0+$/.test(rest) ? '' : `.${rest}`)
+    (us < 0 ? '\u2212' : '') +
+    formatThousands(whole) +
+    (rest === undefined || /^0+$/.test(rest) ? '' : `.${rest}`)
   )
 }

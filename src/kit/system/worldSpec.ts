@@ -24,7 +24,7 @@ export function startSettings(sim: Sim, scenario: Scenario, difference: Settings
 }
 
 /** Returns an error message if the value is invalid for this setting, otherwise null. */
-export function settingProblem(spec: SettingSpec, value: unknown): string | null {
+function settingProblem(spec: SettingSpec, value: unknown): string | null {
   const is = `${spec.key} is ${quoted(value)}`
   switch (spec.type) {
     case 'switch':

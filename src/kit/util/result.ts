@@ -21,7 +21,7 @@ export function quoted(value: unknown): string {
 }
 
 /** Adds thousands separators: 10000000 becomes "10,000,000". */
-export function formatThousands(value: number): string {
+export function formatThousands(value: number | string): string {
   const [whole = '', rest] = String(value).split('.')
   const commas = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   return rest === undefined ? commas : `${commas}.${rest}`

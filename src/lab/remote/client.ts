@@ -3,13 +3,13 @@
 // commands are discarded and pending queries wait for the next host.
 
 import type { RunInfo } from '../run/frame.ts'
-import { toStoredSession } from '../session/storedSession.ts'
 import type { LabState } from '../session/state.ts'
+import { toStoredSession } from '../session/storedSession.ts'
 import type { Search } from '../session/until/search.ts'
 import type { Wire } from '../tools/wire.ts'
 import { emptyState } from './emptyState.ts'
 import { forward, MOVES, QUERIES, UPDATES } from './forwarded.ts'
-import type { Answer, Call, VerbResult, Verb, Verbs } from './host.ts'
+import type { Answer, Call, Verb, VerbResult, Verbs } from './host.ts'
 import type { Lab } from './lab.ts'
 import type { Reply, WireRequest } from './messages.ts'
 import { runUntil } from './runUntil.ts'
@@ -18,7 +18,7 @@ import { runUntil } from './runUntil.ts'
 export type Carrier = (call: Call) => Promise<Answer>
 
 /** The host has stopped. The message gives the reason in one sentence. */
-export class Stopped extends Error {}
+class Stopped extends Error {}
 
 interface PendingCall {
   call: Call

@@ -10,10 +10,10 @@ import { isSameJson } from '../../kit/util/sameJson.ts'
 import type { InputProblem } from '../run/words/inputProblem.ts'
 import { toInputProblem } from '../run/words/inputProblem.ts'
 import { scenarioCard, simCard } from '../session/cards.ts'
-import type { StoredSession } from '../session/storedSession.ts'
-import { Session } from '../session/session.ts'
 import { createDefaultSession } from '../session/defaultSession.ts'
+import { Session } from '../session/session.ts'
 import type { GallerySection, LabState } from '../session/state.ts'
+import type { StoredSession } from '../session/storedSession.ts'
 
 /** Calls that the host handles itself, because they need more than the current session. */
 interface HostVerbs {
@@ -70,8 +70,10 @@ export class Host {
       const sims = await this.registry.of(text)
       const reading = await readRun(text, sims)
       if (reading.isUnread && before !== null) return this.keep(before, reading.problem ?? '', text)
-      if (before !== null && !isApart && !this.isApart && canReuseSession(before, reading)) before.open(reading, text)
-      else this.session = (await restoreSession(sims, reading, text, kept)) ?? new Session(sims, reading, text)
+      if (before !== null && !isApart && !this.isApart && canReuseSession(before, reading))
+        before.open(reading, text)
+      else
+        this.session = (await restoreSession(sims, reading, text, kept)) ?? new Session(sims, reading, text)
       this.isApart = isApart
       return { value: null, state: await stateOf(this.session!) }
     } catch (error) {

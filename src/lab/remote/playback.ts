@@ -23,13 +23,13 @@ const DEFAULT_RATE = 3
  * A point at which forward playback stops: the first violation, an unanswered prediction, or the target of a `TRAVEL`
  * event.
  */
-export interface Stop {
+interface Stop {
   readonly row: number
   readonly us: number
   readonly why: 'violation' | 'prediction' | 'goal'
 }
 
-export interface PlaybackContext {
+interface PlaybackContext {
   /**
    * The simulated time on screen. It keeps fractions of a µs, so that rounding errors do not accumulate across frames.
    */

@@ -2,7 +2,7 @@
 
 import { asSentence } from '../run/words/inputProblem.ts'
 import type { LabState } from '../session/state.ts'
-import type { SliceResult, Search } from '../session/until/search.ts'
+import type { Search, SliceResult } from '../session/until/search.ts'
 
 export interface UntilOptions {
   /** 1 searches forward (the default), and -1 searches backward. */

@@ -11,11 +11,11 @@ import type { FlowPicture } from '../../kit/pictures/flowPicture.ts'
 import type {
   ChartPicture,
   ClusterPicture,
+  GuaranteePicture,
   Hue,
   KeyPicture,
   LanePicture,
   OperationPicture,
-  GuaranteePicture,
   RingPicture,
   TrailPicture,
   TruthPicture,

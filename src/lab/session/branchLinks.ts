@@ -2,7 +2,7 @@
 // Opening a link merges its branches into the tree and reuses any that already exist.
 
 import { type RunDocument, withoutPlayhead } from '../../document/document.ts'
-import type { LinkComparison, LinkBranchTree, LinkBranch } from '../../document/links/branchTree.ts'
+import type { LinkBranch, LinkBranchTree, LinkComparison } from '../../document/links/branchTree.ts'
 import type { LinkReadResult } from '../../document/links/link.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
@@ -13,7 +13,10 @@ import { type Branch, createTree } from './tree.ts'
 const OPENED = 'opened'
 
 /** Collects the branches to put in a link. Returns null if there is only the main line and no comparison. */
-export function collectLinkedBranches(branches: Branches, against: ComparisonTarget | null): LinkBranchTree | null {
+export function collectLinkedBranches(
+  branches: Branches,
+  against: ComparisonTarget | null,
+): LinkBranchTree | null {
   const { current } = branches
   const other = against !== null && 'branch' in against ? branches.named(against.branch) : null
   // A link to a handout includes every branch that the candidate tried.
@@ -48,7 +51,10 @@ export function createBranchesFromLink({ document, family }: LinkReadResult, sce
 }
 
 /** Merges a link's branches into the tree. Returns the id of the branch to show and the comparison target. */
-export function mergeLinkedBranches(branches: Branches, { branches: relatives, shown, beside }: LinkBranchTree) {
+export function mergeLinkedBranches(
+  branches: Branches,
+  { branches: relatives, shown, beside }: LinkBranchTree,
+) {
   const planted: Branch[] = []
   for (const relative of relatives) {
     const parent = relative.parent === null ? null : planted[relative.parent]!
@@ -61,7 +67,11 @@ export function mergeLinkedBranches(branches: Branches, { branches: relatives, s
  * Returns the existing branch with the same run, or adds a new one. A link's main line that differs from ours becomes a
  * child of ours.
  */
-function branchFor(branches: Branches, { name, madeUs, document }: LinkBranch, parent: Branch | null): Branch {
+function branchFor(
+  branches: Branches,
+  { name, madeUs, document }: LinkBranch,
+  parent: Branch | null,
+): Branch {
   const isIt = (branch: Branch) =>
     isSameJson(runOf(branch.document), runOf(document)) &&
     (parent === null || (branch.parent === parent.id && branch.name === name))

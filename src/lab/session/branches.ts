@@ -10,15 +10,15 @@ import type { Recipe } from '../run/document/recipes.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 import {
-  evictedBranchIds,
   type Branch,
   type BranchEditKind,
-  withBranchAdded,
-  MAIN,
-  withBranchReplaced,
   type BranchPosition,
+  evictedBranchIds,
+  MAIN,
   type Tree,
   type Version,
+  withBranchAdded,
+  withBranchReplaced,
   withoutBranch,
 } from './tree.ts'
 
@@ -134,7 +134,10 @@ export class Branches {
     const branch = this.newBranch(name, parent?.id ?? MAIN, madeUs, document)
     const { versions } = this.tree
     this.change({
-      versions: versions.map((one) => ({ ...one, branches: withBranchAdded(one.branches, branch, this.asideIds) })),
+      versions: versions.map((one) => ({
+        ...one,
+        branches: withBranchAdded(one.branches, branch, this.asideIds),
+      })),
     })
     return branch
   }
@@ -156,7 +159,11 @@ export class Branches {
     const wasSeen = playhead.us < this.tree.visits[current.id]!.seenUs
     if (current.id === MAIN || (of === 'list' ? !this.isListing : wasSeen))
       this.fork(this.newBranch(title, current.id, playhead.us, document), playhead, of)
-    else this.did(title, withBranchReplaced(this.all, { ...current, document }), of, { branch: current.id, playhead })
+    else
+      this.did(title, withBranchReplaced(this.all, { ...current, document }), of, {
+        branch: current.id,
+        playhead,
+      })
     return true
   }
 
@@ -274,7 +281,10 @@ export class Branches {
   }
 
   private fork(branch: Branch, playhead: Playhead, of: BranchEditKind): void {
-    this.did(branch.name, withBranchAdded(this.all, branch, this.asideIds), of, { branch: branch.id, playhead })
+    this.did(branch.name, withBranchAdded(this.all, branch, this.asideIds), of, {
+      branch: branch.id,
+      playhead,
+    })
   }
 
   /**

@@ -7,7 +7,7 @@ import type { Intervention } from '../../kit/engineTypes.ts'
 import { metricDifference, metricText } from '../../kit/metrics/metric.ts'
 import { outcomeMetrics } from '../../kit/outcome/text.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
-import { divergenceCauseText, differencesOf } from '../explain/why/differences.ts'
+import { differencesOf, divergenceCauseText } from '../explain/why/differences.ts'
 import { problemWithStart } from '../run/document/checks.ts'
 import type { FeedLine, Frame } from '../run/frame.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -25,7 +25,7 @@ export type ComparisonTarget =
       readonly broken?: readonly string[]
     }
 
-export interface Consequence {
+interface Consequence {
   readonly title: string
   readonly here: string
   readonly there: string
@@ -169,7 +169,11 @@ export function createComparison(
 }
 
 /** Derives the other run's document from the current state. Returns null if the branch does not exist. */
-function otherDocument(against: ComparisonTarget, branches: Branches, scenario: Scenario): RunDocument | null {
+function otherDocument(
+  against: ComparisonTarget,
+  branches: Branches,
+  scenario: Scenario,
+): RunDocument | null {
   if ('branch' in against) return branches.named(against.branch)?.document ?? null
   const { document } = branches
   const { settings = {}, broken } = against
@@ -186,7 +190,7 @@ function otherDocument(against: ComparisonTarget, branches: Branches, scenario: 
 }
 
 /** Returns the first row at or after `from` at which the traces differ, or null if one is a prefix of the other. */
-export function firstDifference(a: Trace, b: Trace, from = 0): number | null {
+function firstDifference(a: Trace, b: Trace, from = 0): number | null {
   const rows = Math.min(a.rows, b.rows)
   for (let row = from; row < rows; row++) if (!isSameRow(a, b, row)) return row
   return null

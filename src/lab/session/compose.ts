@@ -8,8 +8,8 @@ import { isSandbox } from '../run/document/sandboxMarker.ts'
 import type { Recording } from '../run/recording/recording.ts'
 import type { ResolvedStory } from '../run/timeline/runInfo.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
-import { NEXT } from '../run/words/next.ts'
 import type { InputProblem } from '../run/words/inputProblem.ts'
+import { NEXT } from '../run/words/next.ts'
 import type { Branches } from './branches.ts'
 import type { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
@@ -86,7 +86,11 @@ function lineOf({ scenario: { line, isOwn } }: Place, document: RunDocument): La
  * Returns the caption for a row, or null. If the story opens before its first step, the opening gets a caption that
  * names the first action.
  */
-function captionAtRow({ beats, openingRow }: ResolvedStory, row: number, press: LabState['press']): string | null {
+function captionAtRow(
+  { beats, openingRow }: ResolvedStory,
+  row: number,
+  press: LabState['press'],
+): string | null {
   const beat = beats.find((each) => each.row === row)
   if (beat !== undefined) return beat.say
   const isBefore = row === openingRow && (beats[0]?.row ?? row) > row

@@ -5,7 +5,11 @@ import type { ScenarioCard } from './state.ts'
 
 const STEPS_PER_MINUTE = 3
 
-export function customStoryCard(card: ScenarioCard, story: OwnStory | null, isCurtained: boolean): ScenarioCard {
+export function customStoryCard(
+  card: ScenarioCard,
+  story: OwnStory | null,
+  isCurtained: boolean,
+): ScenarioCard {
   if (story === null && !isCurtained) return card
   // Clear the fields that reveal how the scenario's own story ends.
   const silent = { ...card, blurb: '', contrast: null, beside: null, design: null }

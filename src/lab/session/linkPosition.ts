@@ -14,11 +14,19 @@ interface LinkPosition {
   readonly reason: string | null
 }
 
-export function resolveLinkPosition(recording: Recording, { document, problem }: DocumentReadResult, from: Playhead): LinkPosition {
+export function resolveLinkPosition(
+  recording: Recording,
+  { document, problem }: DocumentReadResult,
+  from: Playhead,
+): LinkPosition {
   const playhead = seekToSavedMoment(recording, document.at, from)
   const { predict } = recording.telling
   const isPastQuestion = predict !== null && playhead.row > predict.row
-  return { playhead, isPastQuestion, reason: problem ?? describeVersionMismatch(document, recording, playhead) }
+  return {
+    playhead,
+    isPastQuestion,
+    reason: problem ?? describeVersionMismatch(document, recording, playhead),
+  }
 }
 
 /** Seeks to the saved position, or to the scenario's opening if `at` is null. */

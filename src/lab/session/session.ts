@@ -10,8 +10,8 @@ import type { Sim } from '../../kit/system/sim.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import {
   interventionsHere,
-  normalizeCommand,
   interventionsProblem,
+  normalizeCommand,
   problemWithStart,
   type StartChange,
 } from '../run/document/checks.ts'
@@ -22,17 +22,17 @@ import { commandTitleOf } from '../run/timeline/runInfo.ts'
 import type { Playhead, Target } from '../run/timeline/seek.ts'
 import type { InputProblem } from '../run/words/inputProblem.ts'
 import { toInputProblem } from '../run/words/inputProblem.ts'
-import { resolveLinkPosition } from './linkPosition.ts'
 import { Branches } from './branches.ts'
-import { mergeLinkedBranches, createBranchesFromLink } from './branchLinks.ts'
+import { createBranchesFromLink, mergeLinkedBranches } from './branchLinks.ts'
 import { cardsOf } from './cards.ts'
 import { type ComparisonTarget, createComparison } from './comparison.ts'
-import type { StoredSession } from './storedSession.ts'
 import { customStoryCard } from './customStoryCard.ts'
-import { toPredictionChoice, questionBetween, SKIPPED, skipIfUnanswered, UNANSWERED } from './prediction.ts'
+import { resolveLinkPosition } from './linkPosition.ts'
+import { questionBetween, SKIPPED, skipIfUnanswered, toPredictionChoice, UNANSWERED } from './prediction.ts'
 import { SessionQueries } from './queries.ts'
 import type { SandboxEdit } from './sandbox/picture.ts'
 import type { LineEdit } from './state.ts'
+import type { StoredSession } from './storedSession.ts'
 import { resolveCustomStory } from './story/customStory.ts'
 import { applyRenamesToStory } from './story/renames.ts'
 import { type BranchEditKind, MAIN } from './tree.ts'
@@ -40,12 +40,19 @@ import { type BranchEditKind, MAIN } from './tree.ts'
 /** The page can call every public method by name. */
 export class Session extends SessionQueries {
   /** Restores an earlier session from `kept` if it is given. Otherwise starts with the link's run. */
-  constructor(sims: readonly Sim[], reading: LinkReadResult, original: string, kept: StoredSession | null = null) {
+  constructor(
+    sims: readonly Sim[],
+    reading: LinkReadResult,
+    original: string,
+    kept: StoredSession | null = null,
+  ) {
     const place = stockPlaceOf(sims, reading.document)
     super(
       sims,
       place,
-      kept === null ? createBranchesFromLink(reading, place.scenario) : new Branches(place.scenario, kept.tree),
+      kept === null
+        ? createBranchesFromLink(reading, place.scenario)
+        : new Branches(place.scenario, kept.tree),
     )
     this.retell()
     if (kept === null) this.arrive(reading, original)
@@ -157,7 +164,8 @@ export class Session extends SessionQueries {
     const { branches, playhead } = this
     const isAtOpening = playhead.row === this.recording.telling.openingRow
     if (!branches.edit(title, playhead, lineRecipe(place, line, grammar, renamed), 'list')) return
-    if (branches.story !== null && !branches.isHanded) branches.tell(applyRenamesToStory(branches.story, renamed), null)
+    if (branches.story !== null && !branches.isHanded)
+      branches.tell(applyRenamesToStory(branches.story, renamed), null)
     this.computeEdit()
     if (!isAtOpening) return
     this.seek({ to: 'opening' })
@@ -331,7 +339,11 @@ export class Session extends SessionQueries {
     const given = isHanded ? branches.named(MAIN)!.document : this.document
     const original = () => (given === this.document ? recording : recordings.beside(given))
     recording.retell(story && resolveCustomStory(story, recording, original()), isHanded ? given.added : [])
-    const scenario = customStoryCard(cardsOf(stockPlaceOf(this.sims, given)).scenario, story, this.curtain !== null)
+    const scenario = customStoryCard(
+      cardsOf(stockPlaceOf(this.sims, given)).scenario,
+      story,
+      this.curtain !== null,
+    )
     if (!isSameJson(scenario, this.cards.scenario)) this.cards = { ...this.cards, scenario }
     this.shown = null
   }

@@ -20,7 +20,14 @@ export interface StoredSession {
 }
 
 /** Extracts the state to store. Returns null if no run has been opened yet. */
-export function toStoredSession({ tree, frame, branches, prediction, compare, seen }: LabState): StoredSession | null {
+export function toStoredSession({
+  tree,
+  frame,
+  branches,
+  prediction,
+  compare,
+  seen,
+}: LabState): StoredSession | null {
   if (tree === null) return null
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
   return {

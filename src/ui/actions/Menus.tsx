@@ -3,8 +3,8 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { MenuItem as Offer } from '../../lab/run/frame.ts'
-import { visibleStateOf } from '../state/visibleState.ts'
 import type { Selection } from '../state/view.ts'
+import { visibleStateOf } from '../state/visibleState.ts'
 import { useLab, useView, useWorkspace, type Workspace } from '../state/workspace.ts'
 import { ActionMenu } from './ActionMenu.tsx'
 import type { Action } from './action.ts'

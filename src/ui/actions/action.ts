@@ -1,7 +1,7 @@
 // A user action, shared by keyboard shortcuts, the command palette, menus and toolbars.
 
 export const GROUPS = ['Playback', 'Break', 'Heal and undo', 'Build', 'Explore', 'Select', 'Page'] as const
-export type Group = (typeof GROUPS)[number]
+type Group = (typeof GROUPS)[number]
 
 export interface Action {
   readonly id: string

@@ -23,7 +23,10 @@ export function compareSetting(workspace: Workspace, spec: SettingSpec): readonl
   const now = frame.settings[spec.key] ?? spec.default
   return otherValues(spec, now).map(([value, says]) => {
     const name = `“${spec.title}” ${says}`
-    return comparisonAction(workspace, `${spec.key}.${value}`, name, { name, settings: { [spec.key]: value } })
+    return comparisonAction(workspace, `${spec.key}.${value}`, name, {
+      name,
+      settings: { [spec.key]: value },
+    })
   })
 }
 

@@ -2,7 +2,7 @@
 // image includes a link to the current moment.
 
 import { MARKS } from '../../lab/run/diagram/part.ts'
-import { formatSimTime, formatGroupedInteger } from '../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../base/format.ts'
 import { modelOf } from '../figures/diagram/model.ts'
 import { wholeSpan } from '../figures/diagram/scale.ts'
 import { diagramSvg, drawSheet, SHEET, type Sheet, type SheetText } from '../figures/diagram/sheet.ts'
@@ -80,6 +80,8 @@ async function buildSheetText(workspace: Workspace, rows: number): Promise<Sheet
     about: `${system} · seed ${seed} · ${formatGroupedInteger(rows)} events · at ${formatSimTime(frame.atUs)}`,
     unsafe: broken.length === 0 ? null : `unsafe variant: ${broken.join(', ')}`,
     // An image is meant to be shared, so its link omits the author's notes.
-    link: toAbsoluteLink(await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' }))),
+    link: toAbsoluteLink(
+      await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' })),
+    ),
   }
 }

@@ -4,7 +4,7 @@
 import type { Command, Link, MessageAct } from '../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../kit/pictures/picture.ts'
 import type { MenuItem } from '../../lab/run/frame.ts'
-import { type StageLink, listLinks } from '../base/selectable.ts'
+import { listLinks, type StageLink } from '../base/selectable.ts'
 import type { FaultForm, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
@@ -15,8 +15,8 @@ import {
   describeLinks,
   flightName,
   flightOf,
-  linksBetween,
   formatLinks,
+  linksBetween,
   nodeOf,
   servers,
 } from './names.ts'
@@ -63,7 +63,7 @@ function arrowActions(workspace: Workspace, id: number): readonly Action[] {
   ]
 }
 
-export function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[]): readonly Action[] {
+function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[]): readonly Action[] {
   const { frame } = workspace.lab.getState()
   const node = nodeOf(frame, id)
   if (node === null) return []
@@ -190,7 +190,7 @@ function runMenuItem(workspace: Workspace, item: MenuItem): void {
   workspace.view.set({ dialog: { kind: 'choice', item } })
 }
 
-export function linkActions(workspace: Workspace, target: StageLink): readonly Action[] {
+function linkActions(workspace: Workspace, target: StageLink): readonly Action[] {
   const { a, b } = target
   const { forth, back, both } = listLinks(target)
   const { frame } = workspace.lab.getState()
@@ -221,7 +221,7 @@ export function linkActions(workspace: Workspace, target: StageLink): readonly A
   ]
 }
 
-export function messageActions(workspace: Workspace, flight: FlightPicture): readonly Action[] {
+function messageActions(workspace: Workspace, flight: FlightPicture): readonly Action[] {
   const make = (act: MessageAct, title: string, more: Partial<Action> = {}) =>
     action({
       id: `message.${act}.${flight.id}`,

@@ -35,7 +35,8 @@ export function saveActions(workspace: Workspace): readonly Action[] {
     title: 'Entry in My runs',
     full: 'Save this run to My runs',
     group: 'Page',
-    run: () => void import('../state/shelf/autosave.ts').then(({ saveRunToShelf: keepRun }) => keepRun(workspace)),
+    run: () =>
+      void import('../state/shelf/autosave.ts').then(({ saveRunToShelf: keepRun }) => keepRun(workspace)),
   })
   return [onShelf, ...asFiles]
 }

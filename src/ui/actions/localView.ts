@@ -24,7 +24,11 @@ export function localViewActions(workspace: Workspace): readonly Action[] {
 }
 
 /** Returns the action that shows one node's local view. */
-export function seeAsNodeAction({ lab, player }: Workspace, node: string, keys: readonly string[] = []): Action {
+export function seeAsNodeAction(
+  { lab, player }: Workspace,
+  node: string,
+  keys: readonly string[] = [],
+): Action {
   return action({
     id: `seen.${node}`,
     title: `See as ${node}`,

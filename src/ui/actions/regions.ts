@@ -9,7 +9,7 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { areCut, servers } from './names.ts'
 
-export function regionActions({ lab, player }: Workspace, region: string): readonly Action[] {
+function regionActions({ lab, player }: Workspace, region: string): readonly Action[] {
   const { frame } = lab.getState()
   const nodes = frame.cluster.map?.nodes ?? []
   const cut = cutRegion(region, nodes)

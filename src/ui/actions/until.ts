@@ -2,7 +2,7 @@
 
 import type { UntilResult } from '../../lab/remote/runUntil.ts'
 import type { MarkUntil, Until } from '../../lab/session/until/until.ts'
-import { formatSimTime, formatGroupedInteger } from '../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../base/format.ts'
 import { isQuestionOpen } from '../state/player.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'

@@ -22,7 +22,8 @@ export function useKeys(workspace: Workspace): void {
         await workspace.lab.settled()
         return fetchOffers(workspace)
       },
-      find: (name, offers) => actionFor(name, listCurrentActions(workspace, offers ?? workspace.offers.get())),
+      find: (name, offers) =>
+        actionFor(name, listCurrentActions(workspace, offers ?? workspace.offers.get())),
       run: (action) => run(workspace, action),
     })
     const onKey = (event: KeyboardEvent) => {

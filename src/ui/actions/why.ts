@@ -1,14 +1,18 @@
 // "Why?" commands for an event, a message, a field or the selection, and navigation along a causal chain.
 
 import type { WhyQuery } from '../../lab/explain/why/why.ts'
-import { isPlayheadOnChain, interventionsKeyOf } from '../state/hooks/useChain.ts'
+import { interventionsKeyOf, isPlayheadOnChain } from '../state/hooks/useChain.ts'
 import type { RequestedChain, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { flightName, flightOf } from './names.ts'
 
 /** Shows the causal chain for a query in the Events tab, without moving the playhead. */
-export async function showCausalChain(workspace: Workspace, asked: WhyQuery, title: string | null): Promise<void> {
+export async function showCausalChain(
+  workspace: Workspace,
+  asked: WhyQuery,
+  title: string | null,
+): Promise<void> {
   const { lab, player, view } = workspace
   player.pause()
   const { lines } = await lab.why(asked)
@@ -29,7 +33,13 @@ export function whyActions(workspace: Workspace): readonly Action[] {
     action({ id: `move.${id}`, title, keys: [key], run, why, group: 'Playback' })
   return [
     ...(selection === null || selection.kind === 'link' ? [] : [whyAction(workspace, selection)]),
-    make('why', 'Why this event?', 'e', () => showCausalChain(workspace, { row: frame.row }, null), nothingYet),
+    make(
+      'why',
+      'Why this event?',
+      'e',
+      () => showCausalChain(workspace, { row: frame.row }, null),
+      nothingYet,
+    ),
     make('cause', 'Go to the cause', '[', () => goToCause(workspace), nothingYet ?? noCause(workspace)),
     make('effect', 'Go to the effect', ']', () => goToEffect(workspace), nothingYet),
   ]

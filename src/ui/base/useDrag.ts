@@ -4,7 +4,7 @@ import { type D3DragEvent, drag } from 'd3-drag'
 import { select } from 'd3-selection'
 import { type RefObject, useEffect, useRef } from 'react'
 
-export interface Drag {
+interface Drag {
   readonly x: number
   readonly y: number
   readonly sourceEvent: MouseEvent | TouchEvent

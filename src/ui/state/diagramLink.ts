@@ -22,10 +22,19 @@ const SUFFIX = { time: 'ms', event: '' } as const
 
 /** Null for the default settings. */
 export function formatDiagramSettings(diagram: DiagramSettings): string | null {
-  return serializeSettings(diagram) === serializeSettings(DEFAULT_DIAGRAM_SETTINGS) ? null : serializeSettings(diagram)
+  return serializeSettings(diagram) === serializeSettings(DEFAULT_DIAGRAM_SETTINGS)
+    ? null
+    : serializeSettings(diagram)
 }
 
-function serializeSettings({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }: DiagramSettings): string {
+function serializeSettings({
+  mode,
+  span,
+  hiddenMarks,
+  hiddenNodes,
+  isCollapsed,
+  hasList,
+}: DiagramSettings): string {
   const short = (value: number) => String(roundToThousandths(value / UNIT[mode]))
   return [
     mode,
@@ -64,7 +73,9 @@ function parseToken(
   const [, start, end, suffix] = /^(-?\d+(?:\.\d+)?)\.\.(-?\d+(?:\.\d+)?)(ms|)$/.exec(word) ?? []
   const [from, to] = [Number(start), Number(end)]
   if (suffix === SUFFIX[mode])
-    return from < to ? { span: { from: roundToThousandths(from * UNIT[mode]), to: roundToThousandths(to * UNIT[mode]) } } : null
+    return from < to
+      ? { span: { from: roundToThousandths(from * UNIT[mode]), to: roundToThousandths(to * UNIT[mode]) } }
+      : null
   const left = word.slice(1)
   if (!word.startsWith('-')) return null
   const mark = MARKS.find((known) => known === left)

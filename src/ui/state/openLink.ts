@@ -3,8 +3,8 @@
 
 import { readViewParameters } from '../../document/links/viewParameters.ts'
 import { summarizeProblems } from '../../kit/util/result.ts'
-import type { StoredSession } from '../../lab/session/storedSession.ts'
 import type { LabState } from '../../lab/session/state.ts'
+import type { StoredSession } from '../../lab/session/storedSession.ts'
 import { createStore } from '../base/store.ts'
 import { setSandboxSpeed } from './sandbox.ts'
 import { canEditCluster, isDesigning, OPENING_VIEW } from './view.ts'

@@ -3,7 +3,7 @@
 
 import { useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
-import { type ObservableFlag, createPlayback, connectPlayback, RATES } from '../../lab/remote/playback.ts'
+import { connectPlayback, createPlayback, type ObservableFlag, RATES } from '../../lab/remote/playback.ts'
 import type { Target } from '../../lab/run/timeline/seek.ts'
 import { seekFailureText } from '../../lab/session/seekFailure.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -48,7 +48,11 @@ const STEP_ANIMATION_MS = 1_200
 const PREDICTION_PENDING_NOTICE = 'What do you expect? Choose, or step again to skip'
 
 /** `say` displays a notice that explains why a move had no effect. An empty string clears the notice. */
-export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtViolation: ObservableFlag): Player {
+export function createPlayer(
+  lab: Lab,
+  say: (notice: string) => void,
+  stopsAtViolation: ObservableFlag,
+): Player {
   const playback = createPlayback()
   const stillness = matchMedia('(prefers-reduced-motion: reduce)')
   const modeListeners = new Set<() => void>()
@@ -166,7 +170,9 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
       const isInstant = playing.isPlaying || stillness.matches || atUs <= lab.getState().frame.atUs
       playback.send({ type: 'PAUSE' })
       playback.send(
-        isInstant ? { type: 'SEEK', target: { row } } : { type: 'TRAVEL', row, us: atUs, inMs: STEP_ANIMATION_MS },
+        isInstant
+          ? { type: 'SEEK', target: { row } }
+          : { type: 'TRAVEL', row, us: atUs, inMs: STEP_ANIMATION_MS },
       )
     },
     seek: (target) => {

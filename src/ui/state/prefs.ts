@@ -34,7 +34,8 @@ const KEY = 'netsplit.prefs'
 const VERSION = 2
 
 /** The notice shown when preferences cannot be saved. */
-export const PREFS_NOT_SAVED_NOTICE = 'This browser stores nothing for this page: your choices last until you close it'
+const PREFS_NOT_SAVED_NOTICE =
+  'This browser stores nothing for this page: your choices last until you close it'
 
 export function createPrefs(say: (notice: string) => void = () => {}): Store<Prefs> {
   const store = createStore<Prefs>({ ...DEFAULTS, ...loadPrefs(), ...fromAddress() })

@@ -4,7 +4,7 @@
 import { quoted, type Result } from '../../kit/util/result.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import type { StageItem } from '../base/selectable.ts'
-import { parseDiagramSettings, formatDiagramSettings } from './diagramLink.ts'
+import { formatDiagramSettings, parseDiagramSettings } from './diagramLink.ts'
 import { BARS, findOpenTab, PLACEMENT_VIEWS, TAB_TITLES } from './tabs.ts'
 import {
   canEditCluster,
@@ -12,12 +12,12 @@ import {
   hasCanvas,
   type InspectTab,
   MAX_LANE_SPAN_US,
-  OPENING_VIEW,
   MIN_LANE_SPAN_US,
+  OPENING_VIEW,
   type View,
 } from './view.ts'
 
-export interface ViewPart {
+interface ViewPart {
   /** The part's name in links: `see=tab:events` is the part "tab". */
   readonly name: string
   /** Returns the part's value for a link, or null to omit it. */
@@ -92,7 +92,8 @@ const VIEW_PARTS: readonly ViewPart[] = [
   { name: 'time', write: () => null, read: (text) => oneOf('time', text, { charts: inTab('charts') }) },
   {
     name: 'diagram',
-    write: (view, state) => (findOpenTab(view, state) === 'messages' ? formatDiagramSettings(view.diagram) : null),
+    write: (view, state) =>
+      findOpenTab(view, state) === 'messages' ? formatDiagramSettings(view.diagram) : null,
     read: (text, state, earlier) => {
       if (text === 'closed') return good(earlier.inspectTab === 'messages' ? inTab('events') : {})
       const diagram = parseDiagramSettings(text, state)

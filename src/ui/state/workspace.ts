@@ -8,8 +8,8 @@ import { createStore, type Store, useStore } from '../base/store.ts'
 import { NO_OFFERS, type Offers } from './offers.ts'
 import { createPlayer, type Player } from './player.ts'
 import { createPrefs, type Prefs } from './prefs.ts'
-import { visibleStateOf } from './visibleState.ts'
 import { createView, type View } from './view.ts'
+import { visibleStateOf } from './visibleState.ts'
 
 export interface Workspace {
   readonly lab: Lab

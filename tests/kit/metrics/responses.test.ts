@@ -7,11 +7,11 @@ import type { Operation } from '../../../src/engine/observer.ts'
 import { type Metric, metricText } from '../../../src/kit/metrics/metric.ts'
 import {
   answeredMetric,
-  responseTimesOf,
   errorRate,
+  latencyPercentile,
   longestWait,
   maxLatency,
-  latencyPercentile,
+  responseTimesOf,
 } from '../../../src/kit/metrics/responses.ts'
 
 const NOW_US = 2_000_000
@@ -110,7 +110,12 @@ describe('whatever clients are told', () => {
   })
   const numbers = (told: readonly Told[]) => {
     const answers = answersOf(told)
-    return [latencyPercentile('', 0.5, answers), latencyPercentile('', 0.99, answers), maxLatency('', answers), errorRate(answers)]
+    return [
+      latencyPercentile('', 0.5, answers),
+      latencyPercentile('', 0.99, answers),
+      maxLatency('', answers),
+      errorRate(answers),
+    ]
   }
   /** What failed is worse than any time, and what still grows may become so. */
   const worth = ({ amount, none, isSoFar }: Metric) =>

@@ -6,9 +6,9 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { findPlace, stockDocument } from '../../../src/document/document.ts'
 import { Branches } from '../../../src/lab/session/branches.ts'
-import type { Session } from '../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
-import { MAIN, createTree, type Tree } from '../../../src/lab/session/tree.ts'
+import type { Session } from '../../../src/lab/session/session.ts'
+import { createTree, MAIN, type Tree } from '../../../src/lab/session/tree.ts'
 
 const END_US = 2_000_000
 const PLACE = findPlace(SIMS, 'raft/two-leaders')!

@@ -3,11 +3,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  rangesAppliedSince,
-  EMPTY,
-  flawsOf,
-  type EventRange,
   countApplications,
+  EMPTY,
+  type EventRange,
+  flawsOf,
+  rangesAppliedSince,
   withEvents,
 } from '../../../sims/events/protocol/readModel.ts'
 

@@ -12,7 +12,7 @@ import { createWorld, type World } from '../../../src/engine/world.ts'
 import { storyOf } from '../../../src/kit/story/story.ts'
 import { specOf } from '../running.ts'
 
-export const MS = 1000
+const MS = 1000
 
 export type Deed = readonly [atMs: number, command: Command]
 

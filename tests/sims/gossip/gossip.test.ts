@@ -7,6 +7,7 @@ import { sim } from '../../../sims/gossip/sim.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
+import { split } from '../../../src/kit/chaos/partitions.ts'
 import {
   crash,
   cut,
@@ -15,7 +16,6 @@ import {
   MS,
   restart,
   type Settings,
-  split,
   tell,
 } from '../../../src/kit/index.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'

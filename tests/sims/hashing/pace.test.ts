@@ -2,7 +2,13 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { incrementRate, previousQuarterCount, recentCountOf, perSecond, EMPTY_RATE_COUNTER } from '../../../sims/hashing/protocol/rateCounter.ts'
+import {
+  EMPTY_RATE_COUNTER,
+  incrementRate,
+  perSecond,
+  previousQuarterCount,
+  recentCountOf,
+} from '../../../sims/hashing/protocol/rateCounter.ts'
 
 test('it tells what the quarter of a second before this one had, whenever it is asked', () => {
   fc.assert(

@@ -81,7 +81,9 @@ describe('on 20,000 keys and twelve nodes', () => {
     const members = (count: number) =>
       Array.from({ length: count }, (_, i) => ({ id: `n${i + 1}`, weight: 1, domain: '' }))
     const scheme = SCHEMES.find(({ id }) => id === 'jump')!
-    const [before, after] = [9, 10].map((count) => computePlacement(scheme, members(count), DEFAULT_OPTIONS).placement)
+    const [before, after] = [9, 10].map(
+      (count) => computePlacement(scheme, members(count), DEFAULT_OPTIONS).placement,
+    )
     expect(placing.ring.moved).toBe(movesBetween(before!, after!, salted).moved / 20_000)
     const counts = new Array<number>(10).fill(0)
     for (const owner of ownersOf(after!, salted)) counts[owner]!++

@@ -9,7 +9,7 @@ import { numberedNodes } from '../../../src/kit/story/interventions.ts'
 import { specOf } from '../running.ts'
 
 /** Long enough for a few round trips and an fsync. */
-export const TURN_US = 20_000
+const TURN_US = 20_000
 
 export interface Setup {
   readonly settings?: Settings

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { drop, entryOf, putEntry, noEntries } from '../../../sims/load/parts/entries.ts'
+import { drop, entryOf, noEntries, putEntry } from '../../../sims/load/parts/entries.ts'
 import type { CacheMemory } from '../../../sims/load/protocol/components/cache.ts'
 import { memoryOf, running, S } from './running.ts'
 

@@ -3,8 +3,8 @@
 import { sim } from '../../../sims/load/sim.ts'
 import { registryWith } from '../../../src/document/registry.ts'
 import type { Scorecard } from '../../../src/lab/tools/grade/types.ts'
-import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/requestGrade.ts'
 import { createLocalRunner } from '../../../src/lab/tools/pool/local.ts'
+import { requestChallenge, requestGrade } from '../../../src/lab/tools/pool/requestGrade.ts'
 
 export const runner = createLocalRunner(registryWith([sim]))
 

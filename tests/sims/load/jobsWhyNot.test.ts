@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/load/sim.ts'
-import type { Session } from '../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../../src/lab/session/session.ts'
 
 const sessions: Record<string, Session> = {}
 

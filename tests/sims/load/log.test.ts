@@ -1,15 +1,19 @@
 // A log with partitions: who of a group gets which, what happens when one of them is gone, and who waits for a broken record.
 
 import { describe, expect, test } from 'vitest'
-import { committedOffsetOf, type LogDisk, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import {
+  committedOffsetOf,
+  type LogDisk,
+  type LogMemory,
+} from '../../../sims/load/protocol/components/log.ts'
 import {
   assign,
-  recordHeartbeat,
   freshGroup,
   isComplete,
   join,
   leave,
   listExpiredMembers,
+  recordHeartbeat,
 } from '../../../sims/load/protocol/queue/group.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
 import { groupLagsOf } from '../../../sims/load/view/lag.ts'
@@ -41,7 +45,10 @@ describe('a consumer group', () => {
     const group = groupOf('a', 'b')
     assign(group, 4)
     join(group, 'c', [], 10 * S, LONGEST)
-    expect([recordHeartbeat(group, 'a', 1, 11 * S), recordHeartbeat(group, 'c', 0, 11 * S)]).toEqual([true, false])
+    expect([recordHeartbeat(group, 'a', 1, 11 * S), recordHeartbeat(group, 'c', 0, 11 * S)]).toEqual([
+      true,
+      false,
+    ])
     join(group, 'a', [], 11 * S, LONGEST)
     expect(isComplete(group, 12 * S)).toBe(false)
     join(group, 'b', [], 12 * S, LONGEST)
@@ -79,7 +86,10 @@ const SYSTEM =
 /** Records that are not committed yet. */
 function lag(world: World): number {
   const { parts }: LogMemory = memoryOf(world, 'log')
-  return parts.reduce((sum, records, part) => sum + records.length - committedOffsetOf(diskOf(world), 'worker', part), 0)
+  return parts.reduce(
+    (sum, records, part) => sum + records.length - committedOffsetOf(diskOf(world), 'worker', part),
+    0,
+  )
 }
 
 const diskOf = (world: World): LogDisk => world.nodes.find(({ id }) => id === 'log')!.disk

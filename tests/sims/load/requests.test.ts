@@ -15,7 +15,11 @@ const LINE =
 const ASK: Command = { kind: 'tell', node: 'users', order: { name: 'ask' } }
 
 /** The run that far; it is recorded farther, as in the lab. */
-function at(second: number, line: string, deeds: readonly (readonly [number, Command])[] = []): RequestQueryContext {
+function at(
+  second: number,
+  line: string,
+  deeds: readonly (readonly [number, Command])[] = [],
+): RequestQueryContext {
   const settings = { latencyMinUs: MS, latencyMaxUs: MS }
   const trace = new Trace(nodesFromLine(line).map(({ id }) => id))
   running(line, { settings, do: deeds, trace }).advanceTo(second * S + 10 * S)

@@ -7,11 +7,11 @@ import { sim as raft } from '../../../sims/raft/sim.ts'
 import { judge } from '../../../src/check/judge.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
 import { createWorld } from '../../../src/engine/world.ts'
+import { isolate } from '../../../src/kit/chaos/partitions.ts'
 import {
   crash,
   cut,
   type Intervention,
-  isolate,
   MS,
   read,
   restart,

@@ -10,7 +10,7 @@ import {
   mergeVersions,
   type Version,
 } from '../../../sims/quorum/protocol/versions.ts'
-import { kStaleness, missedShare, fractionWithinVersions } from '../../../sims/quorum/tables/kStaleness.ts'
+import { fractionWithinVersions, kStaleness, missedShare } from '../../../sims/quorum/tables/kStaleness.ts'
 
 /** What three sessions wrote to one key, each having seen a prefix of what each other had written. */
 const written: fc.Arbitrary<readonly Version[]> = fc

@@ -9,7 +9,7 @@ import type { Json } from '../../../src/engine/json.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { uniformNetwork, constantLatencyDisk } from '../../../src/kit/system/commonSettings.ts'
+import { constantLatencyDisk, uniformNetwork } from '../../../src/kit/system/commonSettings.ts'
 
 export interface Options {
   readonly seed?: string

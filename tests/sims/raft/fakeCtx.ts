@@ -34,7 +34,7 @@ export interface LoneOptions {
   readonly votedFor?: string | null
 }
 
-export const ENTRY: Entry = {
+const ENTRY: Entry = {
   term: 1,
   op: 'write',
   key: 'x',

@@ -57,7 +57,9 @@ test('every change of role in the scenarios is in the chart', () => {
 })
 
 test('every arrow of the chart was taken', () => {
-  expect([...taken].sort()).toEqual([...new Set(ROLE_TRANSITIONS.map(({ from, to }) => `${from} → ${to}`))].sort())
+  expect([...taken].sort()).toEqual(
+    [...new Set(ROLE_TRANSITIONS.map(({ from, to }) => `${from} → ${to}`))].sort(),
+  )
 })
 
 test.each([

@@ -1,7 +1,7 @@
 // A key written on both sides of a cut: what becomes of it by each of the three rules, and which writes are gone.
 
 import { describe, expect, test } from 'vitest'
-import { resolve, findConflictingWrites } from '../../../sims/replication/protocol/conflicts.ts'
+import { findConflictingWrites, resolve } from '../../../sims/replication/protocol/conflicts.ts'
 import type { Entry } from '../../../sims/replication/protocol/log.ts'
 import type { HandedWrite } from '../../../sims/replication/protocol/messages.ts'
 
@@ -38,7 +38,9 @@ describe('what the others wrote', () => {
 
   test('is nothing if only other keys were written, or only by itself', () => {
     expect(findConflictingWrites([entry(1, 5), entry(2, 7, { key: 'y' })], 5, mine, none)).toBeNull()
-    expect(findConflictingWrites([entry(1, 5), entry(2, 7)], 7, mine, ({ sequenceNum }) => sequenceNum === 2)).toBeNull()
+    expect(
+      findConflictingWrites([entry(1, 5), entry(2, 7)], 7, mine, ({ sequenceNum }) => sequenceNum === 2),
+    ).toBeNull()
   })
 
   test('of additions to a list every one counts, of writes only the last', () => {

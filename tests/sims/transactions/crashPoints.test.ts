@@ -10,10 +10,10 @@ import {
 } from '../../../sims/transactions/protocol/commit/crashPoints.ts'
 import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import {
-  ORDER_SENT_US,
   type Bench,
   benchWorld,
   LATENCY_US,
+  ORDER_SENT_US,
   SYNC_US,
 } from '../../../sims/transactions/tables/bench.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'

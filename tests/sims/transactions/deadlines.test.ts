@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  stillDue,
   addDeadline,
   addRecoveredDeadlines,
   nextDeadlineUs,
+  stillDue,
   takeDue,
   type Watched,
 } from '../../../sims/transactions/protocol/site/deadlines.ts'

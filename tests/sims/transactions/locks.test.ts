@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   acquire,
+  firstMissingLock,
   type LockTable,
   type Mode,
-  firstMissingLock,
   release,
 } from '../../../sims/transactions/protocol/site/locks.ts'
 

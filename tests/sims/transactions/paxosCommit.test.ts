@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
 import type { AcceptorRecord, LogRecord, Memory } from '../../../sims/transactions/protocol/state.ts'
-import { ORDER_SENT_US, type Bench, benchWorld } from '../../../sims/transactions/tables/bench.ts'
+import { type Bench, benchWorld, ORDER_SENT_US } from '../../../sims/transactions/tables/bench.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 
 const END_US = 6_000_000

@@ -3,7 +3,12 @@
 
 import { describe, expect, it, test } from 'vitest'
 import { isQuiet, onMessage, order, valueAt } from '../../../sims/transactions/scenarios/cluster.ts'
-import { ANSWER_MS, amountCharged, providerTopology, REQUEST_MS } from '../../../sims/transactions/scenarios/paid.ts'
+import {
+  ANSWER_MS,
+  amountCharged,
+  providerTopology,
+  REQUEST_MS,
+} from '../../../sims/transactions/scenarios/paid.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { crash, isOk, operation, restart, STEADY_LATENCY } from '../../../src/kit/index.ts'
@@ -135,7 +140,11 @@ describe('two-phase commit with a provider that cannot vote', () => {
   const committing = (interventions: readonly Intervention[], settings: Scenario['settings'] = {}) =>
     toldOnAll(paying(interventions, { protocol: 'twoPhase', ...settings }))
   const isTaken = (story: Story) => {
-    expect([amountCharged(story, 'c1'), valueAt(story, 'card', 'c1'), isOk(story, 'c1', 0)]).toEqual([40, 960, true])
+    expect([amountCharged(story, 'c1'), valueAt(story, 'card', 'c1'), isOk(story, 'c1', 0)]).toEqual([
+      40,
+      960,
+      true,
+    ])
   }
 
   it('has the money held before the vote, and takes it after the commit', () => {

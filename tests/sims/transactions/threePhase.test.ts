@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
-import { ORDER_SENT_US, benchWorld } from '../../../sims/transactions/tables/bench.ts'
+import { benchWorld, ORDER_SENT_US } from '../../../sims/transactions/tables/bench.ts'
 import type { Command, Intervention, Link } from '../../../src/engine/intervention.ts'
 import { createStreams } from '../../../src/engine/random.ts'
 import type { World } from '../../../src/engine/world.ts'

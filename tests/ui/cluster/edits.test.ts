@@ -35,7 +35,11 @@ test.each<[string, (cluster: Cluster) => Cluster, string]>([
     (c) => edits.renameInCluster(c, 'us', 'ohio'),
     'eu[n1 + n3] -40ms- ohio[n4]',
   ],
-  ['a renamed node keeps its kind', (c) => edits.renameInCluster(c, 'n4', 'c1'), 'eu[n1 + n3] -40ms- us[c1:server]'],
+  [
+    'a renamed node keeps its kind',
+    (c) => edits.renameInCluster(c, 'n4', 'c1'),
+    'eu[n1 + n3] -40ms- us[c1:server]',
+  ],
   [
     'a distance holds both ways',
     (c) => edits.withDistance(c, ['us', 'eu'], 1_500),

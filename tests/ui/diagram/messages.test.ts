@@ -10,7 +10,13 @@ import { WITH_CROSS } from '../../../src/ui/figures/diagram/lines.ts'
 import { firstSentFrom, messagesOf } from '../../../src/ui/figures/diagram/messages.ts'
 import { type Model, modelOf } from '../../../src/ui/figures/diagram/model.ts'
 import { type Mode, type Scale, scaleOf, wholeSpan } from '../../../src/ui/figures/diagram/scale.ts'
-import { LOST, ORDINARY_OFFSET, PER_PAIR, HEARTBEAT_OFFSET, Tallies } from '../../../src/ui/figures/diagram/tallies.ts'
+import {
+  HEARTBEAT_OFFSET,
+  LOST,
+  ORDINARY_OFFSET,
+  PER_PAIR,
+  Tallies,
+} from '../../../src/ui/figures/diagram/tallies.ts'
 import { SIZES } from '../../../src/ui/figures/shared/sizes.ts'
 import { ALL, options, runOf, steps } from './runs.ts'
 

@@ -23,7 +23,7 @@ import { type Model, type ModelOptions, modelOf } from '../../../src/ui/figures/
 const TIMER = 3
 
 /** One thing that happens next; numbers choose among what is possible. */
-export type Step =
+type Step =
   | { readonly kind: 'send'; readonly lane: number; readonly to: readonly number[]; readonly mark: number }
   | { readonly kind: 'arrive' | 'lose'; readonly which: number }
   | { readonly kind: 'local'; readonly lane: number }

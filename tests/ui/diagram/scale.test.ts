@@ -4,7 +4,14 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LOCAL, NOTABLE } from '../../../src/ui/figures/diagram/filter.ts'
 import { modelOf } from '../../../src/ui/figures/diagram/model.ts'
-import { alignSpan, convertSpan, clampSpan, lengthOf, panSpan, zoomSpan } from '../../../src/ui/figures/diagram/panZoom.ts'
+import {
+  alignSpan,
+  clampSpan,
+  convertSpan,
+  lengthOf,
+  panSpan,
+  zoomSpan,
+} from '../../../src/ui/figures/diagram/panZoom.ts'
 import { type Mode, scaleOf, wholeSpan } from '../../../src/ui/figures/diagram/scale.ts'
 import { slotsOf } from '../../../src/ui/figures/diagram/slots.ts'
 import { options, runOf, steps } from './runs.ts'

@@ -6,7 +6,7 @@ import type { LinkPicture } from '../../../src/kit/pictures/picture.ts'
 import { markFaults } from '../../../src/ui/figures/flow/faults.ts'
 import { buildGraph } from '../../../src/ui/figures/flow/graph.ts'
 import { layOut } from '../../../src/ui/figures/flow/layout.ts'
-import { boxAt, centre, areaOutside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
+import { areaOutside, boxAt, centre, overlap } from '../../../src/ui/figures/shared/geometry.ts'
 import { aDatabase, aFlow } from './systems.ts'
 
 const FLOW: FlowPicture = {

@@ -11,7 +11,7 @@ import {
 } from '../../../src/ui/figures/flow/graph.ts'
 import { type Layout, layOut, layOutIn } from '../../../src/ui/figures/flow/layout.ts'
 import { listReplicationLinks } from '../../../src/ui/figures/flow/stops.ts'
-import { inflateBox, meetsBox, areaOutside, overlap } from '../../../src/ui/figures/shared/geometry.ts'
+import { areaOutside, inflateBox, meetsBox, overlap } from '../../../src/ui/figures/shared/geometry.ts'
 import { aDatabase, aFlow, openDesign } from './systems.ts'
 
 const DESK = { width: 930, height: 560 }

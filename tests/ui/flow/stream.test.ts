@@ -2,7 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { RATES } from '../../../src/lab/remote/playback.ts'
-import { isStream, speedToFollow, stripesOf, combineWires, widthOf } from '../../../src/ui/figures/flow/stream.ts'
+import {
+  combineWires,
+  isStream,
+  speedToFollow,
+  stripesOf,
+  widthOf,
+} from '../../../src/ui/figures/flow/stream.ts'
 import { aWire } from './systems.ts'
 
 test('a hop under 150 ms on the screen is a stream, and there is a speed at which it is none', () => {

@@ -3,15 +3,20 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ringModel } from '../../../src/ui/figures/ring/model.ts'
-import { bytesText, bytesProgressText, percent, signedNumberText } from '../../../src/ui/figures/ring/numbers.ts'
 import {
-  positionAfterKey,
+  bytesProgressText,
+  bytesText,
+  percent,
+  signedNumberText,
+} from '../../../src/ui/figures/ring/numbers.ts'
+import {
   countOf,
   kindsOf,
+  positionAfterKey,
   positionOf,
-  sentenceOf,
   type RingItemKind,
   ringItemAt,
+  sentenceOf,
 } from '../../../src/ui/figures/ring/ringItems.ts'
 import { aKey, aNode, aPicture, joined } from './pictures.ts'
 
@@ -109,12 +114,12 @@ describe('words', () => {
   })
 
   test('numbers', () => {
-    expect([percent(0.1969), bytesText(999), bytesText(250_000), bytesText(1_250_000), signedNumberText(-3)]).toEqual([
-      '19.7 %',
-      '999 B',
-      '250 kB',
-      '1.3 MB',
-      '−3',
-    ])
+    expect([
+      percent(0.1969),
+      bytesText(999),
+      bytesText(250_000),
+      bytesText(1_250_000),
+      signedNumberText(-3),
+    ]).toEqual(['19.7 %', '999 B', '250 kB', '1.3 MB', '−3'])
   })
 })

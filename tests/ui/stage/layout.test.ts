@@ -14,10 +14,10 @@ import type { ClusterPicture } from '../../../src/kit/pictures/picture.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { createDefaultSession } from '../../../src/lab/session/defaultSession.ts'
 import {
+  areaOutside,
   type Box,
   centre,
   meetsBox,
-  areaOutside,
   overlap,
   type Size,
 } from '../../../src/ui/figures/shared/geometry.ts'

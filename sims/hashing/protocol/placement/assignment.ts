@@ -2,7 +2,7 @@
 // fullest nodes, and a leaving node's partitions go to the emptiest. No partition moves between two unchanged nodes,
 // which is why the previous assignment must be stored.
 
-import type { PartitionAssignment, Member } from './placement.ts'
+import type { Member, PartitionAssignment } from './placement.ts'
 
 /** A member's partition count while an assignment is being computed. */
 interface MemberLoad {
@@ -23,13 +23,19 @@ export function assignAllPartitions(order: readonly number[], members: readonly 
 }
 
 /** Reassigns only the partitions whose owner has left. */
-export function reassignOrphans(before: PartitionAssignment, members: readonly Member[]): PartitionAssignment {
+export function reassignOrphans(
+  before: PartitionAssignment,
+  members: readonly Member[],
+): PartitionAssignment {
   const hands = memberLoadsOf(before.owners, members, before.owners.length, before.weights)
   return { ...before, owners: withOrphansAssigned(before.owners, hands), weights: weightsOf(members) }
 }
 
 /** Reassigns the partitions whose owner has left, then brings each new or reweighted member to its fair share. */
-export function rebalanceAssignment(before: PartitionAssignment, members: readonly Member[]): PartitionAssignment {
+export function rebalanceAssignment(
+  before: PartitionAssignment,
+  members: readonly Member[],
+): PartitionAssignment {
   const hands = memberLoadsOf(before.owners, members, before.owners.length, before.weights)
   const owners = withOrphansAssigned(before.owners, hands)
   for (const hand of hands) if (hand.isNew) moveToFairShare(hand, hands, owners)

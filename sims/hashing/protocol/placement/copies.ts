@@ -46,7 +46,12 @@ export function copiesOf(
   return chosen.slice(0, count)
 }
 
-function addApart(chosen: number[], order: readonly number[], { members }: Placement, level: FailureDomainLevel): void {
+function addApart(
+  chosen: number[],
+  order: readonly number[],
+  { members }: Placement,
+  level: FailureDomainLevel,
+): void {
   const domainOf = (member: number) => domainAt(members[member]!.domain, level)
   const taken = new Set(chosen.map(domainOf))
   for (const member of order) {

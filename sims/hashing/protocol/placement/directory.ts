@@ -20,10 +20,15 @@ export const directory: Scheme = {
       ? initialPartitionAssignment(members, options)
       : reassignOrphans(before, members)
   },
-  place: (members, options, deal) => placeParts(members, deal ?? initialPartitionAssignment(members, options)),
+  place: (members, options, deal) =>
+    placeParts(members, deal ?? initialPartitionAssignment(members, options)),
 }
 
 /** Returns the assignment with one partition manually moved to `owner`. */
-export function withPartitionOwner(deal: PartitionAssignment, part: number, owner: string): PartitionAssignment {
+export function withPartitionOwner(
+  deal: PartitionAssignment,
+  part: number,
+  owner: string,
+): PartitionAssignment {
   return { ...deal, owners: deal.owners.map((was, i) => (i === part ? owner : was)) }
 }

@@ -4,13 +4,13 @@
 // as a whole, like a file, and all nodes know the small table of owners. If S divides Q, all nodes hold exactly the
 // same share.
 
-import { partOf } from './bounded.ts'
 import { assignAllPartitions, rebalanceAssignment, weightsOf } from './assignment.ts'
+import { partOf } from './bounded.ts'
 import { mix32 } from './hash.ts'
 import {
   assertMembers,
-  type PartitionAssignment,
   type Member,
+  type PartitionAssignment,
   type Placement,
   type PlacementOptions,
   type Scheme,
@@ -28,14 +28,18 @@ export const partitions: Scheme = {
       ? initialPartitionAssignment(members, options)
       : rebalanceAssignment(before, members)
   },
-  place: (members, options, deal) => placeParts(members, deal ?? initialPartitionAssignment(members, options)),
+  place: (members, options, deal) =>
+    placeParts(members, deal ?? initialPartitionAssignment(members, options)),
 }
 
 /**
  * The initial assignment. Partitions are assigned in an order shuffled by the cluster's salt, so that adjacent
  * partitions tend to be on different nodes.
  */
-export function initialPartitionAssignment(members: readonly Member[], { parts, salt }: PlacementOptions): PartitionAssignment {
+export function initialPartitionAssignment(
+  members: readonly Member[],
+  { parts, salt }: PlacementOptions,
+): PartitionAssignment {
   const places = Array.from({ length: parts }, (_, part) => mix32(part ^ mix32(salt)))
   const order = places.map((_, part) => part).sort((a, b) => places[a]! - places[b]!)
   return { owners: assignAllPartitions(order, members), weights: weightsOf(members) }

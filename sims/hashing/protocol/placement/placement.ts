@@ -84,7 +84,13 @@ export interface Scheme {
    * Computes the partition assignment from the previous one. Null for stateless schemes, where ids and weights alone
    * determine placement.
    */
-  readonly deal: ((members: readonly Member[], options: PlacementOptions, before: PartitionAssignment | null) => PartitionAssignment) | null
+  readonly deal:
+    | ((
+        members: readonly Member[],
+        options: PlacementOptions,
+        before: PartitionAssignment | null,
+      ) => PartitionAssignment)
+    | null
   /** Requires at least one member. `before` is only an optimization, and never changes the result. */
   place(
     members: readonly Member[],

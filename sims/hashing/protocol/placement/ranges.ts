@@ -7,7 +7,13 @@
 import { firstWhere } from '../../../../src/kit/index.ts'
 import { rebalanceAssignment, weightsOf } from './assignment.ts'
 import { indicesOf, ownersFrom } from './partitions.ts'
-import { assertMembers, type PartitionAssignment, type Member, type Placement, type Scheme } from './placement.ts'
+import {
+  assertMembers,
+  type Member,
+  type PartitionAssignment,
+  type Placement,
+  type Scheme,
+} from './placement.ts'
 
 export const ranges: Scheme = {
   id: 'ranges',
@@ -17,7 +23,9 @@ export const ranges: Scheme = {
   isWeighted: true,
   deal(members, { starts }, before) {
     assertMembers(members)
-    return before?.starts === undefined ? initialRangeAssignment(members, starts) : rebalanceAssignment(before, members)
+    return before?.starts === undefined
+      ? initialRangeAssignment(members, starts)
+      : rebalanceAssignment(before, members)
   },
   place: (members, { starts }, deal) => placeRanges(members, deal ?? initialRangeAssignment(members, starts)),
 }

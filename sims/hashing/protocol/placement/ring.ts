@@ -15,13 +15,13 @@ import {
 } from './placement.ts'
 import {
   firstAtOrAfter,
-  tokensFromPacked,
   MAX_MEMBERS,
   mergeTokens,
   packToken,
   renumberTokens,
   sharesOf,
   type Tokens,
+  tokensFromPacked,
   walkRing,
 } from './tokens.ts'
 
@@ -51,7 +51,9 @@ export function placeOnRing(
   assertMembers(members)
   if (members.length > MAX_MEMBERS) throw new Error(`a ring has at most ${MAX_MEMBERS} nodes`)
   const { tokens: count, salt } = options
-  const tokens = isReusableRing(before, options) ? updateTokens(before, members, options) : buildAllTokens(members, options)
+  const tokens = isReusableRing(before, options)
+    ? updateTokens(before, members, options)
+    : buildAllTokens(members, options)
   return ringOf(members, tokens, { tokens: count, salt })
 }
 
@@ -69,7 +71,10 @@ export function isRing(placement: Placement): placement is Ring {
   return 'tokens' in placement
 }
 
-function isReusableRing(before: Placement | null | undefined, { tokens, salt }: PlacementOptions): before is Ring {
+function isReusableRing(
+  before: Placement | null | undefined,
+  { tokens, salt }: PlacementOptions,
+): before is Ring {
   return before != null && isRing(before) && before.options.tokens === tokens && before.options.salt === salt
 }
 
@@ -90,7 +95,9 @@ function updateTokens(before: Ring, members: readonly Member[], options: Placeme
     .every((index, i, kept) => index > (kept[i - 1] ?? -1))
   if (!isInOrder) return buildAllTokens(members, options)
   const came = members.map((_, index) => index).filter((index) => !newIndex.includes(index))
-  const left = newIndex.every((index, i) => index === i) ? before.tokens : renumberTokens(before.tokens, newIndex)
+  const left = newIndex.every((index, i) => index === i)
+    ? before.tokens
+    : renumberTokens(before.tokens, newIndex)
   return came.length === 0 ? left : mergeTokens(left, tokensOf(members, came, options))
 }
 

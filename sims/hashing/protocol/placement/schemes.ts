@@ -6,7 +6,14 @@ import { jump } from './jump.ts'
 import { maglev } from './maglev.ts'
 import { modulo } from './modulo.ts'
 import { partitions } from './partitions.ts'
-import type { PartitionAssignment, Member, Placement, PlacementOptions, Scheme, SchemeId } from './placement.ts'
+import type {
+  Member,
+  PartitionAssignment,
+  Placement,
+  PlacementOptions,
+  Scheme,
+  SchemeId,
+} from './placement.ts'
 import { ranges } from './ranges.ts'
 import { rendezvous } from './rendezvous.ts'
 import { ring } from './ring.ts'

@@ -45,7 +45,7 @@ export interface Transaction {
   isCommitting: boolean
 }
 
-export interface Waiter {
+interface Waiter {
   readonly xid: number
   readonly statement: Statement
   holder: number

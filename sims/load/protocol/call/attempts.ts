@@ -84,7 +84,11 @@ export function findAttempt({ list }: CallAttempts, c: number): CallAttempt | nu
   return one?.c === c ? one : null
 }
 
-export function closeAttempt({ list, free }: CallAttempts, ends: ListEnds, { c, before, after }: CallAttempt): void {
+export function closeAttempt(
+  { list, free }: CallAttempts,
+  ends: ListEnds,
+  { c, before, after }: CallAttempt,
+): void {
   if (before < 0) ends.first = after
   else list[before]!.after = after
   if (after < 0) ends.last = before

@@ -23,7 +23,12 @@ export function freshBreaker(): Breaker {
 }
 
 /** True if the call is allowed. A half-open breaker counts the call as a probe. */
-export function tryAcquirePermit(breaker: Breaker, plan: CallPlan, nowUs: number, opensWide: boolean): boolean {
+export function tryAcquirePermit(
+  breaker: Breaker,
+  plan: CallPlan,
+  nowUs: number,
+  opensWide: boolean,
+): boolean {
   if (breaker.state === 'closed') return true
   if (breaker.state === 'open') {
     if (nowUs < breaker.untilUs) return false

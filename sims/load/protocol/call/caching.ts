@@ -3,10 +3,10 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { Job } from '../../parts/jobs.ts'
-import type { RequestMetadata, Answer, FailureReason } from '../../parts/messages.ts'
-import { route } from './choose.ts'
-import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import type { Answer, FailureReason, RequestMetadata } from '../../parts/messages.ts'
 import type { CallAttempt } from './attempts.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import { route } from './choose.ts'
 
 function keyIn({ cache }: CallPlan, key: number): number {
   return cache?.keyspace === undefined ? key : key * cache.keyspace[1] + cache.keyspace[0]
@@ -41,7 +41,13 @@ export function onCacheEnd(
  * Handles a successful reply from a lookaside cache or its origin: records the hit or miss, or fills or invalidates the
  * cache.
  */
-export function updateCaches(job: Job, calls: readonly Call[], one: CallAttempt, answer: Answer, ctx: LoadCtx): void {
+export function updateCaches(
+  job: Job,
+  calls: readonly Call[],
+  one: CallAttempt,
+  answer: Answer,
+  ctx: LoadCtx,
+): void {
   const plans = plansOf(ctx)
   const { cache, unlessHit, to } = plans[calls[one.call]!.box]!
   if (cache?.mode === 'lookaside') {

@@ -3,20 +3,29 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
-import type { Answer, LoadMessage, FailureReason } from '../../parts/messages.ts'
+import type { Answer, FailureReason, LoadMessage } from '../../parts/messages.ts'
+import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import type { Timer } from '../../system.ts'
-import { tryAcquirePermit, releaseProbe } from './breaker.ts'
+import { type CallAttempt, closeAttempt, findAttempt, isFull, openAttempt } from './attempts.ts'
+import { releaseProbe, tryAcquirePermit } from './breaker.ts'
 import { onCacheEnd, updateCaches } from './caching.ts'
+import { breakerOf, recordCallOutcome } from './callOutcome.ts'
+import {
+  type Call,
+  type LoadCtx,
+  MILLITOKENS_PER_TOKEN,
+  onAlive,
+  onReady,
+  plansOf,
+  sendHealthChecks,
+  sweepNow,
+} from './callState.ts'
 import { choose, isSharded, route } from './choose.ts'
 import { endCall, onMoved, onProbeTimer, onRole, routeByRole, watchCalls } from './driver.ts'
-import { MILLITOKENS_PER_TOKEN, type Call, sendHealthChecks, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './callState.ts'
-import { breakerOf, recordCallOutcome } from './callOutcome.ts'
 import { beginNextStep, needsCall } from './steps.ts'
 import { type CallerMemory, routingKey, transmit } from './transmit.ts'
-import { closeAttempt, findAttempt, isFull, openAttempt, type CallAttempt } from './attempts.ts'
 
 /** Called when all of a job's calls have finished. The job's `why` holds the error, or '' on success. */
 export type OnCallsDone<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
@@ -110,7 +119,11 @@ function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
   const others = { ...call, usable: call.usable.filter((server) => server !== one.server) }
   const server = choose(others, plan.choose, memory.jobs.list[one.job]!.size, ctx)
   const isFree = ctx.broken.retriesFreely === true
-  if ((!isFree && call.tokens < MILLITOKENS_PER_TOKEN) || failFastReason(memory, call, plan, server, ctx) !== '') return
+  if (
+    (!isFree && call.tokens < MILLITOKENS_PER_TOKEN) ||
+    failFastReason(memory, call, plan, server, ctx) !== ''
+  )
+    return
   if (!isFree) call.tokens -= MILLITOKENS_PER_TOKEN
   one.twin = send(memory, one.call, one.job, one.number + 1, server, ctx)
   findAttempt(memory.tries, one.twin)!.twin = c
@@ -120,7 +133,13 @@ function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
  * True if this attempt failed and the job must still wait for its hedged twin. If this attempt succeeded, the twin is
  * canceled.
  */
-function waitsForTwin(memory: CallerMemory, call: Call, { twin }: CallAttempt, isFailure: boolean, ctx: LoadCtx): boolean {
+function waitsForTwin(
+  memory: CallerMemory,
+  call: Call,
+  { twin }: CallAttempt,
+  isFailure: boolean,
+  ctx: LoadCtx,
+): boolean {
   const other = twin < 0 ? null : findAttempt(memory.tries, twin)
   if (other === null) return false
   other.twin = -1
@@ -137,7 +156,13 @@ function discardAttempt(memory: CallerMemory, call: Call, one: CallAttempt, ctx:
   resetTimeoutTimer(memory, call, ctx.now(), ctx)
 }
 
-function failFastReason({ tries }: CallerMemory, call: Call, plan: CallPlan, server: number, ctx: LoadCtx): FailureReason {
+function failFastReason(
+  { tries }: CallerMemory,
+  call: Call,
+  plan: CallPlan,
+  server: number,
+  ctx: LoadCtx,
+): FailureReason {
   if (server < 0) return 'nobody'
   if (plan.pool > 0 && call.active >= plan.pool && ctx.broken.onePool !== true) return 'pool'
   if (isFull(tries)) return 'pool'
@@ -323,10 +348,16 @@ function abandonUnhealthy<Memory extends CallerMemory>(
   const lost = memory.tries.list.filter(
     (one) => one !== null && memory.calls[one.call] === call && isLost(one.server),
   )
-  for (const one of lost) if (findAttempt(memory.tries, one!.c) !== null) endAttempt(memory, one!, 'nobody', ctx, done)
+  for (const one of lost)
+    if (findAttempt(memory.tries, one!.c) !== null) endAttempt(memory, one!, 'nobody', ctx, done)
 }
 
-function timeOut<Memory extends CallerMemory>(memory: Memory, call: Call, ctx: LoadCtx, done: OnCallsDone<Memory>): void {
+function timeOut<Memory extends CallerMemory>(
+  memory: Memory,
+  call: Call,
+  ctx: LoadCtx,
+  done: OnCallsDone<Memory>,
+): void {
   const nowUs = ctx.now()
   // The timer fires early if the clock slowed down after it was set.
   if ((memory.tries.list[call.first]?.dueUs ?? 0) > nowUs) return resetTimeoutTimer(memory, call, nowUs, ctx)
@@ -343,7 +374,11 @@ function timeOut<Memory extends CallerMemory>(memory: Memory, call: Call, ctx: L
   }
 }
 
-function runAgenda<Memory extends CallerMemory>(memory: Memory, ctx: LoadCtx, done: OnCallsDone<Memory>): void {
+function runAgenda<Memory extends CallerMemory>(
+  memory: Memory,
+  ctx: LoadCtx,
+  done: OnCallsDone<Memory>,
+): void {
   const nowUs = ctx.now()
   for (let entry = nextDue(memory.agenda, nowUs); entry !== null; entry = nextDue(memory.agenda, nowUs)) {
     const { of, what } = entry

@@ -2,8 +2,14 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import { type Breaker, recordBreakerOutcome } from './breaker.ts'
+import {
+  type Call,
+  type LoadCtx,
+  MAX_TOKENS,
+  MILLITOKENS_PER_TOKEN,
+  refreshUsableServers,
+} from './callState.ts'
 import { recordOutlierResult } from './health.ts'
-import { MILLITOKENS_PER_TOKEN, type Call, type LoadCtx, MAX_TOKENS, refreshUsableServers } from './callState.ts'
 
 export function breakerOf({ breakers }: Call, server: number): Breaker {
   return breakers[server] ?? breakers[0]!

@@ -6,10 +6,10 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Alive } from '../../parts/messages.ts'
 import type { Ctx, Timer } from '../../system.ts'
 import type { Ready } from '../scaler/messages.ts'
-import { type Breaker, freshBreaker } from './breaker.ts'
-import { recordHealthCheck, freshHealth, type Health, sweep, usableOf } from './health.ts'
-import { type Driver, freshDriver } from './roles.ts'
 import type { ListEnds } from './attempts.ts'
+import { type Breaker, freshBreaker } from './breaker.ts'
+import { freshHealth, type Health, recordHealthCheck, sweep, usableOf } from './health.ts'
+import { type Driver, freshDriver } from './roles.ts'
 
 /** A store's disk contents: the version of each key, which is the number of writes to it. */
 export type Versions = Readonly<Record<string, number>>

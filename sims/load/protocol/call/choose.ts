@@ -17,7 +17,12 @@ export function isSharded(plan: CallPlan): boolean {
 }
 
 /** The server for a request, or -1 if none is available. A healthy server keeps its keys when another one fails. */
-export function route(call: BalancerState, plan: CallPlan, key: number, ctx: Pick<Ctx<object>, 'random'>): number {
+export function route(
+  call: BalancerState,
+  plan: CallPlan,
+  key: number,
+  ctx: Pick<Ctx<object>, 'random'>,
+): number {
   const { servers, usable } = call
   if (plan.weights !== undefined) return chooseByWeight(usable, plan.weights, ctx.random('choice'))
   if (plan.choose !== 'key' || usable.length === servers.length) return choose(call, plan.choose, key, ctx)

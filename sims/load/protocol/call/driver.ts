@@ -5,17 +5,17 @@
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { isWrite } from '../../parts/requestMetadata.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
-import type { Role, FailureReason } from '../../parts/messages.ts'
+import type { FailureReason, Role } from '../../parts/messages.ts'
+import { isWrite } from '../../parts/requestMetadata.ts'
+import type { CallAttempt } from './attempts.ts'
 import { releaseProbe } from './breaker.ts'
-import { route } from './choose.ts'
-import { type Call, type LoadCtx, plansOf } from './callState.ts'
 import { breakerOf } from './callOutcome.ts'
+import { type Call, type LoadCtx, plansOf } from './callState.ts'
+import { route } from './choose.ts'
 import { closeConnection, needsLeader, pickMember, shardOf } from './roles.ts'
 import { type CallerMemory, transmit } from './transmit.ts'
-import type { CallAttempt } from './attempts.ts'
 
 function isRead({ about }: Job, { counts }: CallPlan): boolean {
   return !counts && !isWrite(about) && about?.tags?.swap === undefined
@@ -133,7 +133,12 @@ function resend(memory: CallerMemory, one: CallAttempt, server: number, ctx: Loa
   transmit(memory, one, ctx)
 }
 
-export function endCall({ calls, jobs }: CallerMemory, one: CallAttempt, why: FailureReason, ctx: LoadCtx): void {
+export function endCall(
+  { calls, jobs }: CallerMemory,
+  one: CallAttempt,
+  why: FailureReason,
+  ctx: LoadCtx,
+): void {
   const { box, driver } = calls[one.call]!
   const { n, about } = jobs.list[one.job]!
   if (why !== '') closeConnection(driver!, one.c)

@@ -1,17 +1,17 @@
 // Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
-import { withMetadata, isWrite } from '../../parts/requestMetadata.ts'
 import type { Entry } from '../../parts/agenda.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import { hashOf } from '../../parts/hash.ts'
 import type { Job, Jobs } from '../../parts/jobs.ts'
-import { type SharedLimitRequest, buildSharedLimitRequest } from '../../parts/limits.ts'
+import { buildSharedLimitRequest, type SharedLimitRequest } from '../../parts/limits.ts'
 import type { Ask } from '../../parts/messages.ts'
+import { isWrite, withMetadata } from '../../parts/requestMetadata.ts'
+import type { CallAttempt, CallAttempts } from './attempts.ts'
 import { cacheKeyOf } from './caching.ts'
 import { type Call, type LoadCtx, plansOf } from './callState.ts'
 import { connectionOf } from './roles.ts'
-import type { CallAttempts, CallAttempt } from './attempts.ts'
 
 export interface CallerMemory {
   jobs: Jobs
@@ -31,7 +31,9 @@ export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
 }
 
 function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): SharedLimitRequest | null {
-  return counts && from !== null && boxPlan(ctx).limit > 0 ? buildSharedLimitRequest(boxPlan(ctx), about, from) : null
+  return counts && from !== null && boxPlan(ctx).limit > 0
+    ? buildSharedLimitRequest(boxPlan(ctx), about, from)
+    : null
 }
 
 export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): void {

@@ -3,8 +3,8 @@
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { replyTo } from '../../parts/requestMetadata.ts'
 import type { Ask, LoadMessage } from '../../parts/messages.ts'
+import { replyTo } from '../../parts/requestMetadata.ts'
 import { busyUsAt } from '../../parts/work.ts'
 import type { Process } from '../../system.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'

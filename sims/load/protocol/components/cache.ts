@@ -9,7 +9,6 @@
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
-import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import {
   drop,
   type Entries,
@@ -17,9 +16,9 @@ import {
   entryOf,
   floorOf,
   isValid,
-  putEntry,
   type MissReason,
   noEntries,
+  putEntry,
   raiseFloor,
   touchEntry,
 } from '../../parts/entries.ts'
@@ -27,11 +26,12 @@ import { stamp } from '../../parts/epochs.ts'
 import { addJob, newJob, removeJob } from '../../parts/jobs.ts'
 import type { Answer, Fill, Invalidate } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { foundVersionOf } from '../../parts/requestMetadata.ts'
 import type { Process } from '../../system.ts'
+import { findAttempt } from '../call/attempts.ts'
 import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
-import { findAttempt } from '../call/attempts.ts'
-import { finishRequest, type ServiceMemory, defineService } from './service.ts'
+import { defineService, finishRequest, type ServiceMemory } from './service.ts'
 import { keyField } from './store.ts'
 
 /** A fetch in progress for one key: the request that started it, and the requests coalesced with it. */

@@ -3,21 +3,30 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { metadataOf, replyTo } from '../../parts/requestMetadata.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { metadataOf, replyTo } from '../../parts/requestMetadata.ts'
 import type { Ctx, Process } from '../../system.ts'
 import { type Call, callsOf, type LoadCtx } from '../call/callState.ts'
 import { type Stored, tagJob } from '../queue/disk.ts'
-import { assign, recordHeartbeat, freshGroup, type Group, isComplete, join, leave, listExpiredMembers } from '../queue/group.ts'
+import {
+  assign,
+  freshGroup,
+  type Group,
+  isComplete,
+  join,
+  leave,
+  listExpiredMembers,
+  recordHeartbeat,
+} from '../queue/group.ts'
 import { idOf, queuesOf } from '../queue/ids.ts'
 import type { Join, Leave, Offsets } from '../queue/logMessages.ts'
 import { type JobDelivery, jobDeliveryOf } from '../queue/messages.ts'
 
 /** The durable state of a consumer group. */
-export interface Committed {
+interface Committed {
   readonly generation: number
   /** For each partition, the offset of the first record that the group has not processed. */
   readonly next: readonly number[]

@@ -4,10 +4,10 @@
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import { metadataOf, replyTo } from '../../parts/requestMetadata.ts'
 import { jobEpoch, stamp } from '../../parts/epochs.ts'
 import type { Ask } from '../../parts/messages.ts'
 import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { metadataOf, replyTo } from '../../parts/requestMetadata.ts'
 import type { Ctx, Process } from '../../system.ts'
 import { type Call, callsOf, type LoadCtx } from '../call/callState.ts'
 import {
@@ -23,10 +23,10 @@ import {
 } from '../queue/cells.ts'
 import { cellsFrom, emptyDisk, type QueueDisk, tagJob } from '../queue/disk.ts'
 import { idOf, jobIndexOf, queuesOf } from '../queue/ids.ts'
-import { type Extend, jobDeliveryOf, type JobDone, POLL_US, type Take } from '../queue/messages.ts'
+import { type Extend, type JobDone, jobDeliveryOf, POLL_US, type Take } from '../queue/messages.ts'
 
 /** A consumer of the queue. `room` is the number of additional jobs that it can accept. */
-export interface QueueConsumer {
+interface QueueConsumer {
   readonly id: NodeId
   /** `call` and `server` locate this consumer's counters in `QueueMemory.calls`. */
   readonly call: number

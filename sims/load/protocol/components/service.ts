@@ -5,21 +5,30 @@
 import { mergeWithSharedShape } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { answerTo, replyTo } from '../../parts/requestMetadata.ts'
 import { nextDue, schedule } from '../../parts/agenda.ts'
 import { stamp } from '../../parts/epochs.ts'
 import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
-import { addJob, activeJobCount, jobOf, noJobs, removeJob } from '../../parts/jobs.ts'
+import { activeJobCount, addJob, jobOf, noJobs, removeJob } from '../../parts/jobs.ts'
 import { type Lease, startLease, withToken } from '../../parts/lease.ts'
 import type { Decision } from '../../parts/limiter.ts'
-import { isCountedElsewhere, type Limits, applyRateLimit, noLimits, limitKeyOf } from '../../parts/limits.ts'
+import { applyRateLimit, isCountedElsewhere, type Limits, limitKeyOf, noLimits } from '../../parts/limits.ts'
 import type { Ask, Check, FailureReason } from '../../parts/messages.ts'
-import { assignWorker, createWorkers, resizeWorkers, release, timerOf, type Workers, workerOf, workUs } from '../../parts/work.ts'
+import { answerTo, replyTo } from '../../parts/requestMetadata.ts'
+import {
+  assignWorker,
+  createWorkers,
+  release,
+  resizeWorkers,
+  timerOf,
+  type Workers,
+  workerOf,
+  workUs,
+} from '../../parts/work.ts'
 import type { Process } from '../../system.ts'
-import { type OnCallsDone, advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
+import { emptyAttempts } from '../call/attempts.ts'
+import { advanceJob, type OnCallsDone, onCallMessage, onCallTimer } from '../call/call.ts'
 import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/callState.ts'
 import type { CallerMemory } from '../call/transmit.ts'
-import { emptyAttempts } from '../call/attempts.ts'
 
 /** A request or health check that is waiting to be served. */
 export interface Waiting<M = Ask | Check> {
@@ -158,7 +167,11 @@ function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: Loa
   return applyRateLimit(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
 }
 
-function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: ServiceHooks<Memory>, ctx: LoadCtx): void {
+function enterDelayed<Memory extends ServiceMemory>(
+  memory: Memory,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
   const { delayed } = memory
   for (let next = nextDue(delayed, ctx.now()); next !== null; next = nextDue(delayed, ctx.now()))
     enter(memory, next.waiting, kind, ctx)
@@ -206,11 +219,17 @@ function enqueue<Memory extends ServiceMemory>(
 /** True if a worker is free and the thread limit allows another request. */
 function hasRoom({ workers, jobs }: ServiceMemory, ctx: LoadCtx): boolean {
   const { workers: count, threads, hangs } = boxPlan(ctx)
-  return !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || activeJobCount(jobs) < threads)
+  return (
+    !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || activeJobCount(jobs) < threads)
+  )
 }
 
 /** Runs after every event and serves as many queued requests as capacity allows. */
-function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: ServiceHooks<Memory>, ctx: LoadCtx): void {
+function serveWaiting<Memory extends ServiceMemory>(
+  memory: Memory,
+  kind: ServiceHooks<Memory>,
+  ctx: LoadCtx,
+): void {
   const { queue } = memory
   while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
     const waiting = boxPlan(ctx).order === 'newest' ? takeNewest(queue) : takeOldest(queue)

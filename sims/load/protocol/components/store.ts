@@ -2,16 +2,16 @@
 // reply is sent, so a crash cannot lose an acknowledged write.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
-import { isWrite } from '../../parts/requestMetadata.ts'
 import { jobEpoch, markField } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
-import { sharedLimitRequestOf, applyRateLimit } from '../../parts/limits.ts'
+import { applyRateLimit, sharedLimitRequestOf } from '../../parts/limits.ts'
 import { isMarked, withMark } from '../../parts/marks.ts'
 import { addReceipt, type DataReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { isWrite } from '../../parts/requestMetadata.ts'
 import { advanceJob } from '../call/call.ts'
 import type { LoadCtx } from '../call/callState.ts'
-import { finishRequest, type ServiceMemory, defineService } from './service.ts'
+import { defineService, finishRequest, type ServiceMemory } from './service.ts'
 
 export interface StoreMemory extends ServiceMemory {
   /** The contents of the disk, including writes that are not synced yet. */
@@ -52,7 +52,9 @@ export function keyField(key: number): string {
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
   const counted = job.about === null ? null : sharedLimitRequestOf(job.about)
   if (counted === null || job.why !== '') return false
-  if (applyRateLimit(limits, counted.whose, counted, ctx.broken.fixedWindow === true, ctx.now()) === 'refused')
+  if (
+    applyRateLimit(limits, counted.whose, counted, ctx.broken.fixedWindow === true, ctx.now()) === 'refused'
+  )
     job.why = 'limit'
   return true
 }

@@ -3,17 +3,18 @@
 // A request succeeds only if its reply arrives in time, and latency is measured from when the request was created.
 
 import { usersPlan } from '../../../../src/design/plan.ts'
-import { ln, type NodeState, S } from '../../../../src/kit/index.ts'
-import { drawRequestMetadata } from '../../parts/requestMetadata.ts'
+import { ln, type NodeState } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
 import { addJob, type Job, newJob, noJobs, removeJob } from '../../parts/jobs.ts'
 import { latencyBucketOf, noLatencies } from '../../parts/latency.ts'
 import { addReceipt, noReceipts, type Receipts, type UserReceipt } from '../../parts/receipts.ts'
+import { drawRequestMetadata } from '../../parts/requestMetadata.ts'
 import type { Process } from '../../system.ts'
+import { emptyAttempts } from '../call/attempts.ts'
 import { advanceJob, onCallMessage, onCallTimer } from '../call/call.ts'
 import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/callState.ts'
 import type { CallerMemory } from '../call/transmit.ts'
-import { emptyAttempts } from '../call/attempts.ts'
 import { POISON_SIZE } from '../queue/messages.ts'
 
 export interface UsersMemory extends CallerMemory {
@@ -86,7 +87,10 @@ export const users: Process<Versions, UsersMemory> = {
 
   onOrder(state, order, ctx) {
     if (order.name === 'ask')
-      startRequest(state.memory, ctx, { isBroken: order.isBroken === true, manyJobs: Number(order.jobs ?? 0) })
+      startRequest(state.memory, ctx, {
+        isBroken: order.isBroken === true,
+        manyJobs: Number(order.jobs ?? 0),
+      })
   },
 
   onPlan: onUsersPlanChange,

@@ -13,19 +13,19 @@ import type { Process } from '../../system.ts'
 import { advanceJob } from '../call/call.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
 import {
+  advanceConsumer,
   type Consuming,
   consumersOf,
   endRecord,
-  advanceConsumer,
   nextRecord,
   onConsumerMessage,
   onConsumerTimer,
 } from '../queue/consumer.ts'
-import { POISON_SIZE, type JobDelivery, POLL_US } from '../queue/messages.ts'
-import { finishRequest, type ServiceMemory, defineService, type Waiting } from './service.ts'
+import { type JobDelivery, POISON_SIZE, POLL_US } from '../queue/messages.ts'
+import { defineService, finishRequest, type ServiceMemory, type Waiting } from './service.ts'
 
 /** A queue that the worker consumes. */
-export interface Source {
+interface Source {
   readonly box: string
   readonly queue: NodeId
   round: number
@@ -141,7 +141,8 @@ function freeCapacityOf(memory: WorkerMemory, ctx: LoadCtx): number {
   const { workers, jobs, queue } = memory
   const { threads, hangs } = workerPlan(ctx)
   if (hangs || !isOn(memory)) return 0
-  const free = threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - activeJobCount(jobs))
+  const free =
+    threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - activeJobCount(jobs))
   return free - lengthOf(queue)
 }
 

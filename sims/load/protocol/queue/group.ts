@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 
-export interface Member {
+interface Member {
   readonly id: NodeId
   heardUs: number
   /** True if the member has joined the rebalance in progress. */
@@ -23,7 +23,7 @@ export interface Group {
 }
 
 /** How long a new group waits for more members: Kafka's `group.initial.rebalance.delay.ms`. */
-export const FIRST_DELAY_US = 3_000_000
+const FIRST_DELAY_US = 3_000_000
 
 export function freshGroup(box: string, generation: number): Group {
   return { box, generation, members: [], untilUs: 0 }

@@ -22,7 +22,7 @@ export interface Assign {
 }
 
 /** The reply to a heartbeat during a rebalance, or to one from an unknown member. */
-export interface Rejoin {
+interface Rejoin {
   readonly type: 'Rejoin'
   /** True if the member may keep its partitions during the rebalance. */
   readonly keeps: boolean
@@ -34,12 +34,12 @@ export interface Leave {
   readonly done: Offsets
 }
 
-export interface Heartbeat {
+interface Heartbeat {
   readonly type: 'Heartbeat'
   readonly generation: number
 }
 
-export interface Fetch {
+interface Fetch {
   readonly type: 'Fetch'
   readonly from: Offsets
 }
@@ -51,7 +51,7 @@ export interface Records {
   readonly jobs: readonly JobDelivery[]
 }
 
-export interface Commit {
+interface Commit {
   readonly type: 'Commit'
   readonly generation: number
   readonly done: Offsets

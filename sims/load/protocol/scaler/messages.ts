@@ -1,7 +1,7 @@
 // The messages between an autoscaler, its servers and their callers.
 
 /** A request for a server's utilization. The server replies at once, without queueing it or using a worker. */
-export interface Measure {
+interface Measure {
   readonly type: 'Measure'
   readonly round: number
 }
@@ -16,11 +16,11 @@ export interface Measurement {
   readonly workers: number
 }
 
-export interface Start {
+interface Start {
   readonly type: 'Start'
 }
 
-export interface Stop {
+interface Stop {
   readonly type: 'Stop'
 }
 

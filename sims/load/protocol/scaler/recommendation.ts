@@ -34,7 +34,8 @@ export function recommendCount(now: number, measured: Measured, target: number):
   if (busy.length === 0) return now
   const ratio = ratioOf(busy, target)
   const isUp = ratio > 1
-  if (missing === 0 && !(isUp && starting > 0)) return isWithinTolerance(ratio) ? now : times(ratio, busy.length)
+  if (missing === 0 && !(isUp && starting > 0))
+    return isWithinTolerance(ratio) ? now : times(ratio, busy.length)
   const unknown = isUp ? zeros(missing + starting) : new Array<number>(missing).fill(Math.max(1, target))
   const all = [...busy, ...unknown]
   const careful = ratioOf(all, target)
@@ -62,7 +63,12 @@ function zeros(count: number): number[] {
 }
 
 /** Scales up immediately, but down only to the highest recommendation in the stabilization window. */
-export function nextCount(now: number, wish: number, lately: readonly Recommendation[], { min, max }: Bounds): number {
+export function nextCount(
+  now: number,
+  wish: number,
+  lately: readonly Recommendation[],
+  { min, max }: Bounds,
+): number {
   const highest = lately.reduce((most, { servers }) => Math.max(most, servers), wish)
   const steady = wish > now ? wish : Math.min(now, highest)
   const most = Math.max(2 * now, now + MAX_SCALE_UP_STEP)

@@ -3,10 +3,11 @@
 // affects.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
-import { count, crash, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
+import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, mostSucceed, plan } from '../measure.ts'
+import { mostSucceed, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const design = (options: string) =>

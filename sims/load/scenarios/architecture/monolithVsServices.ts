@@ -2,11 +2,12 @@
 // stalls for less than 1% of the run, and is down for 1% of it. Requests that need all four processes are affected four
 // times as often.
 
-import { type Intervention, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
+import { type Intervention, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { designNodes } from '../../design/compile.ts'
 import { summarizeTraffic } from '../../ledger/traffic.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, plan } from '../measure.ts'
+import { plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { p50Latency, p99Latency } from '../tradeoffRows.ts'
 
 const SERVICES = ['web', 'orders', 'stock', 'billing']

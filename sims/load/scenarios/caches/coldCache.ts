@@ -2,9 +2,19 @@
 // overloaded database replies too late to fill it, so it stays empty.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { percent, S, share } from '../../../../src/kit/index.ts'
+import { percent, share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, fewSucceed, enforceRule, mostSucceed, nodeAt, plan, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  enforceRule,
+  fewSucceed,
+  mostSucceed,
+  nodeAt,
+  plan,
+  requestStatsOf,
+  serverStatsOf,
+} from '../measure.ts'
 import { loadOn, successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -59,7 +69,10 @@ export const coldCache: Scenario = {
         const share = hitShare(story, CRASH - 4, CRASH - 1)
         return share === null || share < 0.6 || !mostSucceed(story, CRASH - 4, CRASH - 1)
           ? null
-          : captionMoment(story.at((CRASH - 1) * S), 'cache', [percent(share), dbPerS(story, CRASH - 4, CRASH - 1)])
+          : captionMoment(story.at((CRASH - 1) * S), 'cache', [
+              percent(share),
+              dbPerS(story, CRASH - 4, CRASH - 1),
+            ])
       },
       say: '{node} serves {0}% of 150 req/s. The database receives {1} req/s and can handle 40.',
     },
@@ -75,7 +88,8 @@ export const coldCache: Scenario = {
       say: 'The database takes over a second to answer request {request}. {node} has already timed out and discards the value.',
     },
     {
-      at: (story) => (isDown(story) ? captionMoment(story.at(END * S), 'db', [dbPerS(story, END - 8, END)]) : null),
+      at: (story) =>
+        isDown(story) ? captionMoment(story.at(END * S), 'db', [dbPerS(story, END - 8, END)]) : null,
       say: '{node} receives {0} req/s and responds too late, so the cache never warms up.',
       show: 'chart',
     },

@@ -2,9 +2,9 @@
 // and then the late reply restores it.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, type Intervention, MS, guaranteesHold, tell } from '../../../../src/kit/index.ts'
+import { count, guaranteesHold, type Intervention, MS, tell } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { enforceRule, captionMoment } from '../measure.ts'
+import { captionMoment, enforceRule } from '../measure.ts'
 
 const LINE =
   'reader(0/s, 1 key) -> cache(60s) -> db(5ms, always the same); writer(0/s, 1 key, 100% writes) -> cache'

@@ -1,9 +1,10 @@
 // Lesson: a hot key expires, and until the first query returns, every other request sends the same query.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, S } from '../../../../src/kit/index.ts'
+import { count } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, nodeAt, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5
@@ -32,7 +33,8 @@ function queriesAfterExpiry(story: Story): number {
 }
 
 /** True if the database received about as many requests as there were such misses. */
-const didAllReachDatabase = (story: Story) => Math.abs((serverStatsOf(story, 'db', OPEN, END)?.came ?? 0) - queriesAfterExpiry(story)) <= 3
+const didAllReachDatabase = (story: Story) =>
+  Math.abs((serverStatsOf(story, 'db', OPEN, END)?.came ?? 0) - queriesAfterExpiry(story)) <= 3
 
 const refusal = (story: Story) => story.first('refused', ({ node }) => node === 'db', OPEN * S)
 const gaveUp = (story: Story) => requestStatsOf(story, OPEN, END)?.failed ?? 0

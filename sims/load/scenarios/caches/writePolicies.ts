@@ -2,7 +2,8 @@
 // both rounds with cache-aside, where api calls the database itself.
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
-import { count, crash, duration, MS, restart, S, tell, withFields } from '../../../../src/kit/index.ts'
+import { count, crash, duration, MS, restart, tell, withFields } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt, plan } from '../measure.ts'

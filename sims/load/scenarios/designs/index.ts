@@ -1,7 +1,8 @@
 // Turns every interview prompt into a scenario. It opens with a minimal design, which the user can change freely.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { nodesRunning, S, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
+import { type NarratedMoment, nodesRunning, withFields } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'

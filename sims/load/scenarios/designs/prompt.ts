@@ -1,6 +1,6 @@
 // The shape of an interview prompt.
 
-import type { Design } from '../../../../src/kit/index.ts'
+import type { Design } from '../../../../src/kit/story/scenario.ts'
 
 export interface Prompt extends Design {
   readonly id: string

@@ -2,7 +2,8 @@
 // with many followers delays all other posts.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration, guaranteesHold, type Row, S, type NarratedMoment } from '../../../../src/kit/index.ts'
+import { count, duration, guaranteesHold, type NarratedMoment, type Row } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { captionMoment } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
@@ -29,7 +30,9 @@ function deliveryOfPost(story: Story, n: number): PostDelivery | null {
 
 /** The delivery of the first post after the celebrity's, or null if it does not complete before the end of the run. */
 function nextPost(story: Story): PostDelivery | null {
-  const next = queueDisk(story).jobs.find(({ atUs, about }) => atUs > POST * S && about?.jobs !== CELEBRITY_FOLLOWERS)
+  const next = queueDisk(story).jobs.find(
+    ({ atUs, about }) => atUs > POST * S && about?.jobs !== CELEBRITY_FOLLOWERS,
+  )
   return next === undefined ? null : deliveryOfPost(story, next.n)
 }
 
@@ -64,7 +67,11 @@ export const celebrityPost: Scenario = {
   settings: {},
   rules: [],
   interventions: [
-    { id: 'post', atUs: POST * S, do: { kind: 'tell', node: 'users', order: { name: 'ask', jobs: CELEBRITY_FOLLOWERS } } },
+    {
+      id: 'post',
+      atUs: POST * S,
+      do: { kind: 'tell', node: 'users', order: { name: 'ask', jobs: CELEBRITY_FOLLOWERS } },
+    },
   ],
   durationUs: END * S,
   opensAt: (story) => (isKeepingUp(story) ? story.at((POST - 1) * S) : story.intervention('post')),

@@ -2,9 +2,10 @@
 // it in its partition is blocked.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { count, guaranteesHold } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, nodeAt, plan } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 
 const LINE = `shop(20/s) -> api(5ms) -> (log(4 partitions) + jobs(3s, aside after 3));
@@ -69,7 +70,8 @@ export const poison: Scenario = {
       say: 'After {attempts} failed attempts, job {request} moves to the dead-letter queue.',
     },
     {
-      at: (story) => (isStuck(story) ? captionMoment(story.at(END * S), 'log', [partitionLags(story)[0]!]) : null),
+      at: (story) =>
+        isStuck(story) ? captionMoment(story.at(END * S), 'log', [partitionLags(story)[0]!]) : null,
       say: 'One partition of {node} is {0} records behind. To preserve order, its consumer keeps retrying the poison message.',
       show: 'chart',
     },

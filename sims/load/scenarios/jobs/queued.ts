@@ -1,6 +1,6 @@
 // Queries on the job queue, shared by the lessons about jobs.
 
-import { S } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { QueueDisk } from '../../protocol/queue/disk.ts'
 import type { Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'

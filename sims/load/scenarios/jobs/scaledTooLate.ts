@@ -2,9 +2,10 @@
 // 100%, and servers take time to start. After the spike it keeps them for its stabilization window.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, guaranteesHold, S, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
+import { count, guaranteesHold, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { mostSucceed, nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, mostSucceed, nodeAt, plan } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE =
@@ -162,7 +163,10 @@ export const scaledTooLate: Scenario = {
     },
   },
   claims: [
-    { text: 'Many requests fail for at least 90 seconds', holds: (story) => (outageSeconds(story) ?? 0) >= 90 },
+    {
+      text: 'Many requests fail for at least 90 seconds',
+      holds: (story) => (outageSeconds(story) ?? 0) >= 90,
+    },
     {
       text: 'Nearly all requests succeed afterwards',
       holds: (story) => mostSucceed(story, CALM - 30, CALM),

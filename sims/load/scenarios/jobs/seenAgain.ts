@@ -2,9 +2,10 @@
 // to another worker.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { count, guaranteesHold } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, nodeAt, plan } from '../measure.ts'
 import { countDeliveries } from './queued.ts'
 
 const LINE = 'app(0/s) -> jobs(30s) -> worker*3(1 worker, 70s, always the same) -> db'
@@ -15,7 +16,8 @@ function effects(story: Story): number {
   return db?.effects ?? 0
 }
 
-const redelivery = (story: Story, nth: number) => story.first('givenAgain', ({ fields }) => fields.attempt === nth)
+const redelivery = (story: Story, nth: number) =>
+  story.first('givenAgain', ({ fields }) => fields.attempt === nth)
 
 export const seenAgain: Scenario = {
   id: 'load/seen-again',
@@ -74,7 +76,8 @@ export const seenAgain: Scenario = {
         feedback: 'The job is redelivered after 30 and 60 seconds, and the first run takes 70.',
       },
     ],
-    answer: (story) => (countDeliveries(story) >= 1 && countDeliveries(story) <= 3 ? countDeliveries(story) - 1 : null),
+    answer: (story) =>
+      countDeliveries(story) >= 1 && countDeliveries(story) <= 3 ? countDeliveries(story) - 1 : null,
   },
   contrast: {
     say: 'This time, the worker extends the visibility timeout with a heartbeat every 10 seconds',

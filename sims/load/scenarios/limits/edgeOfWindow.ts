@@ -3,9 +3,10 @@
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
 import type { Row } from '../../../../src/kit/index.ts'
-import { count, S } from '../../../../src/kit/index.ts'
+import { count } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, planAt, captionMoment } from '../measure.ts'
+import { captionMoment, nodeAt, plan, planAt } from '../measure.ts'
 
 const LINE = 'users(0/s, evenly) -> gate(at most 10/s, fixed window, 8 workers, 1ms)'
 /**
@@ -27,7 +28,8 @@ function isFixed(story: Story, row: Row): boolean {
   return planAt<BoxPlan>(story, 'gate', row).limiter === 'fixed'
 }
 
-const isDoubled = (story: Story) => gatewayCounts(story, EDGE)[0] >= 9 && gatewayCounts(story, UNTIL + 0.05)[0] >= 19
+const isDoubled = (story: Story) =>
+  gatewayCounts(story, EDGE)[0] >= 9 && gatewayCounts(story, UNTIL + 0.05)[0] >= 19
 
 export const edgeOfWindow: Scenario = {
   id: 'load/edge-of-window',
@@ -126,6 +128,9 @@ export const edgeOfWindow: Scenario = {
     },
   },
   claims: [
-    { text: 'Twenty requests are admitted within 200 ms', holds: (story) => gatewayCounts(story, 1.15)[0] === 20 },
+    {
+      text: 'Twenty requests are admitted within 200 ms',
+      holds: (story) => gatewayCounts(story, 1.15)[0] === 20,
+    },
   ],
 }

@@ -2,9 +2,10 @@
 // misattribute.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, S } from '../../../../src/kit/index.ts'
+import { count } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, nodeAt, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE =

@@ -2,9 +2,10 @@
 // one more component that can fail.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { guaranteesHold } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, enforceRule, captionMoment } from '../measure.ts'
+import { captionMoment, enforceRule, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { loadOn, p50Latency } from '../tradeoffRows.ts'
 
 const LINE = `users(240/s) -> lb -> gate*3(at most 50/s, 8 workers, 1ms) -> counter:store(counts for all, optional, 1ms, 50ms timeout); gate -> api(8 workers, 5ms)`
@@ -19,7 +20,9 @@ function perS(story: Story): number {
 
 /** The rate that each gateway admits, or null unless all of them admit about 50 req/s. */
 function perGate(story: Story): number | null {
-  const each = GATES.map((gate) => Math.round((serverStatsOf(story, gate, FROM, END)?.served ?? 0) / (END - FROM)))
+  const each = GATES.map((gate) =>
+    Math.round((serverStatsOf(story, gate, FROM, END)?.served ?? 0) / (END - FROM)),
+  )
   return each.every((one) => Math.abs(one - 50) <= 3) ? 50 : null
 }
 
@@ -45,7 +48,8 @@ export const threeGates: Scenario = {
   press: { label: 'Run for 10 seconds', does: 'next' },
   beats: [
     {
-      at: (story) => ((requestStatsOf(story, 0, 1)?.inTime ?? 0) > 0 ? captionMoment(story.at(1 * S), 'lb', []) : null),
+      at: (story) =>
+        (requestStatsOf(story, 0, 1)?.inTime ?? 0) > 0 ? captionMoment(story.at(1 * S), 'lb', []) : null,
       say: '{node} spreads 240 req/s. The limit is 50 req/s.',
     },
     {

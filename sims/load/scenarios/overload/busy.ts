@@ -2,9 +2,10 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan, UsersPlan } from '../../../../src/design/plan.ts'
-import { percent, S, share } from '../../../../src/kit/index.ts'
+import { percent, share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, plan, planAt, captionMoment } from '../measure.ts'
+import { captionMoment, plan, planAt, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { meanLatency, p99Latency } from '../tradeoffRows.ts'
 
 const LINE = 'users(85/s, 10s timeout) -> api(1 worker, 10ms, 10000 places)'

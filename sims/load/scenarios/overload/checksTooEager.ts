@@ -2,9 +2,18 @@
 // they are removed as well.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, percent, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { count, guaranteesHold, percent } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { requestStatsOf, degrade, heal, enforceRule, mostSucceed, serverAt, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  degrade,
+  enforceRule,
+  heal,
+  mostSucceed,
+  requestStatsOf,
+  serverAt,
+} from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -68,7 +77,8 @@ export const checksTooEager: Scenario = {
       say: '{node} is down to {usable} of {servers} servers for all of the traffic.',
     },
     {
-      at: (story) => (isFlapping(story) ? captionMoment(story.at(END * S), 'lb', [percent(failed(story))]) : null),
+      at: (story) =>
+        isFlapping(story) ? captionMoment(story.at(END * S), 'lb', [percent(failed(story))]) : null,
       say: 'Long after the spike, servers still flap between healthy and unhealthy, and {0}% of requests fail.',
       show: 'chart',
     },

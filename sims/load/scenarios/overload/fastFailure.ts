@@ -1,9 +1,10 @@
 // Lesson: a server that fails fast looks idle, so a least-connections balancer sends it more traffic.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { percent, S, share } from '../../../../src/kit/index.ts'
+import { percent, share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, degrade, serverStatsOf, mostSucceed, plan, captionMoment } from '../measure.ts'
+import { captionMoment, degrade, mostSucceed, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(least busy) -> api*10(1 worker, 40ms)'

@@ -1,9 +1,10 @@
 // Lesson: a longer queue at an overloaded server rejects nearly as many requests, and makes the rest wait longer.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { duration, percent, S, share } from '../../../../src/kit/index.ts'
+import { duration, percent, share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, plan, captionMoment } from '../measure.ts'
+import { captionMoment, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 
 const LINE = 'users(120/s, 10s timeout) -> api(1 worker, 10ms, 10 places)'
 const LONGER = 15
@@ -34,7 +35,8 @@ function isOnlySlower(story: Story): boolean {
   return before !== null && after !== null && after.refused > 0.05 && after.meanUs > 5 * before.meanUs
 }
 
-const captionParams = (found: Queue | null) => (found === null ? null : [percent(found.refused), found.meanUs])
+const captionParams = (found: Queue | null) =>
+  found === null ? null : [percent(found.refused), found.meanUs]
 
 export const longerQueue: Scenario = {
   id: 'load/longer-queue',
@@ -65,7 +67,8 @@ export const longerQueue: Scenario = {
       say: 'So far, {node} has rejected {0}% of requests, and the rest averaged {1:ms}. Now its queue size grows from 10 to 100.',
     },
     {
-      at: (story) => (isOnlySlower(story) ? captionMoment(story.at(END * S), 'api', captionParams(long(story))) : null),
+      at: (story) =>
+        isOnlySlower(story) ? captionMoment(story.at(END * S), 'api', captionParams(long(story))) : null,
       say: '{node} still rejects {0}% of requests, and the rest now average {1:ms}.',
       show: 'chart',
     },

@@ -2,9 +2,18 @@
 // succeed.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { duration, percent, S } from '../../../../src/kit/index.ts'
+import { duration, percent } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, fewSucceed, mostSucceed, plan, serverAt, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  fewSucceed,
+  mostSucceed,
+  plan,
+  requestStatsOf,
+  serverAt,
+  serverStatsOf,
+} from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(130/s, 500ms timeout, tells no deadline) -> api(1 worker, 10ms, 10000 places)'

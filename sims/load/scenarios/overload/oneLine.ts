@@ -1,10 +1,10 @@
 // Lesson: with one queue per server, requests wait at one server while another is idle.
 
-import { nodesFromLine, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { S } from '../../../../src/kit/index.ts'
+import { idsOf, nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { lengthOf } from '../../parts/fifo.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, plan, serverAt, captionMoment } from '../measure.ts'
+import { captionMoment, plan, requestStatsOf, serverAt, serverStatsOf } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(300/s) -> lb(random) -> api*8(1 worker, 20ms)'

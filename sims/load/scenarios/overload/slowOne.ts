@@ -2,9 +2,18 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, S, share } from '../../../../src/kit/index.ts'
+import { percent, share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, degrade, serverStatsOf, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  degrade,
+  mostSucceed,
+  plan,
+  planAt,
+  requestStatsOf,
+  serverStatsOf,
+} from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(by turns) -> api*10(1 worker, 40ms)'

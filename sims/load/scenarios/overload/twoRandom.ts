@@ -1,9 +1,10 @@
 // Lesson: the power of two choices. Comparing two random servers gives most of the benefit of comparing all of them.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { S, share } from '../../../../src/kit/index.ts'
+import { share } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, plan, captionMoment } from '../measure.ts'
+import { captionMoment, plan, requestStatsOf } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(400/s, 5s timeout) -> lb(random) -> api*10(1 worker, 20ms)'

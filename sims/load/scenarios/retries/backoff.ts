@@ -2,9 +2,18 @@
 // persists.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { guaranteesHold } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  degrade,
+  enforceRule,
+  fewSucceed,
+  heal,
+  mostSucceed,
+  serverStatsOf,
+} from '../measure.ts'
 import { loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries, backoff 1s) -> db(1 worker, 150/s, 10000 places)'

@@ -3,9 +3,10 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, S } from '../../../../src/kit/index.ts'
+import { percent } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { requestStatsOf, degrade, fewSucceed, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
+import { captionMoment, degrade, fewSucceed, mostSucceed, plan, planAt, requestStatsOf } from '../measure.ts'
 import { failedRequests, successRate } from '../tradeoffRows.ts'
 
 const LINE =
@@ -127,7 +128,10 @@ export const breakerTooWide: Scenario = {
     },
   },
   claims: [
-    { text: 'With a shared circuit breaker, fewer than half of the requests succeed', holds: isMostlyRejected },
+    {
+      text: 'With a shared circuit breaker, fewer than half of the requests succeed',
+      holds: isMostlyRejected,
+    },
     {
       text: 'It opens only after the fault',
       holds: (story) => (story.first('breaker')?.atUs ?? 0) > HANGS * S,

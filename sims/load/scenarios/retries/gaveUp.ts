@@ -3,9 +3,18 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
-import { percent, S } from '../../../../src/kit/index.ts'
+import { percent } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { requestStatsOf, serverStatsOf, fewSucceed, mostSucceed, plan, planAt, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  fewSucceed,
+  mostSucceed,
+  plan,
+  planAt,
+  requestStatsOf,
+  serverStatsOf,
+} from '../measure.ts'
 import { finalQueue, successRate } from '../tradeoffRows.ts'
 
 const LINE =

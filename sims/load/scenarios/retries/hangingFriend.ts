@@ -2,19 +2,20 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { guaranteesHold, percent } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { activeJobCount } from '../../parts/jobs.ts'
 import type { Scenario, Story } from '../../system.ts'
 import {
-  requestStatsOf,
+  captionMoment,
   degrade,
   fewSucceed,
   mostSucceed,
   nodeAt,
   plan,
   planAt,
+  requestStatsOf,
   serverAt,
-  captionMoment,
 } from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 
@@ -31,7 +32,8 @@ function threadsExhausted(story: Story) {
     const row = story.at(second * S)
     const memory = nodeAt(story, 'shop', row, 'service').memory
     const waiting = memory?.calls.find(({ box }) => box === 'recs')?.active ?? 0
-    if (memory !== null && activeJobCount(memory.jobs) >= 20 && waiting >= 15) return captionMoment(row, 'shop', [waiting])
+    if (memory !== null && activeJobCount(memory.jobs) >= 20 && waiting >= 15)
+      return captionMoment(row, 'shop', [waiting])
   }
   return null
 }

@@ -3,9 +3,18 @@
 // ten-second database outage.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { breaks, guaranteesHold, S } from '../../../../src/kit/index.ts'
+import { breaks, guaranteesHold } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  degrade,
+  enforceRule,
+  fewSucceed,
+  heal,
+  mostSucceed,
+  serverStatsOf,
+} from '../measure.ts'
 import { finalQueue, loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries) -> db(1 worker, 150/s, 10000 places)'

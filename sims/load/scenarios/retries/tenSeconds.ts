@@ -1,9 +1,19 @@
 // Lesson: an outage leaves a backlog. Only spare capacity drains it, and a busy system has little.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration, S } from '../../../../src/kit/index.ts'
+import { count, duration } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { requestStatsOf, degrade, serverStatsOf, fewSucceed, heal, enforceRule, mostSucceed, captionMoment } from '../measure.ts'
+import {
+  captionMoment,
+  degrade,
+  enforceRule,
+  fewSucceed,
+  heal,
+  mostSucceed,
+  requestStatsOf,
+  serverStatsOf,
+} from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE = 'users(28/s, evenly) -> db(1 worker, 30/s, always the same, 10000 places)'

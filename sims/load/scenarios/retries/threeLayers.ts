@@ -2,10 +2,11 @@
 // show this.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration, S } from '../../../../src/kit/index.ts'
+import { count, duration } from '../../../../src/kit/index.ts'
+import { S } from '../../../../src/kit/util/time.ts'
 import { isServer } from '../../parts/roles.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { degrade, nodeAt, plan, captionMoment } from '../measure.ts'
+import { captionMoment, degrade, nodeAt, plan } from '../measure.ts'
 
 const LINE =
   'users(0/s, 10s timeout) -> web(1ms) -> orders(1ms, 4 tries) -> stock(1ms, 4 tries) -> db(1ms, 4 tries)'
@@ -75,7 +76,11 @@ export const threeLayers: Scenario = {
       show: 'sequence',
     },
     {
-      at: (story) => captionMoment(gaveUp(story)?.row ?? null, 'users', [requestsReceived(story, 'db'), requestsReceived(story, 'stock')]),
+      at: (story) =>
+        captionMoment(gaveUp(story)?.row ?? null, 'users', [
+          requestsReceived(story, 'db'),
+          requestsReceived(story, 'stock'),
+        ]),
       say: 'The user gets an error. This one request called stock {1:times} and db {0:times}.',
     },
   ],

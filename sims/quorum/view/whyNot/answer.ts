@@ -17,7 +17,7 @@ import type { ClientMemory } from '../../protocol/client.ts'
 import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
 import { quorumSizesOf, type Request } from '../../protocol/state.ts'
 import { tallyReads, tallyWrites } from '../../protocol/tally.ts'
-import { unreachableReason, type Replica, type Scene } from './scene.ts'
+import { type Replica, type Scene, unreachableReason } from './scene.ts'
 
 export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {
   return noAnswerQuestions(scene.view.history, (operation) => answerOf(scene, operation))
@@ -70,7 +70,11 @@ function explainClientLink(scene: Scene, coordinator: Replica, client: string, m
 }
 
 /** Explains a wait for the coordinator's quorum. */
-function explainQuorumWait(scene: Scene, { id }: Replica, request: Request): { say: string; facts: readonly Fact[] } {
+function explainQuorumWait(
+  scene: Scene,
+  { id }: Replica,
+  request: Request,
+): { say: string; facts: readonly Fact[] } {
   const { view, replicas } = scene
   const { settings } = view
   const needs = quorumSizesOf(request.level, replicas.length, settings)
@@ -100,10 +104,12 @@ function factOf({ view }: Scene, id: string, request: Request, node: string, wha
   if (has) return { holds: true, text: `${node} has ${what === 'stored' ? 'it on disk' : 'answered'}` }
   const between = (message: Message) =>
     (message as QuorumMessage as Partial<ReadReply>).request === request.id
-  if (isMessageInFlight(view, node, id, between)) return { holds: true, text: `The reply from ${node} is in flight` }
+  if (isMessageInFlight(view, node, id, between))
+    return { holds: true, text: `The reply from ${node} is in flight` }
   const why = unreachableReason(view, id, node)
   if (why !== null) return { holds: false, text: `${node} ${why}` }
-  if (isMessageInFlight(view, id, node, between)) return { holds: true, text: `The request to ${node} is in flight` }
+  if (isMessageInFlight(view, id, node, between))
+    return { holds: true, text: `The request to ${node} is in flight` }
   return {
     holds: false,
     text: `${node} has not responded: the request or the answer was lost, or waits for a disk`,

@@ -1,13 +1,19 @@
 // Explains why a replica is stale (it was down, or the write was lost), and which mechanism will update it: the write
 // itself, a hint (§4.6), read repair (§5) or anti-entropy (§4.7).
 
-import { type Fact, haltText, isMessageInFlight, timeUntilTimerText, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import {
+  type Fact,
+  haltText,
+  isMessageInFlight,
+  timeUntilTimerText,
+  type WhyNotQuestion,
+} from '../../../../src/kit/index.ts'
 import type { Write } from '../../protocol/messages.ts'
 import { summarizeVersions, versionsAt } from '../../protocol/state.ts'
 import { hasAll, type Version } from '../../protocol/versions.ts'
 import { newestOf } from '../copiesTable.ts'
 import { keysIn } from '../replicaComparison.ts'
-import { homeIn, unreachableReason, type Replica, type Scene } from './scene.ts'
+import { homeIn, type Replica, type Scene, unreachableReason } from './scene.ts'
 
 export function staleReplicaQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const nodes = scene.view.nodes.filter((node) => node.process === 'replica')

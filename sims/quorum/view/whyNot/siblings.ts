@@ -2,7 +2,7 @@
 // (§4.4).
 
 import type { Fact, WhyNotQuestion } from '../../../../src/kit/index.ts'
-import { covers, versionName, valueText, type Version } from '../../protocol/versions.ts'
+import { covers, type Version, valueText, versionName } from '../../protocol/versions.ts'
 import type { Scene } from './scene.ts'
 
 export function siblingQuestions(scene: Scene): readonly WhyNotQuestion[] {

@@ -1,18 +1,18 @@
 // The disks of two followers fill up, one after the other. Writes stop only when the second is full, and resume after a
 // snapshot frees space.
 
-import { MS, nodeNamed, guaranteesHold, type NarratedMoment, tell, write } from '../../../../src/kit/index.ts'
+import { guaranteesHold, MS, type NarratedMoment, nodeNamed, tell, write } from '../../../../src/kit/index.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { isServer, n1Campaigns, topology } from '../cluster.ts'
 import { slowestWrite, snapshotsTaken } from '../measures.ts'
 import {
-  findWriteAck,
   commitsNothing,
-  followsQuorumRules,
-  n1LeadsAt,
+  findWriteAck,
   firstNoteAt,
+  followsQuorumRules,
   momentIf,
+  n1LeadsAt,
   valuesOf,
 } from '../moments.ts'
 
@@ -45,7 +45,8 @@ function bothFull(story: Story): StoryNote<'diskFull'> | null {
   )
 }
 
-const snapshot = (story: Story) => momentIf(firstNoteAt(story, 'n2', 'compacted'), ({ fields }) => fields.count > 0)
+const snapshot = (story: Story) =>
+  momentIf(firstNoteAt(story, 'n2', 'compacted'), ({ fields }) => fields.count > 0)
 
 function answerAfterSnapshot(story: Story): NarratedMoment | null {
   return momentIf(

@@ -1,11 +1,12 @@
 // A client reads from a follower that missed a write, and still gets the new value. Then four reads share two heartbeat
 // rounds.
 
-import { cut, cutInboundLinks, heal, MS, operation, guaranteesHold, read, write } from '../../../../src/kit/index.ts'
+import { cutInboundLinks } from '../../../../src/kit/chaos/partitions.ts'
+import { cut, guaranteesHold, heal, MS, operation, read, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { isCommitted, n1Campaigns, servers, topology, violates } from '../cluster.ts'
 import { readLatency, staleReads } from '../measures.ts'
-import { findWriteAck, n1LeadsAt, firstNoteAt, momentIf, findReadOf } from '../moments.ts'
+import { findReadOf, findWriteAck, firstNoteAt, momentIf, n1LeadsAt } from '../moments.ts'
 
 const OPENS_MS = 290
 const BURST_MS = 600
@@ -26,7 +27,10 @@ function staleFollowerRequestsIndex(story: Story): StoryNote<'asksReadIndex'> | 
 }
 
 export function freshFromN3(story: Story): StoryNote | null {
-  return momentIf(beforeBurst(findReadOf(story, 2)), ({ node, fields }) => node === 'c2' && fields.server === 'n3')
+  return momentIf(
+    beforeBurst(findReadOf(story, 2)),
+    ({ node, fields }) => node === 'c2' && fields.server === 'n3',
+  )
 }
 
 const batch = (story: Story) => story.first('readsBatched', ({ fields }) => fields.count > 1)

@@ -3,10 +3,10 @@
 
 import {
   crash,
-  MS,
   guaranteesHold,
-  restart,
+  MS,
   type NarratedMoment,
+  restart,
   tell,
   withFields,
   write,
@@ -15,7 +15,7 @@ import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { leads, n1Campaigns, onLeader, topology } from '../cluster.ts'
 import { slowestWrite } from '../measures.ts'
 import type { TimedMoment } from '../moments.ts'
-import { findWriteAck, n1LeadsAt, firstNoteAt, momentIf } from '../moments.ts'
+import { findWriteAck, firstNoteAt, momentIf, n1LeadsAt } from '../moments.ts'
 
 const OPENS_MS = 290
 const CRASH_MS = 850

@@ -3,10 +3,10 @@
 
 import {
   crash,
+  guaranteesHold,
   isSameJson,
   MS,
   nodeNamed,
-  guaranteesHold,
   restart,
   tell,
   withFields,
@@ -15,7 +15,7 @@ import { lastLogIndex } from '../../protocol/log.ts'
 import type { Claim, Scenario, Story, StoryNote } from '../../system.ts'
 import { entry, n1Campaigns, topology } from '../cluster.ts'
 import { snapshotsTaken, tally, timeUntil } from '../measures.ts'
-import { n1LeadsAt, firstNoteAt, momentIf, valuesOf } from '../moments.ts'
+import { firstNoteAt, momentIf, n1LeadsAt, valuesOf } from '../moments.ts'
 
 const OPENS_MS = 190
 const N3_LOG_LENGTH = 3
@@ -96,7 +96,8 @@ export const installSnapshot: Scenario = {
       show: 'log',
     },
     {
-      at: (story) => momentIf(firstNoteAt(story, 'n3', 'restarted', 300), ({ fields }) => fields.count === N3_LOG_LENGTH),
+      at: (story) =>
+        momentIf(firstNoteAt(story, 'n3', 'restarted', 300), ({ fields }) => fields.count === N3_LOG_LENGTH),
       say: 'n3 restarts. Its log ends at entry 3.',
     },
     {

@@ -3,12 +3,12 @@
 // a new id.
 
 import {
-  isolateFromServers,
   crash,
   cut,
-  heal,
-  MS,
   guaranteesHold,
+  heal,
+  isolateFromServers,
+  MS,
   read,
   restart,
   tell,
@@ -18,13 +18,13 @@ import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { servers, stores, violates, withSpares } from '../cluster.ts'
 import { lostWrites, timeWithoutLeader } from '../measures.ts'
 import {
-  findWriteAck,
   findConfigurationCommit,
-  n1LeadsAt,
-  n1LeadsInitialVoters,
+  findReadOf,
+  findWriteAck,
   firstNoteAt,
   momentIf,
-  findReadOf,
+  n1LeadsAt,
+  n1LeadsInitialVoters,
   valuesOf,
 } from '../moments.ts'
 

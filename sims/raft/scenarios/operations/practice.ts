@@ -1,9 +1,9 @@
 // Practice tasks based on the lessons about operating a cluster.
 
-import { violationGoal, crash, MS, holdsUntilGoal } from '../../../../src/kit/index.ts'
+import { crash, holdsUntilGoal, MS, violationGoal } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'
 import type { GoalPart, Practice } from '../../system.ts'
-import { findWriteAck, findConfigurationCommit, momentIf } from '../moments.ts'
+import { findConfigurationCommit, findWriteAck, momentIf } from '../moments.ts'
 import { freshFromN3 } from './followerReads.ts'
 import { stopsAsFollower } from './handOver.ts'
 import { caughtUp } from './installSnapshot.ts'

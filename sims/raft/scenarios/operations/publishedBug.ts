@@ -2,37 +2,30 @@
 // same four-server configuration, and their majorities no longer overlap. It needs exact timing, so latency is constant
 // and elections are triggered explicitly.
 
-import {
-  by,
-  cut,
-  heal,
-  MS,
-  guaranteesHold,
-  type Row,
-  read,
-  split,
-  tell,
-  write,
-} from '../../../../src/kit/index.ts'
+import { split } from '../../../../src/kit/chaos/partitions.ts'
+import { by, cut, guaranteesHold, heal, MS, type Row, read, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { servers, stores, timeout, violates, withSpares } from '../cluster.ts'
 import { lostWrites } from '../measures.ts'
 import {
-  findWriteAck,
   findConfiguration,
+  findProposal,
+  findWriteAck,
+  firstNoteAt,
   followsQuorumRules,
+  momentIf,
   n1LeadsAt,
   n1LeadsInitialVoters,
-  firstNoteAt,
-  findProposal,
-  momentIf,
 } from '../moments.ts'
 
 const OPENS_MS = 290
 const ALL = servers(5)
 
 const n5Promoted = (story: Story) =>
-  momentIf(findConfiguration(story, 'n1, n2, n3, n4, n5'), ({ node, atUs }) => node === 'n1' && atUs < 500 * MS)
+  momentIf(
+    findConfiguration(story, 'n1, n2, n3, n4, n5'),
+    ({ node, atUs }) => node === 'n1' && atUs < 500 * MS,
+  )
 const n2Elected = (story: Story) =>
   momentIf(
     firstNoteAt(story, 'n2', 'elected', 500),
@@ -142,7 +135,8 @@ export const publishedBug: Scenario = {
       at: (story) =>
         momentIf(
           findProposal(story, 1),
-          ({ node }) => node === 'n2' && waits(story) !== null && firstNoteAt(story, 'n2', 'committed') === null,
+          ({ node }) =>
+            node === 'n2' && waits(story) !== null && firstNoteAt(story, 'n2', 'committed') === null,
         ),
       say: 'n2 appends x=1, but cannot commit it: n2 and n3 are only two of four voters.',
       show: 'log',
@@ -211,7 +205,8 @@ export const publishedBug: Scenario = {
       },
       {
         text: 'The write is permanently lost',
-        holds: (story) => overwritten(story, true) !== null && firstNoteAt(story, 'c1', 'foundNothing') !== null,
+        holds: (story) =>
+          overwritten(story, true) !== null && firstNoteAt(story, 'c1', 'foundNothing') !== null,
       },
     ],
     tradeoff: {

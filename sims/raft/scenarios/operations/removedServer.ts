@@ -2,21 +2,27 @@
 // ever higher terms.
 
 import {
-  isolateFromServers,
   by,
   cut,
-  heal,
-  MS,
-  nodeNamed,
   guaranteesHold,
+  heal,
+  isolateFromServers,
+  MS,
   type NarratedMoment,
+  nodeNamed,
   tell,
   withFields,
 } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { leads, onLeader, servers, violates, withSpares } from '../cluster.ts'
 import { leadersDeposed } from '../measures.ts'
-import { findConfigurationCommit, n1LeadsAt, n1LeadsInitialVoters, firstNoteAt, momentIf } from '../moments.ts'
+import {
+  findConfigurationCommit,
+  firstNoteAt,
+  momentIf,
+  n1LeadsAt,
+  n1LeadsInitialVoters,
+} from '../moments.ts'
 
 const OPENS_MS = 290
 const HEAL_MS = 800

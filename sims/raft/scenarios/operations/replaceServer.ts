@@ -1,19 +1,19 @@
 // n4 replaces n3, and n2 crashes between the add and the remove. Whether the cluster stays available depends on the
 // order of those two steps.
 
-import { crash, MS, guaranteesHold, tell, write } from '../../../../src/kit/index.ts'
+import { crash, guaranteesHold, MS, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { withSpares } from '../cluster.ts'
 import { acknowledgedWrites } from '../measures.ts'
 import {
-  findWriteAck,
   commitsNothing,
-  findConfigurationCommit,
   findConfiguration,
+  findConfigurationCommit,
+  findProposal,
+  findWriteAck,
   followsQuorumRules,
   n1LeadsAt,
   n1LeadsInitialVoters,
-  findProposal,
 } from '../moments.ts'
 
 const OPENS_MS = 290

@@ -1,10 +1,16 @@
 // Two empty servers join a busy cluster while an existing one crashes. A learner does not count toward a majority until
 // it has caught up. An empty server that is a voter from the start has the same effect as a second crash.
 
-import { crash, duration, MS, guaranteesHold, type Row, tell, withFields } from '../../../../src/kit/index.ts'
+import { crash, duration, guaranteesHold, MS, type Row, tell, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { diskWith, violates, withSpares } from '../cluster.ts'
-import { findConfigurationCommit, findConfiguration, n1LeadsAt, n1LeadsInitialVoters, momentIf } from '../moments.ts'
+import {
+  findConfiguration,
+  findConfigurationCommit,
+  momentIf,
+  n1LeadsAt,
+  n1LeadsInitialVoters,
+} from '../moments.ts'
 
 const OPENS_MS = 590
 const NOTICEABLE_US = 250 * MS

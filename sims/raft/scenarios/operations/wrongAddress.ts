@@ -1,11 +1,19 @@
 // A single-server cluster adds an unreachable voter. From then on every commit needs both servers, including the one
 // that would undo the change.
 
-import { isolateFromServers, cut, MS, guaranteesHold, tell, write } from '../../../../src/kit/index.ts'
+import { cut, guaranteesHold, isolateFromServers, MS, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { n1Campaigns, servers, violates, withSpares } from '../cluster.ts'
 import { acknowledgedWrites } from '../measures.ts'
-import { findWriteAck, commitsNothing, findConfiguration, n1LeadsAt, firstNoteAt, findProposal, momentIf } from '../moments.ts'
+import {
+  commitsNothing,
+  findConfiguration,
+  findProposal,
+  findWriteAck,
+  firstNoteAt,
+  momentIf,
+  n1LeadsAt,
+} from '../moments.ts'
 
 const OPENS_MS = 590
 

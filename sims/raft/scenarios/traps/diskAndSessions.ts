@@ -3,7 +3,7 @@
 import { MS } from '../../../../src/kit/index.ts'
 import { topology } from '../cluster.ts'
 import { append, at, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
-import { onNote, type Trap, onIntervention } from './trap.ts'
+import { onIntervention, onNote, type Trap } from './trap.ts'
 
 const LOSES_ENTRY = [
   onIntervention('crash-320', 'n1 crashes.'),
@@ -121,7 +121,12 @@ export const diskAndSessionTraps: readonly Trap[] = [
       ),
     ],
     right: [
-      onNote('n2', 'applied', { index: 4 }, 'n2 uses the timestamp in the entry and also executes the write.'),
+      onNote(
+        'n2',
+        'applied',
+        { index: 4 },
+        'n2 uses the timestamp in the entry and also executes the write.',
+      ),
     ],
     wrong: [onNote('n2', 'noSession', {}, 'By n2’s clock the session has expired, so n2 skips the write.')],
     outcome: 'n2 executes the write as its leader does',

@@ -2,8 +2,8 @@
 
 import { MS } from '../../../../src/kit/index.ts'
 import { withSpares } from '../cluster.ts'
-import { at, crash, cut, during, adminRequest, tell, timeout, write } from './schedule.ts'
-import { onNote, type Trap, onIntervention } from './trap.ts'
+import { adminRequest, at, crash, cut, during, tell, timeout, write } from './schedule.ts'
+import { onIntervention, onNote, type Trap } from './trap.ts'
 
 /** Two voters promote a learner, and the leader crashes as soon as that is committed. */
 const PROMOTION = {
@@ -53,7 +53,10 @@ export const memberTraps: readonly Trap[] = [
     ],
     durationMs: 900,
     before: [
-      onIntervention('cut-340', 'A partition separates n1 and the learners n4 and n5 from the voters n2 and n3.'),
+      onIntervention(
+        'cut-340',
+        'A partition separates n1 and the learners n4 and n5 from the voters n2 and n3.',
+      ),
       onNote(
         'n1',
         'configurationProposed',
@@ -106,7 +109,12 @@ export const memberTraps: readonly Trap[] = [
       N2_WINS,
     ],
     wrong: [
-      onNote('n2', 'candidate', {}, 'n2 starts an election. It still counts two voters, so it needs n1’s vote.'),
+      onNote(
+        'n2',
+        'candidate',
+        {},
+        'n2 starts an election. It still counts two voters, so it needs n1’s vote.',
+      ),
     ],
     outcome: 'n2 and n3 elect a leader',
     conclusion: 'Waiting for a configuration to commit can leave the cluster leaderless.',
@@ -120,7 +128,12 @@ export const memberTraps: readonly Trap[] = [
     schedule: [...PROMOTION.schedule, during(275, 310, cut(['n1'], ['n3']))],
     before: [onIntervention('cut-275', 'The link between n1 and n3 fails.'), ...PROMOTION.before],
     right: [
-      onNote('n3', 'voteGranted', { candidate: 'n2' }, 'n3 has missed its promotion. It votes for n2 anyway.'),
+      onNote(
+        'n3',
+        'voteGranted',
+        { candidate: 'n2' },
+        'n3 has missed its promotion. It votes for n2 anyway.',
+      ),
       N2_WINS,
     ],
     wrong: [

@@ -2,6 +2,7 @@
 // the same with every seed: n1 is elected at 161 and sends heartbeats at 211, 261 and so on. A write is stored after 21
 // ms, committed after 32 and acknowledged after 42.
 
+import { oneWay } from '../../../../src/kit/chaos/partitions.ts'
 import {
   between,
   type Command,
@@ -9,7 +10,6 @@ import {
   MS,
   type NodeId,
   type Order,
-  oneWay,
 } from '../../../../src/kit/index.ts'
 
 export const STEADY_NETWORK = { latencyMinUs: 10 * MS, latencyMaxUs: 10 * MS }

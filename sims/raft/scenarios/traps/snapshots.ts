@@ -3,7 +3,7 @@
 import { MS } from '../../../../src/kit/index.ts'
 import { diskWith, topology } from '../cluster.ts'
 import { append, at, compact, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
-import { onNote, type Trap, onIntervention } from './trap.ts'
+import { onIntervention, onNote, type Trap } from './trap.ts'
 
 /** n3 misses the write at 250 ms, so n1 sends it a snapshot with the heartbeat at 311 ms. */
 const N3_LAGS = [...during(245, 305, cut(['n1'], ['n3'])), at(300, compact('n1'))]
@@ -19,7 +19,12 @@ const SENDS_AGAIN = onNote(
   { follower: 'n3' },
   'After {elapsedUs:ms} without a reply, n1 sends the snapshot again.',
 )
-const INSTALLS = onNote('n3', 'snapshotInstalled', {}, 'n3 installs the snapshot, which ends at entry {index}.')
+const INSTALLS = onNote(
+  'n3',
+  'snapshotInstalled',
+  {},
+  'n3 installs the snapshot, which ends at entry {index}.',
+)
 
 export const snapshotTraps: readonly Trap[] = [
   {
@@ -46,7 +51,12 @@ export const snapshotTraps: readonly Trap[] = [
       SENDS_AGAIN,
       INSTALLS,
       onIntervention('cut-625', 'The link between n1 and n2 fails.'),
-      onNote('n1', 'committed', { index: 3, term: 1, copies: 2 }, 'n1 commits entry 3, x=2, with two copies.'),
+      onNote(
+        'n1',
+        'committed',
+        { index: 3, term: 1, copies: 2 },
+        'n1 commits entry 3, x=2, with two copies.',
+      ),
       onIntervention('crash-700', 'n1 crashes.'),
     ],
     right: [
@@ -146,7 +156,12 @@ export const snapshotTraps: readonly Trap[] = [
       onIntervention('heal-350', 'The link is restored.'),
     ],
     right: [
-      onNote('n1', 'matched', { follower: 'n2', index: 2 }, 'n1 has sent entry 2 again, and n2 acknowledges it.'),
+      onNote(
+        'n1',
+        'matched',
+        { follower: 'n2', index: 2 },
+        'n1 has sent entry 2 again, and n2 acknowledges it.',
+      ),
       onNote('n2', 'applied', { index: 3 }, 'n2 applies the next write, {key}={value}.'),
     ],
     wrong: [
@@ -186,7 +201,12 @@ export const snapshotTraps: readonly Trap[] = [
       onNote('n1', 'follows', { leader: 'n2' }, 'n1 hears from n2, whose commit index is 2.'),
     ],
     right: [
-      onNote('n1', 'snapshotInstalled', {}, 'n1 has not applied its own entry 2. Now the snapshot replaces it.'),
+      onNote(
+        'n1',
+        'snapshotInstalled',
+        {},
+        'n1 has not applied its own entry 2. Now the snapshot replaces it.',
+      ),
     ],
     wrong: [onNote('n1', 'applied', { index: 2 }, 'It applies its own entry 2, {key}={value}.')],
     outcome: 'n1 never applies its own entry 2',
@@ -283,7 +303,11 @@ export const snapshotTraps: readonly Trap[] = [
       'A snapshot can be lost like any message. The leader sends it again when an election timeout passes without a reply.',
     schedule: [N3_LAGS, at(250, write(1)), at(315, crash('n3')), at(340, restart('n3'))],
     durationMs: 2_000,
-    before: [SENDS_SNAPSHOT, onIntervention('crash-315', 'n3 crashes.'), onNote('n3', 'restarted', {}, 'n3 restarts.')],
+    before: [
+      SENDS_SNAPSHOT,
+      onIntervention('crash-315', 'n3 crashes.'),
+      onNote('n3', 'restarted', {}, 'n3 restarts.'),
+    ],
     right: [SENDS_AGAIN, INSTALLS],
     wrong: [
       onNote(

@@ -1,8 +1,8 @@
 // Implementation pitfalls in leadership transfer, and in reads just after one.
 
 import { topology } from '../cluster.ts'
-import { at, cut, cutOneWay, during, adminRequest, read, write } from './schedule.ts'
-import { onNote, type Trap, onIntervention } from './trap.ts'
+import { adminRequest, at, cut, cutOneWay, during, read, write } from './schedule.ts'
+import { onIntervention, onNote, type Trap } from './trap.ts'
 
 const HANDS_OVER = onNote(
   'n1',
@@ -104,7 +104,10 @@ export const transferTraps: readonly Trap[] = [
     title: 'Does a leadership transfer work with PreVote?',
     learnt:
       'PreVote protects an active leader. A successor skips it, because the leader asked to be replaced.',
-    schedule: [at(245, { kind: 'set', key: 'preVote', value: true }), at(270, adminRequest('transfer', 'n2'))],
+    schedule: [
+      at(245, { kind: 'set', key: 'preVote', value: true }),
+      at(270, adminRequest('transfer', 'n2')),
+    ],
     durationMs: 1_900,
     before: [onIntervention('set-245', 'PreVote is enabled.'), HANDS_OVER],
     right: [
@@ -181,7 +184,12 @@ export const transferTraps: readonly Trap[] = [
       ),
     ],
     wrong: [
-      onNote('n2', 'readIndexGiven', { follower: 'n3', index: 1 }, 'n2 returns its outdated commit index: 1.'),
+      onNote(
+        'n2',
+        'readIndexGiven',
+        { follower: 'n3', index: 1 },
+        'n2 returns its outdated commit index: 1.',
+      ),
       onNote('c1', 'foundNothing', {}, 'n3 answers without entry 2, so c1 does not see its own write.'),
     ],
     outcome: 'n2 waits for its first commit, and c1 reads x=1',

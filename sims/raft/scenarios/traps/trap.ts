@@ -4,14 +4,14 @@
 
 import {
   breaks,
+  guaranteesHold,
   type Intervention,
   MS,
+  type NarratedMoment,
   type NodeId,
-  guaranteesHold,
   type Row,
   type ScenarioNode,
   type Settings,
-  type NarratedMoment,
 } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'
 import { traps } from '../../moreRules.ts'

@@ -25,8 +25,8 @@ import {
   type Scene,
   type Server,
   serverOf,
-  unresponsiveReason,
   talliesOf,
+  unresponsiveReason,
 } from './scene.ts'
 
 /** A client's pending request. */
@@ -214,7 +214,8 @@ function readAtFollower(scene: Scene, { id, memory }: Server, request: Request):
     )
   if (leader === null)
     return makeFinding(`${id} needs a read index from the leader, and does not know the leader`, rule)
-  const obstacle = unresponsiveReason(scene, leader) ?? (isDisconnected(scene.view, id, leader) ? 'it cannot reach' : null)
+  const obstacle =
+    unresponsiveReason(scene, leader) ?? (isDisconnected(scene.view, id, leader) ? 'it cannot reach' : null)
   const waits = `${id} waits for a read index from ${leader}`
   if (obstacle !== null) return makeFinding(`${waits}, which ${obstacle}`, rule)
   return readAt(scene, serverOf(scene, leader), request) ?? makeFinding(waits, rule)

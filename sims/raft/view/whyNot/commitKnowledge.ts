@@ -28,7 +28,10 @@ export function commitKnowledgeQuestions(scene: Scene): readonly WhyNotQuestion[
         id: `heard ${id} ${index}`,
         ask: `Why doesn’t ${id} know that entry ${index} is committed?`,
         about: { node: id, index },
-        answer: memory.role === 'leader' ? answerForLeader(scene, server, index) : answerForFollower(scene, server, index),
+        answer:
+          memory.role === 'leader'
+            ? answerForLeader(scene, server, index)
+            : answerForFollower(scene, server, index),
       },
     ]
   })
@@ -88,7 +91,8 @@ function answerForFollower(
       ? `${leader.id} knows that it is committed`
       : `${leader.id} does not know yet that it is committed`,
   })
-  if (isDisconnected(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (isDisconnected(view, leader.id, id))
+    facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
   if (leader.memory.progress[id]?.mode === 'snapshot')
     facts.push({
       holds: false,

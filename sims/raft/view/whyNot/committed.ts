@@ -4,8 +4,8 @@
 import {
   type Fact,
   haltText,
-  isDisconnected,
   isCut,
+  isDisconnected,
   isMessageInFlight,
   joinWithAnd,
   type Message,
@@ -24,10 +24,10 @@ import {
   type Scene,
   type Server,
   serverOf,
-  unresponsiveReason,
   type Tally,
   talliesOf,
   termOf,
+  unresponsiveReason,
 } from './scene.ts'
 
 /** Only this many uncommitted entries are explained, oldest first, because the later ones wait for them. */
@@ -51,7 +51,10 @@ function uncommittedEntryQuestion(scene: Scene, holder: Server, index: number): 
     id: `commit ${index}/${term}`,
     ask: `Why is entry ${index} not committed?`,
     about: { node: holder.id, index },
-    answer: leader === null ? answerWithoutLeader(scene, index, term) : answerWithLeader(scene, leader, index, term),
+    answer:
+      leader === null
+        ? answerWithoutLeader(scene, index, term)
+        : answerWithLeader(scene, leader, index, term),
   }
 }
 
@@ -79,7 +82,12 @@ function answerWithoutLeader(scene: Scene, index: number, term: number): WhyNotQ
   }
 }
 
-function answerWithLeader(scene: Scene, leader: Leader, index: number, term: number): WhyNotQuestion['answer'] {
+function answerWithLeader(
+  scene: Scene,
+  leader: Leader,
+  index: number,
+  term: number,
+): WhyNotQuestion['answer'] {
   const stored = copies(scene, leader, index, term)
   const heard = talliesOf(scene, leader, (id) => isCounted(leader, serverOf(scene, id), index))
   const isOwnTerm = term === leader.disk.currentTerm
@@ -150,7 +158,12 @@ function copyFact(scene: Scene, leader: Leader, server: Server, index: number, t
   return { holds: false, text: `${id} ${has ? 'has it, but' : 'does not have it:'} ${why}` }
 }
 
-function whyUnacknowledged({ view }: Scene, leader: Leader, { id, syncedIndex }: Server, index: number): string {
+function whyUnacknowledged(
+  { view }: Scene,
+  leader: Leader,
+  { id, syncedIndex }: Server,
+  index: number,
+): string {
   const halt = haltText(view, id)
   if (halt !== null) return `it ${halt}`
   if (syncedIndex < index) return 'its disk has not finished writing it'

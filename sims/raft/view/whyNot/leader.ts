@@ -14,7 +14,15 @@ import { isVoter } from '../../protocol/configuration.ts'
 import { lastLogIndex, lastLogTerm } from '../../protocol/log.ts'
 import type { Memory } from '../../protocol/state.ts'
 import { latestLog } from '../members.ts'
-import { limitingTally, neededText, type Scene, type Server, unresponsiveReason, type Tally, talliesOf } from './scene.ts'
+import {
+  limitingTally,
+  neededText,
+  type Scene,
+  type Server,
+  type Tally,
+  talliesOf,
+  unresponsiveReason,
+} from './scene.ts'
 
 type UpServer = Server & { readonly memory: Memory }
 type Answer = WhyNotQuestion['answer']
@@ -73,7 +81,8 @@ function deposed(scene: Scene, { id, disk }: UpServer): Answer {
     { holds: false, text: `${id} leads term ${disk.currentTerm}` },
     { holds: false, text: `${leader.id} leads term ${leader.disk.currentTerm}` },
   ]
-  if (isDisconnected(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (isDisconnected(view, leader.id, id))
+    facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
   return {
     say: `${leader.id} was elected in the later term ${leader.disk.currentTerm}; ${id} steps down when it hears of that term`,
     facts,
@@ -230,7 +239,9 @@ export function noLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
 }
 
 function explainNoLeader(scene: Scene): Answer {
-  const up = scene.servers.filter((server): server is UpServer => unresponsiveReason(scene, server.id) === null)
+  const up = scene.servers.filter(
+    (server): server is UpServer => unresponsiveReason(scene, server.id) === null,
+  )
   const standing = up.filter(({ memory }) => memory.role !== 'follower')
   const voters = up.filter((server) => server.standing === 'voter')
   const counter = latestLog(voters.length > 0 ? voters : scene.servers)
@@ -238,7 +249,9 @@ function explainNoLeader(scene: Scene): Answer {
   const running = talliesOf(scene, counter, runs)
   const [reach = limitingTally(running)] = voters
     .map(({ id }) =>
-      limitingTally(talliesOf(scene, counter, (other) => runs(other) && !isDisconnected(scene.view, id, other))),
+      limitingTally(
+        talliesOf(scene, counter, (other) => runs(other) && !isDisconnected(scene.view, id, other)),
+      ),
     )
     .sort((a, b) => b.ids.length - b.needed - (a.ids.length - a.needed))
   const first = firstTimeout(scene, voters)

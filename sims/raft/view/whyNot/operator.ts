@@ -16,12 +16,15 @@ import { lastLogIndex } from '../../protocol/log.ts'
 import type { OperatorState } from '../../protocol/operator.ts'
 import { hasCommittedInTerm } from '../../protocol/replication.ts'
 import type { Transfer } from '../../protocol/state.ts'
-import { type Leader, limitingTally, type Scene, unresponsiveReason, talliesOf } from './scene.ts'
+import { type Leader, limitingTally, type Scene, talliesOf, unresponsiveReason } from './scene.ts'
 
 type Answer = WhyNotQuestion['answer']
 
 export function operatorQuestions(scene: Scene): readonly WhyNotQuestion[] {
-  return [...(scene.leader === null ? [] : leaderSideQuestions(scene, scene.leader)), ...clientSideQuestions(scene)]
+  return [
+    ...(scene.leader === null ? [] : leaderSideQuestions(scene, scene.leader)),
+    ...clientSideQuestions(scene),
+  ]
 }
 
 function leaderSideQuestions(scene: Scene, leader: Leader): readonly WhyNotQuestion[] {
@@ -106,7 +109,9 @@ function progressFact(scene: Scene, { id: leader, memory }: Leader, id: string, 
 }
 
 function obstacleOf(scene: Scene, from: string, id: string): string | null {
-  return unresponsiveReason(scene, id) ?? (isDisconnected(scene.view, from, id) ? `is cut off from ${from}` : null)
+  return (
+    unresponsiveReason(scene, id) ?? (isDisconnected(scene.view, from, id) ? `is cut off from ${from}` : null)
+  )
 }
 
 function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfer): Answer {
@@ -118,7 +123,10 @@ function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfe
       : `${id} sends TimeoutNow only when ${target} has its whole log, up to entry ${index}`,
     facts: [
       progressFact(scene, leader, target, index),
-      { holds: false, text: `${id} aborts the transfer ${timeUntilTimerText(scene.view, id, 'transfer') ?? 'later'}` },
+      {
+        holds: false,
+        text: `${id} aborts the transfer ${timeUntilTimerText(scene.view, id, 'transfer') ?? 'later'}`,
+      },
     ],
     rule: 'dissertation §3.10',
   }

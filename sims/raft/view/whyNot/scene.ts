@@ -12,8 +12,8 @@ import {
   halvesOf,
   isDiskFull,
   type MembershipStatus,
-  serversIn,
   membershipStatusOf,
+  serversIn,
 } from '../members.ts'
 
 export interface Server {

@@ -26,7 +26,10 @@ export function uncommittedQuestions(scene: Scene): readonly WhyNotQuestion[] {
 }
 
 /** Explains what the entry at `index` of the replica's log is still waiting for. */
-export function explainPendingEntry(replica: LiveReplica, index: number): readonly [say: string, rule?: string] {
+export function explainPendingEntry(
+  replica: LiveReplica,
+  index: number,
+): readonly [say: string, rule?: string] {
   const { id, memory } = replica
   const configuration = configurationOf(replica)
   if (index <= memory.commitIndex)

@@ -46,7 +46,11 @@ function factsOf({ view, chief }: Scene, client: string, { server }: ClientMemor
 }
 
 /** The reason why the reply is delayed, and the citation for the rule behind it, if any. */
-function explainMissingReply(scene: Scene, client: string, memory: ClientMemory): readonly [say: string, rule?: string] {
+function explainMissingReply(
+  scene: Scene,
+  client: string,
+  memory: ClientMemory,
+): readonly [say: string, rule?: string] {
   const { view, replicas } = scene
   const { server, sequenceNum, clientId } = memory
   const asked = replicas.find(({ id }) => id === server)
@@ -58,7 +62,8 @@ function explainMissingReply(scene: Scene, client: string, memory: ClientMemory)
   if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
   const halt = haltText(view, server)
   if (halt !== null || asked?.memory == null) return [`${client} asked ${server}, which ${halt ?? 'is down'}`]
-  if (isMessageInFlight(view, client, server, isRequest)) return [`${client}’s request is in flight to ${server}`]
+  if (isMessageInFlight(view, client, server, isRequest))
+    return [`${client}’s request is in flight to ${server}`]
   const waits = asked.memory.reads.find((read) => read.client === client && read.sequenceNum === sequenceNum)
   if (waits !== undefined)
     return [

@@ -1,9 +1,15 @@
 // Explains why there is no primary: the master is down, or it is waiting for fence replies, a lease to expire or a
 // manual promotion, or the chosen replica has not yet copied its log to the others.
 
-import { type Fact, haltText, isDisconnected, joinWithAnd, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import {
+  type Fact,
+  haltText,
+  isDisconnected,
+  joinWithAnd,
+  type WhyNotQuestion,
+} from '../../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../../diskLoss.ts'
-import { fenceRepliesNeeded, candidates, canKeepPrimary, fencedMembers } from '../../protocol/failover.ts'
+import { candidates, canKeepPrimary, fencedMembers, fenceRepliesNeeded } from '../../protocol/failover.ts'
 import type { Configuration } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
 import type { Scene } from './scene.ts'
@@ -61,7 +67,8 @@ function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer 
   const first = base.members[0]!
   const halt = haltText(view, first)
   const why =
-    halt ?? (isDisconnected(view, first, master!.id) ? `is cut off from ${master!.id}` : 'got no answer in time')
+    halt ??
+    (isDisconnected(view, first, master!.id) ? `is cut off from ${master!.id}` : 'got no answer in time')
   return {
     say: `${first} ${why}, and ${master!.id} replaces it only when its lease must have expired`,
     facts: [{ holds: false, text: `${first} ${why}` }],
@@ -81,7 +88,8 @@ function explainChangeInProgress({ master, view, replicas }: Scene, base: Config
         text: `${id} is fenced, and has ${fenced[id].length} ${fenced[id].length === 1 ? 'entry' : 'entries'}`,
       }
     const why =
-      halt ?? (isDisconnected(view, id, master!.id) ? `is cut off from ${master!.id}` : 'has not responded yet')
+      halt ??
+      (isDisconnected(view, id, master!.id) ? `is cut off from ${master!.id}` : 'has not responded yet')
     return { holds: false, text: `${id} ${why}` }
   })
   const needed = base === null ? 1 : fenceRepliesNeeded(base)

@@ -2,9 +2,9 @@
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
+import { unappliedQuestions, uncommittedQuestions } from './entries.ts'
 import { missingReplyQuestions } from './missingReply.ts'
 import { noPrimaryQuestions } from './noPrimary.ts'
-import { uncommittedQuestions, unappliedQuestions } from './entries.ts'
 import { sceneOf } from './scene.ts'
 
 /** The questions in order of importance: no primary, waiting clients, uncommitted entries, lagging replicas. */

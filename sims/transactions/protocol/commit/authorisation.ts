@@ -2,7 +2,7 @@
 // authorization.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { sendHoldRequest, lookUp, settle } from '../payment/hold.ts'
+import { lookUp, sendHoldRequest, settle } from '../payment/hold.ts'
 import type { Hold } from '../payment/paymentState.ts'
 import type { ProviderReply } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
@@ -30,7 +30,8 @@ export function onHoldReply(state: State, from: NodeId, m: ProviderReply, ctx: S
   if (m.standing === 'onHold') return onHeld(state, hold, ctx)
   if (m.standing !== 'none') return dropHoldAndVoteNo(state, hold, null, 'declined', ctx)
   // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
-  if (ctx.broken.lookupIsFinal === true) return dropHoldAndVoteNo(state, hold, 'takesForNever', 'unheard', ctx)
+  if (ctx.broken.lookupIsFinal === true)
+    return dropHoldAndVoteNo(state, hold, 'takesForNever', 'unheard', ctx)
   sendHoldRequest(state, hold, ctx)
 }
 

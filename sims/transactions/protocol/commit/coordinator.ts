@@ -5,13 +5,13 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
 import { acceptorGroupFor, freshLead } from '../paxosCommit/acceptorGroup.ts'
-import { startBallot, learnCommitFromAck, onDoubt, onRefusal } from '../paxosCommit/leader.ts'
+import { learnCommitFromAck, onDoubt, onRefusal, startBallot } from '../paxosCommit/leader.ts'
 import { sendOutcome } from '../phases/outcome.ts'
 import { isPaxosCommit, isReplicated, isThreePhase } from '../phases/protocol.ts'
 import { freshTransaction, isLastVoter, recordOf, writersOf } from '../phases/transaction.ts'
-import { forget, prepare, startPhaseTwo, sendQueuedOutcomes } from '../phases/twoPhases.ts'
+import { forget, prepare, sendQueuedOutcomes, startPhaseTwo } from '../phases/twoPhases.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { cancel, decideAbort, decideCommit } from './decision.ts'
 import { proposeAbort } from './replicated.ts'
@@ -111,7 +111,8 @@ export function onLogged(state: State, tx: string, ctx: SiteCtx): void {
 
 export function onAck(state: State, from: NodeId, { tx, outcome }: Ack, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]
-  if (transaction !== undefined && outcome !== undefined && learnCommitFromAck(state, transaction, from, ctx)) return
+  if (transaction !== undefined && outcome !== undefined && learnCommitFromAck(state, transaction, from, ctx))
+    return
   if (transaction === undefined || transaction.phase !== 'tells') return ctx.note('notMine', from, tx, 'ack')
   transaction.acks[from] = true
   touch(state, tx)

@@ -11,7 +11,7 @@ import { sendOutcome } from '../phases/outcome.ts'
 import { settle, writersOf } from '../phases/transaction.ts'
 import { startPhaseTwo } from '../phases/twoPhases.ts'
 import { replyToClient } from '../site/repeats.ts'
-import { touch, setDeadline } from '../site/siteLog.ts'
+import { setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, Proposal, SiteCtx, State, Transaction } from '../state.ts'
 
 const ABORT = 'abort'

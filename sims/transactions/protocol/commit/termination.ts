@@ -42,7 +42,8 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
   sendInquiry(state, task, coordinator, 'coordinator', ctx)
   // Resend the vote to all acceptors: it may have been lost, and at first it went to only some of them.
   if (task.council !== undefined) proposeOwn(state, task.tx, task.council, 'yes', task.council.acceptors, ctx)
-  if (cooperative) for (const peer of task.writers) if (peer !== ctx.id) sendInquiry(state, task, peer, 'peer', ctx)
+  if (cooperative)
+    for (const peer of task.writers) if (peer !== ctx.id) sendInquiry(state, task, peer, 'peer', ctx)
 }
 
 /**

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreAck } from '../messages.ts'
 import { isAcknowledged, recordOf, settle } from '../phases/transaction.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { decideCommit } from './decision.ts'
 

@@ -5,7 +5,7 @@
 // Based on Skeen 1981, and on termination rules TR1 to TR4 of Bernstein, Hadzilacos and Goodman, section 7.5.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { PreCommit, TerminationState, StateAsk, StateTell } from '../messages.ts'
+import type { PreCommit, StateAsk, StateTell, TerminationState } from '../messages.ts'
 import { sendOutcome } from '../phases/outcome.ts'
 import { abortUnknown, conclude, recordOf } from '../phases/task.ts'
 import { log, post, setDeadline } from '../site/siteLog.ts'
@@ -94,7 +94,13 @@ function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): Termi
     return 'abort'
   }
   if (task.isRecovered) return null
-  task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + 4 * roundUs(ctx) + leadAfterUs(task, ctx), ctx)
+  task.dueUs = setDeadline(
+    state,
+    'tasks',
+    task.tx,
+    ctx.now() + 4 * roundUs(ctx) + leadAfterUs(task, ctx),
+    ctx,
+  )
   return task.isPre ? 'pre' : 'uncertain'
 }
 

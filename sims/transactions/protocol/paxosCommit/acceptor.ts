@@ -2,7 +2,7 @@
 // and replies only with state that is on disk. All instances of a transaction share one record.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import type { Accepted, AcceptorGroup, Claim, AcceptedVote, Propose } from '../messages.ts'
+import type { Accepted, AcceptedVote, AcceptorGroup, Claim, Propose } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
 import { log, post, touch } from '../site/siteLog.ts'
 import type { Acceptance, AcceptorRecord, SiteCtx, State } from '../state.ts'
@@ -46,11 +46,18 @@ function refuse(
  * Handles a participant's vote in ballot 0. Votes are held in memory until all have arrived, then forced to the log
  * together.
  */
-function onVoteProposed(state: State, from: NodeId, vote: AcceptedVote, acceptance: Acceptance, ctx: SiteCtx): void {
+function onVoteProposed(
+  state: State,
+  from: NodeId,
+  vote: AcceptedVote,
+  acceptance: Acceptance,
+  ctx: SiteCtx,
+): void {
   const { tx, council, kept, whole } = acceptance
   if (whole >= 0) {
     ctx.note('acceptedAlready', from, tx)
-    if (whole === 0) for (const site of acceptedRecipients(acceptance, ctx)) sendAccepted(state, acceptance, site, ctx)
+    if (whole === 0)
+      for (const site of acceptedRecipients(acceptance, ctx)) sendAccepted(state, acceptance, site, ctx)
     return
   }
   kept[vote.site] ??= vote
@@ -77,12 +84,19 @@ function acceptAll(
   ctx: SiteCtx,
 ): void {
   acceptance.whole = ballot
-  if (ctx.broken.acceptsBeforeForce === true) for (const site of to) sendAccepted(state, acceptance, site, ctx)
+  if (ctx.broken.acceptsBeforeForce === true)
+    for (const site of to) sendAccepted(state, acceptance, site, ctx)
   logAcceptance(state, acceptance, 'accepted', ctx)
-  if (ctx.broken.acceptsBeforeForce !== true) for (const site of to) sendAccepted(state, acceptance, site, ctx)
+  if (ctx.broken.acceptsBeforeForce !== true)
+    for (const site of to) sendAccepted(state, acceptance, site, ctx)
 }
 
-function logAcceptance(state: State, acceptance: Acceptance, kind: AcceptorRecord['kind'], ctx: SiteCtx): void {
+function logAcceptance(
+  state: State,
+  acceptance: Acceptance,
+  kind: AcceptorRecord['kind'],
+  ctx: SiteCtx,
+): void {
   log(state, recordOf(acceptance, kind), ctx)
   acceptance.after = state.memory.syncs + state.memory.pending
 }

@@ -1,6 +1,6 @@
 // A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as accepted.
 
-import type { AcceptorGroup, AcceptedVote } from '../messages.ts'
+import type { AcceptedVote, AcceptorGroup } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'
 import { prepare } from '../phases/twoPhases.ts'
 import type { Lead, SiteCtx, State, Transaction } from '../state.ts'

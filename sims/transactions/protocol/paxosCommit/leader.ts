@@ -5,11 +5,20 @@
 // do not preempt each other forever.
 
 import { type NodeId, proposalToAdopt } from '../../../../src/kit/index.ts'
-import type { Accepted, AcceptorGroup, Inquiry, AcceptedVote, Outbid, Promised, Settled, Vote } from '../messages.ts'
+import type {
+  Accepted,
+  AcceptedVote,
+  AcceptorGroup,
+  Inquiry,
+  Outbid,
+  Promised,
+  Settled,
+  Vote,
+} from '../messages.ts'
 import { sendOutcome } from '../phases/outcome.ts'
 import { freshTransaction, recordOf, settle, writersOf } from '../phases/transaction.ts'
 import { startPhaseTwo } from '../phases/twoPhases.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { onClaim } from './acceptor.ts'
 import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
@@ -59,7 +68,12 @@ export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx
  * In faster Paxos Commit, participants learn of a commit first and the leader learns it from their ack. Returns false
  * if the transaction is not open.
  */
-export function learnCommitFromAck(state: State, transaction: Transaction, from: NodeId, ctx: SiteCtx): boolean {
+export function learnCommitFromAck(
+  state: State,
+  transaction: Transaction,
+  from: NodeId,
+  ctx: SiteCtx,
+): boolean {
   const open = openTransaction(state, transaction.tx)
   if (open === null) return false
   ctx.note('learnsByAck', from, transaction.tx)
@@ -189,7 +203,13 @@ export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, 
 }
 
 /** Acts on an outcome that is already determined. The record is not forced, because the outcome can be recovered. */
-function decide(state: State, transaction: OpenTransaction, outcome: Outcome, why: string, ctx: SiteCtx): void {
+function decide(
+  state: State,
+  transaction: OpenTransaction,
+  outcome: Outcome,
+  why: string,
+  ctx: SiteCtx,
+): void {
   const { tx, council, votes, lead } = transaction
   touch(state, tx)
   transaction.tell = council.members.filter((site) => (votes[site] ?? 'yes') === 'yes')

@@ -8,7 +8,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, Undo } from '../messages.ts'
 import { releaseLocks } from '../site/rows.ts'
-import { log, touch, setDeadline } from '../site/siteLog.ts'
+import { log, setDeadline, touch } from '../site/siteLog.ts'
 import { opsOf, stepName, undoName } from '../site/step.ts'
 import type { PendingStep, SiteCtx, State } from '../state.ts'
 import type { Payment, PaymentRecord } from './paymentState.ts'
@@ -88,7 +88,13 @@ function send(
   message: Parameters<SiteCtx['send']>[1],
   ctx: SiteCtx,
 ): void {
-  pendingStep.dueUs = setDeadline(state, 'errands', pendingStep.id, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
+  pendingStep.dueUs = setDeadline(
+    state,
+    'errands',
+    pendingStep.id,
+    ctx.now() + ctx.settings.providerTimeoutUs,
+    ctx,
+  )
   ctx.send(ctx.group('provider')[0]!, message)
 }
 

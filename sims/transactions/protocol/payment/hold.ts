@@ -3,7 +3,7 @@
 // logs its intent first, votes yes only once the hold is confirmed, and retries the capture or void until it succeeds.
 // While the hold's outcome is unknown, the site has not voted and its rows stay locked.
 
-import { log, touch, setDeadline } from '../site/siteLog.ts'
+import { log, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 import { chargeIn } from './charge.ts'
 import type { Hold, PaymentRecord } from './paymentState.ts'

@@ -4,7 +4,7 @@
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
-import type { Capture, Charge, Lookup, Refund, ChargeStatus, ProviderReply } from './providerMessages.ts'
+import type { Capture, Charge, ChargeStatus, Lookup, ProviderReply, Refund } from './providerMessages.ts'
 
 /** An entry in the provider's ledger. */
 export interface ProviderRecord {

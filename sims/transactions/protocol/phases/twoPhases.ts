@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { replyToClient } from '../site/repeats.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import type { SiteCtx, State, Transaction } from '../state.ts'
 import { sendOutcome } from './outcome.ts'
 import { isReplicated, isThreePhase } from './protocol.ts'
@@ -50,7 +50,13 @@ export function sendQueuedOutcomes(state: State, transaction: Transaction, ctx: 
   for (const site of transaction.queue.splice(0, sendGapUs === 0 ? transaction.queue.length : 1))
     notifySite(state, transaction, site, ctx)
   const isAll = transaction.queue.length === 0
-  transaction.dueUs = setDeadline(state, 'deals', transaction.tx, ctx.now() + (isAll ? resendUs : sendGapUs), ctx)
+  transaction.dueUs = setDeadline(
+    state,
+    'deals',
+    transaction.tx,
+    ctx.now() + (isAll ? resendUs : sendGapUs),
+    ctx,
+  )
   if (isAll && isForgettable(transaction, ctx)) forget(state, transaction, ctx)
 }
 

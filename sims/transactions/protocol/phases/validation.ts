@@ -6,7 +6,7 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Op } from '../messages.ts'
-import { acquire, holderOf, canAcquire } from '../site/locks.ts'
+import { acquire, canAcquire, holderOf } from '../site/locks.ts'
 import { keysOf, modeOf } from '../site/rows.ts'
 import type { Memory, SiteCtx, State, Task } from '../state.ts'
 

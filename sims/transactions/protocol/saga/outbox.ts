@@ -5,8 +5,8 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Got, Order, ReadValue } from '../messages.ts'
 import { copyOfParts, copyOfReadValues } from '../requests.ts'
-import { replyToClient, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { isRepeated, replyToClient } from '../site/repeats.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outgoing, SagaRecord, SiteCtx, State } from '../state.ts'
 
 /** The event that follows a completed step, a rejected step or a compensation. */
@@ -40,7 +40,13 @@ export function sendFromOutbox(state: State, event: Event, ctx: SiteCtx): void {
 
 /** Sends an outbox event, and schedules a resend in case it is not acknowledged. */
 export function emit(state: State, outgoing: Outgoing, ctx: SiteCtx): void {
-  outgoing.dueUs = setDeadline(state, 'outbox', outboxKey(outgoing.event), ctx.now() + ctx.settings.resendUs, ctx)
+  outgoing.dueUs = setDeadline(
+    state,
+    'outbox',
+    outboxKey(outgoing.event),
+    ctx.now() + ctx.settings.resendUs,
+    ctx,
+  )
   ctx.note('emits', outboxKey(outgoing.event), outgoing.to)
   post(state, outgoing.to, outgoing.event, ctx)
 }

@@ -9,7 +9,7 @@ import type { TransactionSettings } from '../../settings.ts'
 import type { Order, Part, Stepped } from '../messages.ts'
 import { copyOfParts, copyOfReadValues } from '../requests.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import { withReadValues } from '../site/step.ts'
 import type { Outcome, Saga, SagaRecord, SiteCtx, State } from '../state.ts'
 
@@ -61,7 +61,13 @@ function sendCurrentStep(state: State, saga: Saga, ctx: SiteCtx): void {
   const { tx, step, direction, parts } = saga
   const { site, ops } = parts[step]!
   saga.attempts++
-  saga.dueUs = setDeadline(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, ctx.settings), ctx)
+  saga.dueUs = setDeadline(
+    state,
+    'sagas',
+    saga.tx,
+    ctx.now() + retryAfterUs(saga.attempts, ctx.settings),
+    ctx,
+  )
   ctx.note(direction === 'forward' ? 'asksStep' : 'asksUndo', tx, site, step + 1, saga.attempts)
   const type = direction === 'forward' ? 'Step' : 'Undo'
   post(state, site, { type, tx, step, ops: withReadValues(ops, saga.values) }, ctx)

@@ -1,7 +1,7 @@
 // How a saga step handles the payment provider's reply or a timeout.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
-import { sendPaymentRequest, lookUp } from '../payment/charge.ts'
+import { lookUp, sendPaymentRequest } from '../payment/charge.ts'
 import type { ProviderReply } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
 import { stepName, undoName } from '../site/step.ts'

@@ -6,13 +6,22 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, ReadValue, Step, Undo } from '../messages.ts'
-import { chargeIn, startProviderCall, refundUnknown } from '../payment/charge.ts'
-import { acquire, holderOf, firstMissingLock } from '../site/locks.ts'
-import { apply, effectsOf, firstReservedRow, keysOf, releaseLocks, modeOf, firstRowBelowMinimum, valueIn } from '../site/rows.ts'
-import { log, post, touch, setDeadline } from '../site/siteLog.ts'
-import { type StepRequest, isUndo, opsOf, stepName, undoName } from '../site/step.ts'
+import { chargeIn, refundUnknown, startProviderCall } from '../payment/charge.ts'
+import { acquire, firstMissingLock, holderOf } from '../site/locks.ts'
+import {
+  apply,
+  effectsOf,
+  firstReservedRow,
+  firstRowBelowMinimum,
+  keysOf,
+  modeOf,
+  releaseLocks,
+  valueIn,
+} from '../site/rows.ts'
+import { log, post, setDeadline, touch } from '../site/siteLog.ts'
+import { isUndo, opsOf, type StepRequest, stepName, undoName } from '../site/step.ts'
 import type { Effect, PendingStep, SiteCtx, State, StepRecord } from '../state.ts'
-import { acknowledgeEvent, eventAfter, addToOutbox, sendFromOutbox } from './outbox.ts'
+import { acknowledgeEvent, addToOutbox, eventAfter, sendFromOutbox } from './outbox.ts'
 
 function readIn(state: State, ops: readonly Op[]): readonly ReadValue[] {
   const read = ops.filter(({ kind }) => kind === 'read' || kind === 'hold')
@@ -37,7 +46,9 @@ export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx
 function begin(state: State, id: string, from: NodeId, message: StepRequest, ctx: SiteCtx): void {
   const { memory } = state
   const sinceUs = ctx.now()
-  const dueUs = isUndo(message) ? -1 : setDeadline(state, 'errands', id, sinceUs + ctx.settings.lockTimeoutUs, ctx)
+  const dueUs = isUndo(message)
+    ? -1
+    : setDeadline(state, 'errands', id, sinceUs + ctx.settings.lockTimeoutUs, ctx)
   const pendingStep: PendingStep = { id, from, message, phase: 'waits', values: [], sinceUs, dueUs }
   memory.errands[id] = pendingStep
   lock(state, pendingStep, ctx)
@@ -67,7 +78,8 @@ function carryOut(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const ops = opsOf(message)
   const undo = isUndo(message)
   const isPaid = payment?.isSettled === true
-  if (!isPaid && firstReservedRow(state, ops, message.tx) !== null) return onSemanticLockConflict(state, pendingStep, ctx)
+  if (!isPaid && firstReservedRow(state, ops, message.tx) !== null)
+    return onSemanticLockConflict(state, pendingStep, ctx)
   const effects = effectsOf(state, ops, message.tx, undo ? -1 : 1, ctx.broken.noSemanticLock !== true)
   if (isPaid) return change(state, pendingStep, effects, ctx)
   pendingStep.values = undo ? [] : readIn(state, ops)

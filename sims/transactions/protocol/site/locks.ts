@@ -10,7 +10,7 @@ export interface Lock {
   readonly sinceUs: number
 }
 
-export interface RowLocks {
+interface RowLocks {
   holders: Lock[]
   queue: Lock[]
 }

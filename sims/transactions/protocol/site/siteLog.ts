@@ -19,7 +19,7 @@ export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
  * Requests a sync of all writes so far. One sync runs at a time, and at most one more is queued, which covers
  * everything written before it starts.
  */
-export function force({ memory }: State, ctx: SiteCtx): void {
+function force({ memory }: State, ctx: SiteCtx): void {
   if (memory.asked === memory.writes) return
   memory.asked = memory.writes
   memory.pending = Math.min(memory.pending + 1, 2)

@@ -1,27 +1,17 @@
 // Builds runnable nodes from a topology in grammar 1. Each component becomes one node per server, with all its options.
 
-import {
-  type Box,
-  distanceBetween,
-  distancesProblem,
-  type Json,
-  locatedIn,
-  MAX_NODES,
-  type Mention,
-  type Plan,
-  readTopology,
-  type ScenarioNode,
-  type Span,
-  type Topology,
-} from '../../../kit/index.ts'
+import { distanceBetween, distancesProblem, locatedIn } from '../../../kit/cluster/distances.ts'
+import type { Json, Plan, ScenarioNode } from '../../../kit/index.ts'
+import type { Box, Mention, Span, Topology } from '../../../kit/topology/topology.ts'
+import { MAX_NODES, readTopology } from '../../../kit/topology/topology.ts'
 import { mergeWithSharedShape } from '../../mergeRecords.ts'
 import {
   CALL_DEFAULTS,
   COMMIT_US,
   DEFAULTS,
   optionsFor,
-  readOption,
   type ParsedOption,
+  readOption,
   TAKE_DEFAULTS,
 } from './options.ts'
 import { SCALING_DEFAULTS, type Scaling, withScaler } from './scaling.ts'
@@ -41,7 +31,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
 
 const KEYED_KINDS: ReadonlySet<string> = new Set(['cache', 'store'])
 
-export const BOX_KINDS = Object.keys(DEFAULTS)
+const BOX_KINDS = Object.keys(DEFAULTS)
 
 /** Builds the nodes of a built-in topology. Throws if the text is invalid. */
 export function nodesFromLine(text: string): readonly ScenarioNode[] {
@@ -157,7 +147,11 @@ function kindOf({ name, kind, from, to }: Box, { mentions }: Topology, problems:
   return !isAsked && mentions.some(({ by }) => by === name) ? 'users' : 'service'
 }
 
-function parseOptionsOf({ box, by, options }: Mention, kinds: Kinds, problems: Problem[]): readonly ParsedOption[] {
+function parseOptionsOf(
+  { box, by, options }: Mention,
+  kinds: Kinds,
+  problems: Problem[],
+): readonly ParsedOption[] {
   const specs = optionsFor(kinds.get(box)!, by === null ? null : kinds.get(by)!)
   return options.flatMap(({ text, from, to }) => {
     const said = readOption(text, specs)

@@ -1,7 +1,8 @@
 // All component options of grammar 1, with their spellings. This one list is used to parse topologies, to format them,
 // and to document the options.
 
-import { type Json, MAX_NODES } from '../../../kit/index.ts'
+import type { Json } from '../../../kit/index.ts'
+import { MAX_NODES } from '../../../kit/topology/topology.ts'
 import type { CallPlan, QueuePlan, TakePlan, UsersPlan } from '../../plan.ts'
 import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
 
@@ -9,7 +10,7 @@ import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
  * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), calls to it (`asked`), or its
  * consumption of a queue (`takes`).
  */
-export type OptionScope = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
+type OptionScope = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
 
 export interface OptionSpec {
   readonly about: OptionScope
@@ -243,7 +244,7 @@ export const CALL_DEFAULTS: Omit<CallPlan, 'to' | 'step'> = {
   panic: 0.5,
 }
 
-export const USERS_DEFAULTS: Omit<UsersPlan, 'box' | 'calls'> = {
+const USERS_DEFAULTS: Omit<UsersPlan, 'box' | 'calls'> = {
   rate: 100,
   arrivals: 'random',
   people: 0,

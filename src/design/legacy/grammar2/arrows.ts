@@ -4,7 +4,7 @@ import { ParseError } from '../../../kit/topology/grammar.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { kindOfName } from '../../kinds.ts'
 import { addArrows, type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
-import { BRACKETS, type Fragment, stripDelimiters, slice } from './fragment.ts'
+import { BRACKETS, type Fragment, slice, stripDelimiters } from './fragment.ts'
 
 const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w %]*-+>`
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`

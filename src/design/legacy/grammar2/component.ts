@@ -6,17 +6,22 @@ import { formatThousands } from '../../../kit/util/result.ts'
 import { groupSizeOf } from '../../database.ts'
 import { type Component, MAX_SERVERS, type Placement, spread } from '../../design.ts'
 import { collectOptions, type Site } from './brackets.ts'
+import { type ComponentDraft, countServers } from './componentDraft.ts'
 import { isCallSetting } from './connections.ts'
 import type { Mention } from './draft.ts'
 import type { ResolvedKind } from './inferKind.ts'
-import { type ComponentDraft, countServers } from './componentDraft.ts'
 import { describeReplicas, resolveDatabase } from './replication.ts'
 import type { Graph, Subject } from './subjects.ts'
 import { resolveUsers } from './users.ts'
 
 const SEVERAL_SERVERS = /^(?:cluster(?:ed)?|active[- /]active)$/i
 
-export function buildComponent(subject: Subject, typed: ResolvedKind, graph: Graph, notices: Notice[]): Component {
+export function buildComponent(
+  subject: Subject,
+  typed: ResolvedKind,
+  graph: Graph,
+  notices: Notice[],
+): Component {
   const { name } = subject
   const { kind } = typed
   const replicas = describeReplicas(subject, graph)

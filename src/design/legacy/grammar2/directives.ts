@@ -26,7 +26,11 @@ export function parseDirective(statement: Fragment, draft: Draft, regions: reado
   if (before ?? after) {
     draft.slice = Number((before ?? after)!.replaceAll(',', ''))
     if (draft.slice >= 1 && draft.slice <= MAX_SLICE) return true
-    throw new ParseError(`A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`, statement, 'slice 1:10')
+    throw new ParseError(
+      `A slice is between 1:1 and 1:${formatThousands(MAX_SLICE)}`,
+      statement,
+      'slice 1:10',
+    )
   }
   const distance = parseDistance(text, regions)
   if (distance !== null) draft.distances.push({ ...distance, from, to })

@@ -12,7 +12,7 @@ import { matchOptions } from '../../options/match.ts'
 import { tokenize } from '../../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../../options/shorthands.ts'
 import type { Mention } from './draft.ts'
-import { BRACKETS, type Fragment, stripDelimiters, mask, slice, splitAtCommas } from './fragment.ts'
+import { BRACKETS, type Fragment, mask, slice, splitAtCommas, stripDelimiters } from './fragment.ts'
 import { parseName } from './name.ts'
 import { rephraseMix } from './phrases.ts'
 

@@ -8,7 +8,7 @@ import { quoted } from '../../../kit/util/result.ts'
 import { ARROW, connect } from './arrows.ts'
 import { findRegionNames, parseDirective } from './directives.ts'
 import type { Draft, Mention } from './draft.ts'
-import { blank, type Fragment, HIDDEN, stripDelimiters, mask, slice, split } from './fragment.ts'
+import { blank, type Fragment, HIDDEN, mask, slice, split, stripDelimiters } from './fragment.ts'
 import { parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
 

@@ -26,8 +26,18 @@ const POLICIES: readonly Policy[] = [
   },
   { pattern: policyNamePattern('retry|retries|retrier'), key: 'retries', word: 'retries' },
   { pattern: policyNamePattern('timeouts?|deadline'), key: 'timeoutUs', word: 'timeout', example: '500ms' },
-  { pattern: policyNamePattern('(?:.+-)?bulkheads?|connection-?pool'), key: 'poolSize', word: 'bulkhead', example: '10' },
-  { pattern: policyNamePattern('hedge|hedging|hedged-requests'), key: 'hedgeUs', word: 'hedge after', example: '50ms' },
+  {
+    pattern: policyNamePattern('(?:.+-)?bulkheads?|connection-?pool'),
+    key: 'poolSize',
+    word: 'bulkhead',
+    example: '10',
+  },
+  {
+    pattern: policyNamePattern('hedge|hedging|hedged-requests'),
+    key: 'hedgeUs',
+    word: 'hedge after',
+    example: '50ms',
+  },
 ]
 
 export function findPolicy(name: string): Policy | undefined {

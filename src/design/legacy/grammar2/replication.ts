@@ -5,9 +5,9 @@ import { groupSizeOf, modeOf, PRIMARY_MODES, replicationOf } from '../../databas
 import { impliedMode, optionsOfKind } from '../../options/catalog.ts'
 import { matchOptions } from '../../options/match.ts'
 import { type Bracket, checkRange, parseBracket, type Site, specFor } from './brackets.ts'
+import { type ComponentDraft, countServers, takeOptions } from './componentDraft.ts'
 import { splitAtCommas } from './fragment.ts'
 import { LEADERLESS_PRODUCT, RAFT_PRODUCT } from './inferKind.ts'
-import { type ComponentDraft, countServers, takeOptions } from './componentDraft.ts'
 import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject } from './subjects.ts'
 
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
@@ -168,7 +168,12 @@ function resolveShards(parts: ComponentDraft, hasReplicas: boolean): void {
  * Resolves the size of a replication group. "db x3 (raft)" has three nodes. If other options already give the group
  * size, the count is the number of shards, as it is without replication.
  */
-function resolveGroup(parts: ComponentDraft, replicas: number, copies: number | undefined, hasLeader: boolean): void {
+function resolveGroup(
+  parts: ComponentDraft,
+  replicas: number,
+  copies: number | undefined,
+  hasLeader: boolean,
+): void {
   const { name, mention, options, sites, count } = parts
   const mode = modeOf(options)
   const isPrimary = PRIMARY_MODES.includes(mode)

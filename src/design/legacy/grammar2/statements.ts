@@ -14,11 +14,11 @@ import {
   blank,
   type Fragment,
   HIDDEN,
-  stripDelimiters,
   mask,
   slice,
   split,
   splitAtCommas,
+  stripDelimiters,
 } from './fragment.ts'
 import { describesArrow } from './labels.ts'
 import { containsOption, isTrailingOption, parseMention } from './mention.ts'

@@ -55,13 +55,19 @@ function resolveMix(options: ComponentDraft['options']): void {
   Object.assign(options, { rate, writes: Number(((writeRate ?? rate - reads) / (rate || 1)).toFixed(6)) })
 }
 
-function resolveRate({ name, options, notices }: ComponentDraft, dailyUsers?: number, peakFactor?: number): void {
+function resolveRate(
+  { name, options, notices }: ComponentDraft,
+  dailyUsers?: number,
+  peakFactor?: number,
+): void {
   if ('rate' in options) {
     if (dailyUsers !== undefined)
       notices.push(note(`${name} has a request rate, so its daily users are not used.`, name))
     if (peakFactor === undefined) return
     options.rate = Math.ceil(Number(options.rate) * peakFactor)
-    notices.push(note(`The rate of ${name} is read as its peak, ${formatThousands(options.rate)} req/s.`, name))
+    notices.push(
+      note(`The rate of ${name} is read as its peak, ${formatThousands(options.rate)} req/s.`, name),
+    )
   } else if (dailyUsers !== undefined) {
     const peak = peakFactor ?? PEAK_FACTOR
     const { peakPerS } = estimateLoad({

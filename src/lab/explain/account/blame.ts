@@ -249,7 +249,8 @@ export class Blame {
 
 /** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
-  const isNear = ({ atUs, untilUs }: Action) => secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
+  const isNear = ({ atUs, untilUs }: Action) =>
+    secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US
   return us % SUSPECT_WINDOW_US === 0 || actions.some(isNear)
 }
 

@@ -2,7 +2,8 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { pluralize, formatThousands } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import { type Finding, type RequestHarm, requestHarmOf, type Series } from './findings.ts'
 import type { Consequence } from './picture.ts'
 

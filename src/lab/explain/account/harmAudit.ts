@@ -4,7 +4,8 @@
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { EventRef, Incidents } from '../../../kit/outcome/findings.ts'
-import { pluralize, formatThousands } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import type { Finding, FindingLog } from './findings.ts'
 import type { System } from './requestWatch.ts'
 

@@ -138,7 +138,10 @@ export class Oracle {
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs
     const untilUs = seenUs + this.aheadUs
     const count = this.count(question, suspect, excused, salt, fromUs, untilUs)
-    return isWithinExpected(question.countSince(recentUs), scale(count, (seenUs - recentUs) / (untilUs - fromUs)))
+    return isWithinExpected(
+      question.countSince(recentUs),
+      scale(count, (seenUs - recentUs) / (untilUs - fromUs)),
+    )
   }
 
   private faultsBefore(suspect: Action): readonly Action[] {

@@ -4,7 +4,7 @@
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { edn } from './edn.ts'
-import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
+import { groupCheckedOpsByKey, type JepsenOp, jepsenOps, processCountWithSpare } from './operations.ts'
 
 const LISTS = { model: 'list-append', operations: ['read', 'append'] }
 const REGISTERS = { model: 'rw-register', operations: ['read', 'write', 'cas'] }

@@ -5,7 +5,7 @@
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'
 import { edn } from './edn.ts'
-import { type JepsenOp, jepsenOps, groupCheckedOpsByKey, processCountWithSpare } from './operations.ts'
+import { groupCheckedOpsByKey, type JepsenOp, jepsenOps, processCountWithSpare } from './operations.ts'
 
 /** Maps operation names to those of Knossos. A delete is a write of nil. */
 const NAMES: Readonly<Record<string, string>> = { read: 'read', write: 'write', cas: 'cas', delete: 'write' }

@@ -6,7 +6,7 @@
 import { scenarioOf } from '../../../document/document.ts'
 import type { Json, NodeId, Operation } from '../../../kit/engineTypes.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'
-import { type InitialData, initialDataOf, checkableHistoryOf } from '../verdicts/initialData.ts'
+import { checkableHistoryOf, type InitialData, initialDataOf } from '../verdicts/initialData.ts'
 import { type OperationEvent, operationEvents } from '../verdicts/operationEvents.ts'
 
 export interface JepsenOp {
@@ -77,7 +77,12 @@ function opOf({ operation, isInvoke }: OperationEvent, processes: Processes, ind
   if (isInvoke) {
     processes.begin(operation)
     const time = operation.invokedUs * 1000
-    return { ...commonFields(operation, processes, index), type: 'invoke', value: invocationValue(operation), time }
+    return {
+      ...commonFields(operation, processes, index),
+      type: 'invoke',
+      value: invocationValue(operation),
+      time,
+    }
   }
   const type = typeOf(operation)
   const value = type === 'ok' ? completionValue(operation) : invocationValue(operation)

@@ -17,7 +17,12 @@ export interface AffectedItems {
 }
 
 /** Returns everything affected by the fault that began at `row`, up to the `known` horizon. */
-export function findAffectedItems(timeline: Timeline, fault: string, row: number, known: Horizon): AffectedItems {
+export function findAffectedItems(
+  timeline: Timeline,
+  fault: string,
+  row: number,
+  known: Horizon,
+): AffectedItems {
   const messages = new Set<number>()
   const unsent: (OutboxEntry & { readonly from: number })[] = []
   const timers: { node: number; name: string; row: number }[] = []

@@ -8,10 +8,10 @@ import type { VisibleRun } from '../../run/diagram/visibleRun.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 import { reasonLost } from '../../run/words/narrate.ts'
 import { faultTitle, impactCountText } from '../../run/words/titles.ts'
+import { type AffectedItems, findAffectedItems } from './affectedItems.ts'
+import { OperationAttribution } from './attribution.ts'
 import { isFault } from './isFault.ts'
 import type { ImpactGroup, ImpactLine, ImpactPicture } from './picture.ts'
-import { OperationAttribution } from './attribution.ts'
-import { type AffectedItems, findAffectedItems } from './affectedItems.ts'
 
 /** Maximum number of lines listed per group. */
 const MAX_LINES = 200

@@ -2,14 +2,20 @@
 // it. In-flight messages, partitions and other nodes' crashes are invisible; the node observes only silence.
 
 import { PLAIN_NODE } from '../../../kit/pictures/drawNodes.ts'
-import type { ReceivedMessage, LocalViewRenderer, KnownNode, LocalHistory, SenderClaim } from '../../../kit/pictures/localView.ts'
+import type {
+  KnownNode,
+  LocalHistory,
+  LocalViewRenderer,
+  ReceivedMessage,
+  SenderClaim,
+} from '../../../kit/pictures/localView.ts'
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { statusOf } from '../../run/frame/clusterOf.ts'
 import { buildLocalLanes, buildLocalTrails } from './lanes.ts'
-import type { PeerSummary, SeenPicture } from './picture.ts'
 import { lastEventSentence } from './lastEventText.ts'
+import type { PeerSummary, SeenPicture } from './picture.ts'
 
 /** The parts of a system that a local view may use: text and appearance, but never the observer. */
 export type Interpreter = Pick<
@@ -57,7 +63,12 @@ function othersOf({ nodes, lastHeard, self }: LocalHistory) {
   )
 }
 
-function describePeer(past: LocalHistory, sim: Interpreter, node: string, heard: ReceivedMessage | null): PeerSummary {
+function describePeer(
+  past: LocalHistory,
+  sim: Interpreter,
+  node: string,
+  heard: ReceivedMessage | null,
+): PeerSummary {
   if (heard === null) return { node, caption: null, line: null, agoUs: null }
   const { message, atUs } = heard
   return {
@@ -106,7 +117,12 @@ function drawSelf(past: LocalHistory, sim: Interpreter): KnownNode {
   }
 }
 
-function drawPeer(past: LocalHistory, sim: Interpreter, isClient: boolean, heard: ReceivedMessage | null): KnownNode {
+function drawPeer(
+  past: LocalHistory,
+  sim: Interpreter,
+  isClient: boolean,
+  heard: ReceivedMessage | null,
+): KnownNode {
   const glyph = isClient ? 'client' : 'follower'
   if (heard === null) return { ...UNKNOWN, glyph, letter: isClient ? 'c' : '?', caption: 'not heard from' }
   const { lane: _, ...claim } = inferSenderState(sim, heard, past)

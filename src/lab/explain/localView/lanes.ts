@@ -3,7 +3,7 @@
 
 import type { LocalHistory } from '../../../kit/pictures/localView.ts'
 import type { LanePicture, TrailPicture } from '../../../kit/pictures/picture.ts'
-import { inferSenderState, type Interpreter } from './buildLocalView.ts'
+import { type Interpreter, inferSenderState } from './buildLocalView.ts'
 
 /** Only this many of the most recent message trails are drawn. */
 const MAX_TRAILS = 160
@@ -48,7 +48,10 @@ function laneOfOther(past: LocalHistory, id: string, sim: Interpreter): readonly
  * Returns trails for the messages that the node received and sent. They have zero duration, because a node cannot know
  * transit times.
  */
-export function buildLocalTrails({ self, heard, sent }: LocalHistory, sim: Interpreter): readonly TrailPicture[] {
+export function buildLocalTrails(
+  { self, heard, sent }: LocalHistory,
+  sim: Interpreter,
+): readonly TrailPicture[] {
   const came = heard.map(({ from, message, atUs }) => {
     const { mark, hue } = sim.look(message)
     return { from, to: self.id, sentUs: atUs, endUs: atUs, mark, hue, lost: null }

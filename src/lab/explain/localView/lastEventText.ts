@@ -19,7 +19,10 @@ function lastEventText(past: LocalHistory, sim: Interpreter): string {
   return `${milliseconds(nowUs - last.atUs)} ms ago: ${last.text}`
 }
 
-function findLastEvent({ self, heard, noted }: LocalHistory, sim: Interpreter): { text: string; atUs: number } | null {
+function findLastEvent(
+  { self, heard, noted }: LocalHistory,
+  sim: Interpreter,
+): { text: string; atUs: number } | null {
   const [message, note] = [heard.at(-1), noted.at(-1)]
   // Prefer the notes to the message, because they describe how the node handled it.
   if (note !== undefined && (message === undefined || note.atUs >= message.atUs)) {

@@ -4,7 +4,7 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Interpreter, interpreterOf, buildLocalView } from './buildLocalView.ts'
+import { buildLocalView, type Interpreter, interpreterOf } from './buildLocalView.ts'
 import { extractNodeHistory } from './nodeHistory.ts'
 import { NodeRowIndex } from './nodeRowIndex.ts'
 import type { SeenPicture } from './picture.ts'
@@ -31,7 +31,12 @@ export class LocalView {
         node === this.node && style === 'down' && untilRow !== null && untilRow <= playhead.row,
     )
     const lookout = { row: playhead.row, startedRow: down?.untilRow ?? 0, startedUs: down?.untilUs ?? 0 }
-    const past = extractNodeHistory(recording.world(playhead), timeline.trace, this.ownRows(timeline.trace), lookout)
+    const past = extractNodeHistory(
+      recording.world(playhead),
+      timeline.trace,
+      this.ownRows(timeline.trace),
+      lookout,
+    )
     return buildLocalView(past, this.interpreter)
   }
 

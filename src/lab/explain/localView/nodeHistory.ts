@@ -4,7 +4,12 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
-import type { ReceivedMessage, LocalNote, LocalHistory, SentMessage } from '../../../kit/pictures/localView.ts'
+import type {
+  LocalHistory,
+  LocalNote,
+  ReceivedMessage,
+  SentMessage,
+} from '../../../kit/pictures/localView.ts'
 import { pictureNode } from '../../run/frame/clusterOf.ts'
 import type { NodeRowIndex } from './nodeRowIndex.ts'
 
@@ -57,7 +62,12 @@ export function extractNodeHistory(
   }
 }
 
-function sentUpTo(trace: Trace, { sent }: NodeRowIndex, startedRow: number, row: number): readonly SentMessage[] {
+function sentUpTo(
+  trace: Trace,
+  { sent }: NodeRowIndex,
+  startedRow: number,
+  row: number,
+): readonly SentMessage[] {
   const last = sent.findLastIndex((id) => trace.sentRow(id) <= row)
   const ids = sent.slice(Math.max(0, last + 1 - MAX_SENT), last + 1)
   return ids

@@ -3,7 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { initialDataOf, checkableHistoryOf } from './initialData.ts'
+import { checkableHistoryOf, initialDataOf } from './initialData.ts'
 import { type LedgerLine, ledgerOf } from './ledger.ts'
 import { verdictsOf } from './verdicts.ts'
 

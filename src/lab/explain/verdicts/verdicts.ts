@@ -3,9 +3,9 @@
 
 import type { History, HistoryOperation as Judged } from '../../../check/history.ts'
 import { type Consistency, firstProblem, judge } from '../../../check/judge.ts'
-import { MODELS } from '../../../check/models/models.ts'
-import type { Broken, LongestOrder, CitedOperation, Verdict } from '../../../check/verdict.ts'
 import { checkMessage, renderCheckMessage } from '../../../check/messages.ts'
+import { MODELS } from '../../../check/models/models.ts'
+import type { Broken, CitedOperation, LongestOrder, Verdict } from '../../../check/verdict.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import type { InitialData } from './initialData.ts'
@@ -72,7 +72,13 @@ export function verdictsOf(
       const say = `${nameOf(first.id)} returned ${answerOf(first.id)}, which combines conflicting writes. A single copy holds only one of them`
       return { ...common, verdict: 'broken', say, evidence: [{ id: first.id, say: '' }] }
     }
-    const verdict = judge(history, { model: 'kv', consistency, steps: MAX_CHECKER_STEPS, initial, initialByKey })
+    const verdict = judge(history, {
+      model: 'kv',
+      consistency,
+      steps: MAX_CHECKER_STEPS,
+      initial,
+      initialByKey,
+    })
     const asked = verdict.operations - unsettled.length
     const picture = pictureOf({ ...verdict, operations: asked }, { nameOf, answerOf })
     return { ...common, ...picture, say: picture.say + (picture.verdict === 'holds' ? omitted : '') }
@@ -158,11 +164,16 @@ function describeEvidence({ evidence }: Broken, naming: Naming) {
 }
 
 function describeLongestOrder({ placed, stuck }: LongestOrder, naming: Naming) {
-  const last = placed.slice(-MAX_SHOWN_OPERATIONS).map(({ id, state }) => ({ id, say: `then the value is ${state}` }))
+  const last = placed
+    .slice(-MAX_SHOWN_OPERATIONS)
+    .map(({ id, state }) => ({ id, say: `then the value is ${state}` }))
   return { length: placed.length, last, stuck: describeOperations(stuck, naming) }
 }
 
-function describeOperations(operations: readonly CitedOperation[], { nameOf, answerOf }: Naming): OperationRemark[] {
+function describeOperations(
+  operations: readonly CitedOperation[],
+  { nameOf, answerOf }: Naming,
+): OperationRemark[] {
   return operations.map(({ id, reason }) => {
     const own = reason.code === 'wasTold' ? checkMessage('wasTold', answerOf(id)) : reason
     return { id, say: renderCheckMessage(own, nameOf) }

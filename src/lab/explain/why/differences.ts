@@ -40,7 +40,10 @@ export function differencesOf(
  * Explains a divergence by the intervention in `roots`, or else by the earliest difference. Returns '' if there are no
  * differences.
  */
-export function divergenceCauseText(differences: readonly Difference[], roots: readonly (string | null)[]): string {
+export function divergenceCauseText(
+  differences: readonly Difference[],
+  roots: readonly (string | null)[],
+): string {
   const found = differences.find(({ id }) => id !== null && roots.includes(id)) ?? differences[0]
   if (found === undefined) return ''
   const more = differences.length - 1

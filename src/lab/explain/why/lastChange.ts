@@ -9,7 +9,7 @@ import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { Checkpoint, Timeline } from '../../run/timeline/timeline.ts'
 
 /** The node state that is available both in a world and in a checkpoint. */
-export type NodeStateView = Pick<NodeView, 'disk' | 'memory' | 'up' | 'paused'> & {
+type NodeStateView = Pick<NodeView, 'disk' | 'memory' | 'up' | 'paused'> & {
   readonly timers: readonly { readonly name: string; readonly cause: number }[]
 }
 

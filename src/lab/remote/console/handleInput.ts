@@ -4,7 +4,13 @@
 import type { Target } from '../../run/timeline/seek.ts'
 
 /** A seek position: a time in ms, `{ row }`, `{ ms }`, or a named position. */
-export type SeekPosition = number | { readonly row: number } | { readonly ms: number } | 'start' | 'end' | 'opening'
+export type SeekPosition =
+  | number
+  | { readonly row: number }
+  | { readonly ms: number }
+  | 'start'
+  | 'end'
+  | 'opening'
 
 export type Unit = 'event' | 'landmark' | 'beat'
 
@@ -27,24 +33,29 @@ export function targetOf(to: SeekPosition): Target {
  */
 export function stepsOf(by: number, unit: Unit): { readonly count: number; readonly step: Target } {
   if (!Number.isInteger(by)) throw new Error(`step takes a whole number, not ${formatArgument(by)}`)
-  if (!UNITS.includes(unit)) throw new Error(`step goes by event, landmark or beat, not by ${formatArgument(unit)}`)
+  if (!UNITS.includes(unit))
+    throw new Error(`step goes by event, landmark or beat, not by ${formatArgument(unit)}`)
   return { count: Math.abs(by), step: { by: unit, step: by > 0 ? 1 : -1 } }
 }
 
 /** Validates a search direction. Throws unless it is 1 or -1. */
 export function directionOf(step: number): 1 | -1 {
-  if (step !== 1 && step !== -1) throw new Error(`until goes on by 1 or back by -1, not by ${formatArgument(step)}`)
+  if (step !== 1 && step !== -1)
+    throw new Error(`until goes on by 1 or back by -1, not by ${formatArgument(step)}`)
   return step
 }
 
 function usOf(ms: number): number {
-  if (!Number.isFinite(ms) || ms < 0) throw new Error(`a time is a number of ms from 0 on, not ${formatArgument(ms)}`)
+  if (!Number.isFinite(ms) || ms < 0)
+    throw new Error(`a time is a number of ms from 0 on, not ${formatArgument(ms)}`)
   return Math.round(ms * 1000)
 }
 
 function rowOf(row: number): number {
   if (!Number.isInteger(row) || row < -1)
-    throw new Error(`a row is a whole number from 0 on, or -1 for before the first, not ${formatArgument(row)}`)
+    throw new Error(
+      `a row is a whole number from 0 on, or -1 for before the first, not ${formatArgument(row)}`,
+    )
   return row
 }
 

@@ -1,8 +1,8 @@
 // Time charts of a run: the system's own gauges or, if it has none, what clients observed.
 
 import {
-  type RecoveryGoal,
   type Levels,
+  type RecoveryGoal,
   samplesPerPoint,
   type TimeChart,
   type TimeCharts,
@@ -41,7 +41,10 @@ function chartsOf({ place: { sim }, timeline }: Recording, us: number): TimeChar
     if (sim.levels === undefined) return clients
     return { ...clients, charts: [...clients.charts, levelChart(timeline, sim.levels, clients.everyUs, us)] }
   }
-  const known = { everyUs: SAMPLE_INTERVAL_US, rows: samples.rows.slice(0, Math.floor(us / SAMPLE_INTERVAL_US) + 1) }
+  const known = {
+    everyUs: SAMPLE_INTERVAL_US,
+    rows: samples.rows.slice(0, Math.floor(us / SAMPLE_INTERVAL_US) + 1),
+  }
   const charts = sim.timeCharts(known, end.nodes, end.settings)
   return { everyUs: SAMPLE_INTERVAL_US * samplesPerPoint(known), charts }
 }

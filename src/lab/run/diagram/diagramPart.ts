@@ -7,10 +7,17 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { clocksBetween } from '../frame/clocks.ts'
 import type { NarrationContext } from '../words/narrate.ts'
 import { faultTitle } from '../words/titles.ts'
-import { hueCode, type VisibleRun } from './visibleRun.ts'
 import { messageColumns, messageEnd } from './messageColumns.ts'
 import { operationColumns } from './operationColumns.ts'
-import { type DiagramOverlays, type DiagramPart, type LoadedRows, NO_LANE, type RowColumns, STYLES } from './part.ts'
+import {
+  type DiagramOverlays,
+  type DiagramPart,
+  type LoadedRows,
+  NO_LANE,
+  type RowColumns,
+  STYLES,
+} from './part.ts'
+import { hueCode, type VisibleRun } from './visibleRun.ts'
 
 /** The maximum rows per part. It is about 100 ms of work, so that other lab requests are not blocked for long. */
 const MAX_ROWS = 50_000

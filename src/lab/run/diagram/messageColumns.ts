@@ -2,8 +2,8 @@
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { isHeartbeatTraffic } from '../frame/trails.ts'
-import { hueCode, type VisibleRun } from './visibleRun.ts'
 import { DELIVERED, FLYING, HEARTBEAT, LOST_IN_TRANSIT, MARKS, type MessageColumns } from './part.ts'
+import { hueCode, type VisibleRun } from './visibleRun.ts'
 
 export function messageColumns(run: VisibleRun, from: number, to: number): MessageColumns {
   const { trace } = run.narrated

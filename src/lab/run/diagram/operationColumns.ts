@@ -3,8 +3,8 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import type { VisibleRun } from './visibleRun.ts'
 import type { DiagramPart } from './part.ts'
+import type { VisibleRun } from './visibleRun.ts'
 
 interface OperationReply {
   readonly answeredRow: number

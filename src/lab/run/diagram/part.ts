@@ -64,7 +64,7 @@ export interface MessageColumns {
 }
 
 /** Updates for messages that the page received earlier, while they were still in flight. */
-export interface EndColumns {
+interface EndColumns {
   readonly id: Int32Array
   readonly endRow: Int32Array
   readonly fate: Uint8Array
@@ -87,7 +87,7 @@ export interface OperationLabels {
 }
 
 /** Intervals of each node's role or status. An `untilRow` of -1 means that the interval has not ended. */
-export interface StretchColumns {
+interface StretchColumns {
   readonly lane: Uint8Array
   readonly style: Uint8Array
   readonly hue: Uint8Array

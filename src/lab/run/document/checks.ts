@@ -3,7 +3,7 @@
 
 import { commandProblem, type Place, type RunDocument } from '../../../document/document.ts'
 import { userInterventionId } from '../../../document/links/pack.ts'
-import { schemaErrorText, parseIntervention } from '../../../document/schema.ts'
+import { parseIntervention, schemaErrorText } from '../../../document/schema.ts'
 import type { World } from '../../../engine/world.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'

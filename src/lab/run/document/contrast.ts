@@ -76,7 +76,11 @@ interface VariantRun {
  * Builds a variant's narration. It opens where the runs diverge, states what was changed, and shows each claim at the
  * event that makes it true.
  */
-export function narrateVariant(telling: ResolvedStory, scenario: Scenario, changed: VariantRun): ResolvedStory {
+export function narrateVariant(
+  telling: ResolvedStory,
+  scenario: Scenario,
+  changed: VariantRun,
+): ResolvedStory {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
   // A story whose button injects the fault has to start at that button.

@@ -68,7 +68,12 @@ export function editInterventions(
   return { document: storeList(document, place, next), title: `${VERBS[edit.kind]}: ${what}` }
 }
 
-function applyListEdit(document: RunDocument, place: Place, list: List, edit: InterventionEdit): List | string {
+function applyListEdit(
+  document: RunDocument,
+  place: Place,
+  list: List,
+  edit: InterventionEdit,
+): List | string {
   switch (edit.kind) {
     case 'disable':
     case 'enable':
@@ -102,7 +107,11 @@ function withState(
  * Moves interventions to new times, ahead of the events in that microsecond. Interventions moved to the same time keep
  * their order.
  */
-function moveInterventions(list: List, ids: readonly string[], timeOf: (atUs: number) => number): List | string {
+function moveInterventions(
+  list: List,
+  ids: readonly string[],
+  timeOf: (atUs: number) => number,
+): List | string {
   const met = new Map<number, number>()
   let problem: string | null = null
   const next = list.map((each) => {

@@ -1,11 +1,19 @@
 // The list of a run's interventions as the user sees and edits it.
 
-import { listedInterventions, disabledPredicate, type Place, type RunDocument } from '../../../document/document.ts'
+import {
+  disabledPredicate,
+  listedInterventions,
+  type Place,
+  type RunDocument,
+} from '../../../document/document.ts'
 import type { ListedIntervention } from '../frame.ts'
 import { commandTitleOf } from '../timeline/runInfo.ts'
 
 /** Lists the interventions in execution order. Disabled ones appear where they would run. */
-export function interventionListOf({ sim, scenario }: Place, document: RunDocument): readonly ListedIntervention[] {
+export function interventionListOf(
+  { sim, scenario }: Place,
+  document: RunDocument,
+): readonly ListedIntervention[] {
   const isOff = disabledPredicate(document)
   const planned = new Set(scenario.interventions.map(({ id }) => id))
   const all = listedInterventions(document, scenario)

@@ -1,7 +1,13 @@
 // Updates interventions so that they keep their meaning when a cluster's nodes are renamed, moved, added or removed.
 
 import { commandProblem, nodeProblem, type Place } from '../../../document/document.ts'
-import { cutRegion, cutInboundLinks, isolate, cutOutboundLinks, type Shape } from '../../../kit/chaos/partitions.ts'
+import {
+  cutInboundLinks,
+  cutOutboundLinks,
+  cutRegion,
+  isolate,
+  type Shape,
+} from '../../../kit/chaos/partitions.ts'
 import { readCluster } from '../../../kit/cluster/text.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
 import { NAMES } from '../../../kit/topology/topology.ts'
@@ -16,7 +22,10 @@ export interface ClusterChange {
 /**
  * Updates all interventions for the changed cluster. A fault that no longer applies is dropped, together with its heal.
  */
-export function remapInterventions(list: readonly Intervention[], change: ClusterChange): readonly Intervention[] {
+export function remapInterventions(
+  list: readonly Intervention[],
+  change: ClusterChange,
+): readonly Intervention[] {
   const gone = new Set<string | undefined>()
   const kept = list.flatMap((one) => {
     const command = remapCommand(one.do, change)
@@ -104,5 +113,7 @@ function cutsAround(
     return regions.includes(name) ? [cutRegion(name, topology)] : []
   }
   const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
-  return [everyone, servers].flatMap((others) => [isolate, cutInboundLinks, cutOutboundLinks].map((make) => make(name, others)))
+  return [everyone, servers].flatMap((others) =>
+    [isolate, cutInboundLinks, cutOutboundLinks].map((make) => make(name, others)),
+  )
 }

@@ -10,7 +10,7 @@ import { serversOf } from './clusterOf.ts'
 import type { RecentPast } from './recentPast.ts'
 import { isHeartbeatTraffic } from './trails.ts'
 
-export const MAX_ARROWS = 7
+const MAX_ARROWS = 7
 const MAX_SCANNED_MESSAGES = 600
 const MAX_QUEUED_MESSAGES = 40
 /** How long an arrow stays after the story's last step, where no next step clears it. */

@@ -8,7 +8,7 @@ import type { ClusterPicture, LinkPicture, NodePicture } from '../../../kit/pict
 import type { PictureView, Sim } from '../../../kit/system/sim.ts'
 import type { GaugeSamples } from '../timeline/gaugeSamples.ts'
 import type { NarrationContext } from '../words/narrate.ts'
-import { nodeFaultBadge, linkFaultLabel } from '../words/titles.ts'
+import { linkFaultLabel, nodeFaultBadge } from '../words/titles.ts'
 import { inFlightPictures, recentlyLostPictures } from './flights.ts'
 import { wallOf } from './walls.ts'
 

@@ -1,7 +1,7 @@
 // Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing. A
 // write-tracking proxy is avoided because handler code that has seen a proxy runs at half speed from then on.
 
-import { isMutable, copyFields, copyItems } from '../../../engine/clone.ts'
+import { copyFields, copyItems, isMutable } from '../../../engine/clone.ts'
 import type { Node } from '../../../engine/node.ts'
 import type { World } from '../../../engine/world.ts'
 import type { NodeView } from '../../../kit/engineTypes.ts'

@@ -6,18 +6,18 @@ import type { NodeView } from '../../../kit/engineTypes.ts'
 import { type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
 import type {
   ClusterPicture,
+  GuaranteePicture,
   LanePicture,
   NodePicture,
   OperationPicture,
-  GuaranteePicture,
 } from '../../../kit/pictures/picture.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 import type { PictureView, Sim } from '../../../kit/system/sim.ts'
 import { fill } from '../../../kit/system/words.ts'
 import type { FaultChip, FieldChange, Frame } from '../frame.ts'
 import type { Chronicle } from '../timeline/chronicle.ts'
-import type { Origins } from '../timeline/origins.ts'
 import type { LeaderPeriod } from '../timeline/leaderPeriods.ts'
+import type { Origins } from '../timeline/origins.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { type NarrationContext, narrate } from '../words/narrate.ts'
 import { effectText, faultTitle } from '../words/titles.ts'

@@ -6,10 +6,10 @@ import { mergePlan } from '../../../engine/plan.ts'
 import type { Plan } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import {
-  isolateFromServers,
   cutInboundLinks,
-  isolate,
   cutOutboundLinks,
+  isolate,
+  isolateFromServers,
   type Shape,
   type ShapeName,
   shape,

@@ -4,14 +4,14 @@ import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, harm, type Metric, P99_TITLE } from '../../../kit/metrics/metric.ts'
 import {
   answeredMetric,
-  responseTimesOf,
   errorRate,
+  latencyPercentile,
   longestWait,
   maxLatency,
-  latencyPercentile,
+  responseTimesOf,
 } from '../../../kit/metrics/responses.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
-import { leaderlessUs, type LeaderPeriod } from '../timeline/leaderPeriods.ts'
+import { type LeaderPeriod, leaderlessUs } from '../timeline/leaderPeriods.ts'
 
 /** The data from which the general metrics are computed. */
 export interface MetricsInput {
@@ -72,6 +72,10 @@ export function serviceMetrics(
 ): readonly Metric[] {
   const all = responseTimesOf(history, nowUs, isAnswer)
   const hasP99 = own.some(({ title }) => P99_TITLE.test(title))
-  const general = [errorRate(all), longestWait(all), ...(hasP99 ? [] : [latencyPercentile('latency p99', 0.99, all)])]
+  const general = [
+    errorRate(all),
+    longestWait(all),
+    ...(hasP99 ? [] : [latencyPercentile('latency p99', 0.99, all)]),
+  ]
   return general.filter(({ title }) => !own.some((metric) => metric.title === title))
 }

@@ -20,9 +20,9 @@ import type { FeedLine, Frame, Landmark, RunInfo } from '../frame.ts'
 import { type CausalRun, chainOf } from '../timeline/causes.ts'
 import { Chronicle } from '../timeline/chronicle.ts'
 import { endedFaults } from '../timeline/faultSpans.ts'
+import { findLeaderPeriods, type LeaderPeriod } from '../timeline/leaderPeriods.ts'
 import { Origins } from '../timeline/origins.ts'
-import { type LeaderPeriod, findLeaderPeriods } from '../timeline/leaderPeriods.ts'
-import { runInfoOf, type ResolvedStory } from '../timeline/runInfo.ts'
+import { type ResolvedStory, runInfoOf } from '../timeline/runInfo.ts'
 import type { Target } from '../timeline/seek.ts'
 import { type Playhead, resolveSeekTarget } from '../timeline/seek.ts'
 import { firstChangeUs, Timeline } from '../timeline/timeline.ts'
@@ -331,7 +331,10 @@ export class Recording {
       sim,
       trace: this.timeline.trace,
       landmarkOf: (row) => marks.get(row) ?? null,
-      interventionOf: createInterventionLookup(this.interventions, [...scenario.interventions, ...this.given]),
+      interventionOf: createInterventionLookup(this.interventions, [
+        ...scenario.interventions,
+        ...this.given,
+      ]),
     }
   }
 

@@ -3,7 +3,7 @@
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
 import { storyOf } from '../../../kit/story/story.ts'
-import { hasContrast, findDivergenceRow, narrateVariant, withoutContrast } from '../document/contrast.ts'
+import { findDivergenceRow, hasContrast, narrateVariant, withoutContrast } from '../document/contrast.ts'
 import { leavesScript } from '../document/sandboxMarker.ts'
 import { type ResolvedStory, resolveScenarioStory } from '../timeline/runInfo.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -33,7 +33,10 @@ export function resolveStory(place: Place, document: RunDocument, timeline: Time
  * Returns the row of the step from which the answer no longer changes. If the answer was true all along ("nothing is
  * lost"), returns the last step.
  */
-function findDecidingRow({ beats, predict, answer }: ResolvedStory, answerAt: (row: number) => unknown): number {
+function findDecidingRow(
+  { beats, predict, answer }: ResolvedStory,
+  answerAt: (row: number) => unknown,
+): number {
   const askedRow = predict?.row ?? -1
   const rows = [askedRow, ...beats.map(({ row }) => row).filter((row) => row > askedRow)]
   const lastOpen = rows.findLastIndex((row) => {

@@ -38,7 +38,11 @@ export function thinCheckpoints<M extends CheckpointInfo>(marks: readonly M[], r
 }
 
 /** Walks back from the latest checkpoint and drops each one whose neighbours are close enough without it. */
-function thinByFactor<M extends CheckpointInfo>(marks: readonly M[], rows: number, factor: number): readonly M[] {
+function thinByFactor<M extends CheckpointInfo>(
+  marks: readonly M[],
+  rows: number,
+  factor: number,
+): readonly M[] {
   const kept: M[] = []
   for (let i = marks.length - 1; i >= 0; i--) {
     const [mark, older, newer] = [marks[i]!, marks[i - 1], kept.at(-1)]

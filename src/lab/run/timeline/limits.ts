@@ -1,6 +1,6 @@
 // Messages that explain why a run cannot continue and what the user can do instead.
 
-import { MAX_RUN_TIME_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { MAX_INTERVENTIONS, MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import { REDUCE_STATE_ADVICE } from '../../../engine/stateSize.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { MAX_ROWS, type Timeline } from './timeline.ts'

@@ -86,7 +86,8 @@ export class Origins {
   private inherited(row: number): number {
     const { trace, isServer } = this
     const cause = trace.cause(row)
-    if (cause < 0) return trace.kind(row) !== 'boot' && this.onBehalf.has('restart') ? UNKNOWN_OPERATION : NO_OPERATION
+    if (cause < 0)
+      return trace.kind(row) !== 'boot' && this.onBehalf.has('restart') ? UNKNOWN_OPERATION : NO_OPERATION
     const isOwn = trace.kind(row) === 'timer' && isServer[trace.node(row)] === true
     return isOwn && !this.onBehalf.has(trace.label(row)) ? NO_OPERATION : this.operations.get(cause)
   }

@@ -35,7 +35,12 @@ export interface ResolvedStory {
   readonly isOwn?: true
 }
 
-export function resolveScenarioStory(place: Place, document: RunDocument, story: Story, timeline: Timeline): ResolvedStory {
+export function resolveScenarioStory(
+  place: Place,
+  document: RunDocument,
+  story: Story,
+  timeline: Timeline,
+): ResolvedStory {
   const { scenario } = place
   const { trace } = timeline
   const timeOf = (row: number) => (row < 0 ? 0 : trace.atUs(row))
@@ -58,7 +63,8 @@ export function resolveScenarioStory(place: Place, document: RunDocument, story:
     openingRow,
     ...(place.sim.gauges && { warmUp: measureOutcome(place.sim, timeline.at(openingRow)).outcome }),
     isPressTrue:
-      (scenario.press.when?.(story) ?? true) && hasAnnouncedIntervention(scenario, timeline, timeOf(openingRow)),
+      (scenario.press.when?.(story) ?? true) &&
+      hasAnnouncedIntervention(scenario, timeline, timeOf(openingRow)),
   }
 }
 
@@ -85,7 +91,11 @@ function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: 
 }
 
 /** False if the intervention that the primary button announces was removed from this run. */
-function hasAnnouncedIntervention({ interventions, press }: Scenario, { spec }: Timeline, openingUs: number): boolean {
+function hasAnnouncedIntervention(
+  { interventions, press }: Scenario,
+  { spec }: Timeline,
+  openingUs: number,
+): boolean {
   const promised = interventions.find(
     ({ atUs, do: command }) => atUs >= openingUs && isAnnouncedBy(press.label, command),
   )

@@ -8,14 +8,16 @@ import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
 import { fill, milliseconds } from '../../../kit/system/words.ts'
 import type { SettingValue } from '../../../kit/system/worldSpec.ts'
 import type { FeedLine, Landmark } from '../frame.ts'
-import { type InterventionActor, findActor } from './actor.ts'
-import { linkFaultLabel, interventionSentence, type Names } from './titles.ts'
+import { findActor, type InterventionActor } from './actor.ts'
+import { interventionSentence, linkFaultLabel, type Names } from './titles.ts'
 
 /** The run data that narration needs. */
 export interface NarrationContext {
   readonly sim: Sim
   readonly trace: Trace
-  readonly interventionOf: (id: string) => { readonly intervention: Intervention; readonly doer: InterventionActor } | null
+  readonly interventionOf: (
+    id: string,
+  ) => { readonly intervention: Intervention; readonly doer: InterventionActor } | null
   readonly landmarkOf: (row: number) => Landmark['kind'] | null
 }
 

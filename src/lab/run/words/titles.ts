@@ -38,7 +38,11 @@ export function actionTitle(command: Command, order = FALLBACK_NAMES.order): str
 }
 
 /** "You crash n1" for the user's own action; "n1 crashes" for any other. */
-export function interventionSentence(command: Command, doer: InterventionActor, names: Names = FALLBACK_NAMES): string {
+export function interventionSentence(
+  command: Command,
+  doer: InterventionActor,
+  names: Names = FALLBACK_NAMES,
+): string {
   if (doer === 'you') return `You ${phrase(command, names)}`
   return eventSentence(resolveHeal(command, names), doer, names)
 }

@@ -1,6 +1,6 @@
 // Display data for practice tasks. It is plain data and does not depend on the playhead.
 
-export interface TaskPicture {
+interface TaskPicture {
   readonly id: string
   readonly task: string
 }

@@ -14,7 +14,7 @@ import { allowanceText, checkAllowance } from './allowance.ts'
 import { listTaskControls } from './controls.ts'
 import type { PartPicture, PracticePicture } from './picture.ts'
 
-export async function tasksOf({ sim, scenario }: Place): Promise<readonly Practice[]> {
+async function tasksOf({ sim, scenario }: Place): Promise<readonly Practice[]> {
   const all = (await sim.practice?.()) ?? []
   return all.filter((one) => one.scenario === scenario.id)
 }

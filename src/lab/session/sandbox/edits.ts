@@ -12,14 +12,14 @@ import { lineProblem } from '../../../document/line.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Command, Intervention, Settings } from '../../../kit/engineTypes.ts'
 import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
-import { freshId, currentTiming, interventionsProblem, problemWithStart } from '../../run/document/checks.ts'
+import { currentTiming, freshId, interventionsProblem, problemWithStart } from '../../run/document/checks.ts'
 import { lineRecipe, startRecipe } from '../../run/document/recipes.ts'
 import { isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import type { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { listTriggers, loadSandbox, meanLatencyUs } from './controls.ts'
 import type { SandboxEdit } from './picture.ts'
-import { resolveTrigger, MAX_WAIT_US, retimeTriggers } from './triggers.ts'
+import { MAX_WAIT_US, resolveTrigger, retimeTriggers } from './triggers.ts'
 
 /** A client that starts in a sandbox pauses for this many message latencies between requests. */
 const THINK_LATENCIES = 25

@@ -5,7 +5,7 @@ import { type Actor, assign, createActor, setup } from 'xstate'
 /** `request:write` sends the system's action `write` to the client that is pressed. */
 export type Tool = 'select' | 'crash' | 'partition' | 'slow' | `request:${string}`
 
-export type ToolTarget =
+type ToolTarget =
   | { readonly kind: 'node'; readonly id: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
   | { readonly kind: 'message'; readonly id: number }

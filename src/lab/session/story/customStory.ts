@@ -8,7 +8,7 @@ import type { Recording } from '../../run/recording/recording.ts'
 import { firstDifferenceUs } from '../../run/timeline/difference.ts'
 import { mergeCaptionsByRow, type ResolvedStory } from '../../run/timeline/runInfo.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { type Finding, evaluateProbe } from './findings.ts'
+import { evaluateProbe, type Finding } from './findings.ts'
 import { findCorrectOption } from './options.ts'
 
 export function momentAt(trace: Trace, { row, us }: Playhead): StoryMoment {
@@ -37,7 +37,11 @@ function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
  * Resolves a user-written story against `recording`. `original` is the run that the story was written for: it
  * determines the answer, and captions stop where `recording` diverges from it.
  */
-export function resolveCustomStory(story: OwnStory, recording: Recording, original: Recording): ResolvedStory {
+export function resolveCustomStory(
+  story: OwnStory,
+  recording: Recording,
+  original: Recording,
+): ResolvedStory {
   const question = normalizeQuestion(story.question)
   const finding = question === null ? null : probeQuestion(original, question)
   const partsUs = firstDifferenceUs(original.document, recording.document, recording.place.scenario)

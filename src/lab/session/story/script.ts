@@ -3,8 +3,8 @@
 
 import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
 import type { Recording } from '../../run/recording/recording.ts'
-import { findCorrectOption, suggestedOptions } from './options.ts'
 import { probeQuestion, rowAt } from './customStory.ts'
+import { findCorrectOption, suggestedOptions } from './options.ts'
 
 interface Cue {
   readonly row: number

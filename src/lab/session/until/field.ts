@@ -3,7 +3,7 @@
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { type Path, pathText } from './path.ts'
-import type { FieldUntil, ComparisonValue } from './until.ts'
+import type { ComparisonValue, FieldUntil } from './until.ts'
 
 /** The valid first segments of a field path. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
@@ -21,7 +21,10 @@ export function valueAtPath(value: unknown, path: Path): unknown {
 }
 
 /** True if the field's value satisfies the comparison. A missing value is treated as null. */
-export function satisfiesComparison({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part: unknown): boolean {
+export function satisfiesComparison(
+  { sign, value }: Pick<FieldUntil, 'sign' | 'value'>,
+  part: unknown,
+): boolean {
   const is = (part ?? null) as ComparisonValue
   if (sign === '=') return is === value
   if (sign === '≠') return is !== value
@@ -68,7 +71,12 @@ function partProblem({ node, path, sign, value }: FieldUntil, state: unknown): s
   return valueProblem(`${name} of ${node}`, valueAtPath(state, path.slice(1)), sign, value)
 }
 
-function valueProblem(name: string, is: unknown, sign: FieldUntil['sign'], value: ComparisonValue): string | null {
+function valueProblem(
+  name: string,
+  is: unknown,
+  sign: FieldUntil['sign'],
+  value: ComparisonValue,
+): string | null {
   if (sign === 'changes' || is === null || is === undefined) return null
   if (typeof is === 'object') return `${name} is ${kindOf(is)}: name a part of it, or wait until it changes`
   if (value === null || typeof is === typeof value) return null

@@ -20,7 +20,12 @@ export function foundText(
   return `${matchText(narrated, sought, until, row)}, at ${milliseconds(narrated.trace.atUs(row))} ms, ${far}`
 }
 
-function matchText(narrated: NarrationContext, { sim, timeline }: UntilContext, until: Until, row: number): string {
+function matchText(
+  narrated: NarrationContext,
+  { sim, timeline }: UntilContext,
+  until: Until,
+  row: number,
+): string {
   const line = narrate(narrated, row)
   if (until.kind === 'field') return fieldText(until)
   if (until.kind === 'divergence') return `The runs part: ${line.text}`

@@ -25,7 +25,7 @@ export interface Search {
 /**
  * The progress of a search: its starting row, the row it has reached, and the run's recorded length before it began.
  */
-export interface SearchCursor {
+interface SearchCursor {
   readonly from: number
   readonly at: number
   readonly endUs: number
@@ -43,8 +43,8 @@ export type SliceResult =
 /** Rows scanned per slice. */
 const ROWS_PER_SLICE = 10_000
 /** A forward search gives up this far from its starting point. */
-export const MAX_SEARCH_ROWS = 200_000
-export const MAX_SEARCH_US = 60_000_000
+const MAX_SEARCH_ROWS = 200_000
+const MAX_SEARCH_US = 60_000_000
 
 interface SearchTask {
   readonly begun: SearchCursor
@@ -104,7 +104,11 @@ function problemWith(
   return problems.find((problem) => problem !== null) ?? null
 }
 
-function divergenceProblem({ timeline, partingRow }: UntilContext, playhead: number, step: 1 | -1): string | null {
+function divergenceProblem(
+  { timeline, partingRow }: UntilContext,
+  playhead: number,
+  step: 1 | -1,
+): string | null {
   const row = partingRow()
   if (row === undefined) return 'this run is not compared with another: choose one first'
   if (row === null || Math.sign(row - playhead) === step) return null
@@ -159,7 +163,11 @@ function searchBackward(task: SearchTask): SliceResult {
   return { kind: 'nothing', says: notFoundBeforeText(untils[0]!, us) }
 }
 
-function foundResult({ recording, sought, begun }: SearchTask, row: number, until: Until | undefined): SliceResult {
+function foundResult(
+  { recording, sought, begun }: SearchTask,
+  row: number,
+  until: Until | undefined,
+): SliceResult {
   const says =
     until === undefined
       ? `A question comes first, at ${milliseconds(sought.timeline.trace.atUs(row))} ms: what do you expect?`

@@ -8,7 +8,7 @@ import { type Path, pathText } from './path.ts'
  * The event kinds that a search can target. They come from a system's landmarks, the observer, or the comparison with
  * another run.
  */
-export const UNTIL_MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
+const UNTIL_MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
 export type MarkUntil = (typeof UNTIL_MARKS)[number]
 
 export const SIGNS = ['=', '≠', '>', '<', 'changes'] as const
@@ -68,7 +68,7 @@ export function readPath(text: string): Path | null {
 }
 
 /** Builds a field condition, parsing the comparison value from user input. */
-export function fieldUntil(node: string, path: Path, sign: Sign, typed: string): Result<FieldUntil> {
+function fieldUntil(node: string, path: Path, sign: Sign, typed: string): Result<FieldUntil> {
   if (sign === 'changes') return { ok: true, value: { kind: 'field', node, path, sign, value: null } }
   const value = readValue(typed)
   const field = pathText(path)

@@ -34,7 +34,11 @@ export function drawLine(kit: ClusterKit, seed: string): string {
  * Sets the number of nodes of one kind, within that kind's limits. The cluster is returned unchanged if those nodes
  * have options, as shard replicas do, because such nodes depend on each other.
  */
-export function resizeCluster(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
+export function resizeCluster(
+  cluster: Cluster,
+  { name, prefix, least, most }: NodeKind,
+  count: number,
+): Cluster {
   if (ofKind(cluster.nodes, name).some(({ options }) => options.length > 0)) return cluster
   const length = Math.min(most, Math.max(least, count))
   const fresh = Array.from(

@@ -28,7 +28,7 @@ export function reseedCommand(number: number): Extract<Command, { kind: 'dice' }
 }
 
 /** A group of futures with the same result. Lists of groups are sorted most frequent first. */
-export interface Outcome {
+interface Outcome {
   readonly title: string
   readonly count: number
   /** The number of one future in the group, to open as an example. */

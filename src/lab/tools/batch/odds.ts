@@ -12,7 +12,7 @@ import { harmTitle } from '../../../kit/outcome/text.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { currentTiming } from '../../run/document/checks.ts'
 import { Chronicle } from '../../run/timeline/chronicle.ts'
-import { leaderAt, leaderlessUs, findLeaderPeriods } from '../../run/timeline/leaderPeriods.ts'
+import { findLeaderPeriods, leaderAt, leaderlessUs } from '../../run/timeline/leaderPeriods.ts'
 import { type Future, reseedCommand } from './futures.ts'
 
 export interface OddsJob {

@@ -3,8 +3,8 @@
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'
-import type { OddsShare } from './oddsClient.ts'
 import type { Future } from './futures.ts'
+import type { OddsShare } from './oddsClient.ts'
 
 const BATCH_SIZE = 5
 

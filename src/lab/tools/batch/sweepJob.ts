@@ -12,7 +12,7 @@ import {
 } from '../../../document/document.ts'
 import { linePart } from '../../../document/line.ts'
 import { writeLink } from '../../../document/links/link.ts'
-import { MAX_RUN_TIME_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { MAX_INTERVENTIONS, MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import { LATEST_DICE } from '../../../engine/dice.ts'
 import type { Settings } from '../../../engine/process.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -44,7 +44,10 @@ export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string):
     dice: LATEST_DICE,
     settings: changedSettings(scenarioOf(sims, cluster), settings),
     broken: rules,
-    added: [...base.added, ...faults.filter(({ atUs }) => atUs <= MAX_RUN_TIME_US)].slice(0, MAX_INTERVENTIONS),
+    added: [...base.added, ...faults.filter(({ atUs }) => atUs <= MAX_RUN_TIME_US)].slice(
+      0,
+      MAX_INTERVENTIONS,
+    ),
   }
   return withStory(document, null, null)
 }

@@ -4,7 +4,7 @@
 import { placeOf, unknownScenario } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import { createWorld } from '../../../engine/world.ts'
-import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
+import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeRequests } from '../../../kit/outcome/text.ts'
@@ -77,7 +77,10 @@ function drawSetup(sim: Sim, dice: RandomSource): Setup {
  * Generates an incident for a setup. Returns null if the setup is too large, is unhealthy without a fault, or offers no
  * fault that users would notice.
  */
-async function drawPuzzle(setup: Setup, dice: RandomSource): Promise<Omit<Incident, 'system' | 'seed'> | null> {
+async function drawPuzzle(
+  setup: Setup,
+  dice: RandomSource,
+): Promise<Omit<Incident, 'system' | 'seed'> | null> {
   const { servers } = listNodes(setup.place)
   if (servers.length > MAX_SERVERS) return null
   const healthy = observe({ ...setup, moves: [] })

@@ -15,7 +15,7 @@ export interface Incident {
   readonly solution: Solution
 }
 
-export interface ComponentChoices {
+interface ComponentChoices {
   readonly node: NodeId
   readonly choices: readonly Choice[]
 }
@@ -71,7 +71,7 @@ export type Series = readonly number[]
 /** Mean durations per interval, in ms; null for an interval without samples. */
 export type Timings = readonly (number | null)[]
 
-export interface ClientEvidence {
+interface ClientEvidence {
   /** Per interval: the requests that succeeded or failed in it, and those still pending at its end. */
   readonly succeeded: Series
   readonly failed: Series

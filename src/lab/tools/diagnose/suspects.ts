@@ -3,7 +3,7 @@
 import type { Command } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
-import { between, cutInboundLinks, isolate, cutOutboundLinks } from '../../../kit/chaos/partitions.ts'
+import { between, cutInboundLinks, cutOutboundLinks, isolate } from '../../../kit/chaos/partitions.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { listDegradations } from '../search/moves.ts'
 

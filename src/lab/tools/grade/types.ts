@@ -43,7 +43,7 @@ export interface GradedRequirement extends RequirementScore {
 }
 
 /** A run with its playhead at the failing moment or, if the requirement is met, at the fault. */
-export interface Watch {
+interface Watch {
   readonly atMs: number
   readonly link: string
   readonly document: RunDocument

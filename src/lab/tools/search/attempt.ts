@@ -4,19 +4,19 @@
 import { nodesOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { World } from '../../../engine/world.ts'
-import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
+import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { chaosFor } from '../batch/trial.ts'
 import { AimedRun } from './aimedRun.ts'
 import { classifyCommand } from './moves.ts'
 import { findNearMissUs } from './nearMiss.ts'
 import {
   type FailingRun,
+  fullHorizonOf,
   goalOf,
   MAX_RUN_EVENTS,
   type Meter,
   runToHorizon,
   runUntilFailure,
-  fullHorizonOf,
 } from './replay.ts'
 import {
   type Candidate,
@@ -76,13 +76,22 @@ export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): F
 }
 
 /** Finds the moment at which a finished run first showed its failure, if it has one. */
-export function locateFailure({ candidate, world }: FinishedRun, goal: Goal, meter: Meter): FailingRun | null {
+export function locateFailure(
+  { candidate, world }: FinishedRun,
+  goal: Goal,
+  meter: Meter,
+): FailingRun | null {
   if (detectFailure(goal, candidate, world) === null) return null
   return runUntilFailure(candidate, goal, { untilUs: world.nowUs, maxEvents: world.rows + 1 }, meter)
 }
 
 /** Yields one targeted run, followed by its continuations if it was a near miss. */
-function* playAimed(space: SearchSpace, dice: RandomSource, attempt: number, meter: Meter): Generator<FinishedRun> {
+function* playAimed(
+  space: SearchSpace,
+  dice: RandomSource,
+  attempt: number,
+  meter: Meter,
+): Generator<FinishedRun> {
   const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
   const pace = measurePace(space.goal, run)
   const tactic = drawTactic(space, dice, pace, attempt)

@@ -6,11 +6,11 @@ import type { Node } from '../../../engine/node.ts'
 import type { NodeId } from '../../../engine/process.ts'
 import type { World } from '../../../engine/world.ts'
 import {
-  isolateFromServers,
   between,
   cutInboundLinks,
-  isolate,
   cutOutboundLinks,
+  isolate,
+  isolateFromServers,
   oneWay,
   type Shape,
   split,

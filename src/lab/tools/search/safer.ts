@@ -2,7 +2,7 @@
 // so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
 
 import type { Settings } from '../../../engine/process.ts'
-import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
+import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
@@ -10,7 +10,7 @@ import { changedSettings } from '../batch/sweepJob.ts'
 import { AimedRun } from './aimedRun.ts'
 import { confirmFailure, locateFailure, measurePace, runAttempt } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
-import { type FailingRun, goalOf, type Meter, runToHorizon, fullHorizonOf } from './replay.ts'
+import { type FailingRun, fullHorizonOf, goalOf, type Meter, runToHorizon } from './replay.ts'
 import type { DesignChange } from './saferDesigns.ts'
 import { type Candidate, withRulesRestored } from './schedule.ts'
 import { settingsOf, withSeed } from './setups.ts'

@@ -31,7 +31,8 @@ export function createSaferScript(
   givesUp: readonly string[],
 ): Script {
   const named = givesUp.slice(0, MAX_NAMED_GUARANTEES).map((each) => `“${each}”`)
-  const more = givesUp.length > named.length ? [pluralize(givesUp.length - named.length, 'more guarantee')] : []
+  const more =
+    givesUp.length > named.length ? [pluralize(givesUp.length - named.length, 'more guarantee')] : []
   const cost = givesUp.length === 0 ? '' : ` In exchange, it gives up ${joinWithAnd([...named, ...more])}.`
   return {
     title: 'Safer setting',

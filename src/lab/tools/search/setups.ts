@@ -57,7 +57,11 @@ export function drawSetup(
  * Picks one of the goal's guarantees and redraws the settings, a limited number of times, until it applies. Settings
  * that waive a guarantee cannot violate it.
  */
-function drawSettingsWithGuarantee({ sim, goal }: SearchSpace, dice: RandomSource, draw: (seed: string) => Settings): Settings {
+function drawSettingsWithGuarantee(
+  { sim, goal }: SearchSpace,
+  dice: RandomSource,
+  draw: (seed: string) => Settings,
+): Settings {
   const unless = dice.pick(sim.invariants.filter(({ id }) => goal.ids?.includes(id) ?? true))?.unless
   let settings = draw(drawRunSeed(dice))
   for (let i = 0; i < MAX_REDRAWS && unless?.(settings); i++) settings = draw(drawRunSeed(dice))
@@ -95,7 +99,9 @@ function varySmallest({ kit }: Sim, cluster: Cluster, dice: RandomSource): Clust
   // Nodes with names of their own, such as the databases of a shop, are not interchangeable.
   const isNumbered = ofKind(cluster.nodes, main.name).every(({ id }, i) => id === main.prefix + (i + 1))
   const larger =
-    isNumbered && dice.unit() < 0.4 ? resizeCluster(cluster, main, countOf(main) + dice.integer(1, 2)) : cluster
+    isNumbered && dice.unit() < 0.4
+      ? resizeCluster(cluster, main, countOf(main) + dice.integer(1, 2))
+      : cluster
   const { nodes } = client && countOf(client) === 1 ? resizeCluster(larger, client, 2) : larger
   const rankOf = ({ kind }: ClusterNode) => cluster.nodes.findIndex((node) => node.kind === kind)
   return { ...cluster, nodes: [...nodes].sort((a, b) => rankOf(a) - rankOf(b)) }

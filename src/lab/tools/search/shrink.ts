@@ -2,11 +2,18 @@
 // interventions but leaves the run long, so the shrinker also retries the remaining moves in shorter runs, and varies
 // times and seeds.
 
-import { type RandomSource, createRandomSource } from '../../../kit/chaos/random.ts'
+import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
 import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
-import { type FailingRun, goalOf, type Horizon, type Meter, runUntilFailure, fullHorizonOf } from './replay.ts'
+import {
+  type FailingRun,
+  fullHorizonOf,
+  goalOf,
+  type Horizon,
+  type Meter,
+  runUntilFailure,
+} from './replay.ts'
 import { type Candidate, isWithinLimits, type Move, trimMoves } from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'

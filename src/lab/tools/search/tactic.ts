@@ -136,7 +136,12 @@ export function drawContinuation(
 }
 
 /** Repeats the kinds of move of a failing run, after the same triggers and for similar times. */
-export function drawFocusedTactic(space: SearchSpace, dice: RandomSource, pace: Pace, run: FailingRun): Tactic {
+export function drawFocusedTactic(
+  space: SearchSpace,
+  dice: RandomSource,
+  pace: Pace,
+  run: FailingRun,
+): Tactic {
   const tactic = drawTactic(space, dice, pace, 0)
   const { moves, endUs } = run
   const origins = moves.flatMap(({ origin }) => origin ?? [])

@@ -153,7 +153,14 @@ function listOutages({ place, moves }: Candidate, world: World, outcome: RunOutc
   const [node] = onSoleInstances[0]!.victims
   const isServer = place.sim.servers.includes(world.nodes[world.indexOf[node!]!]!.process)
   if (!isServer) return []
-  return [{ id: SINGLE_POINT_OF_FAILURE, text, explanation: `${node} is a single point of failure.`, ...now(world) }]
+  return [
+    {
+      id: SINGLE_POINT_OF_FAILURE,
+      text,
+      explanation: `${node} is a single point of failure.`,
+      ...now(world),
+    },
+  ]
 }
 
 function now({ row, nowUs }: World): Pick<Failure, 'event' | 'atMs'> {

@@ -35,12 +35,12 @@ export const FAULT_TITLES = {
 export type FaultKind = keyof typeof FAULT_TITLES
 
 /** A user's run. Its cluster, settings and rule switches stay fixed; faults, client requests and the seed vary. */
-export interface RunSubject {
+interface RunSubject {
   readonly document: RunDocument
 }
 
 /** A protocol, usually with a rule switched off. Everything varies except the given settings. */
-export interface SystemSubject {
+interface SystemSubject {
   readonly system: string
   readonly rules?: readonly string[]
   readonly settings?: Settings

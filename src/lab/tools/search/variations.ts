@@ -77,7 +77,7 @@ function withoutSettings({ place, document, moves }: Candidate, keys: readonly s
 }
 
 /** Removes a span of time. Start and end times inside the span move to its beginning. */
-export function closeGap(moves: readonly Move[], fromUs: number, lengthUs: number): Move[] {
+function closeGap(moves: readonly Move[], fromUs: number, lengthUs: number): Move[] {
   const shift = (us: number) => (us <= fromUs ? us : Math.max(fromUs, us - lengthUs))
   return moves.map((move) => {
     const atUs = Math.max(1, shift(move.atUs))

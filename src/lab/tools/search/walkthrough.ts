@@ -85,7 +85,12 @@ function listContext(
   told: readonly AccountLine[],
 ): AccountLine[] {
   const { trace, spec, end } = timeline
-  const narrated = { sim, trace, landmarkOf: () => null, interventionOf: createInterventionLookup(spec.interventions, []) }
+  const narrated = {
+    sim,
+    trace,
+    landmarkOf: () => null,
+    interventionOf: createInterventionLookup(spec.interventions, []),
+  }
   const replies = end.history.flatMap(({ outcome, completedRow: row }) =>
     outcome === 'ok' && row !== null && row <= endRow ? [row] : [],
   )

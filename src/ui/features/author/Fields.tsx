@@ -12,7 +12,13 @@ interface InlineTextAreaProps extends Omit<ComponentProps<'textarea'>, 'onChange
 }
 
 /** A text area that grows with its content. An invisible copy of the text behind it sets the height. */
-export function InlineTextArea({ label, onChange, hasLines = false, className = '', ...rest }: InlineTextAreaProps) {
+export function InlineTextArea({
+  label,
+  onChange,
+  hasLines = false,
+  className = '',
+  ...rest
+}: InlineTextAreaProps) {
   return (
     <div className={`written ${className}`} data-text={rest.value || rest.placeholder}>
       <textarea

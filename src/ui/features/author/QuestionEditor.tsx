@@ -9,7 +9,7 @@ import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { ProbeResult } from '../../../lab/session/story/script.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { isLater, momentAfter, questionAt, withItem, withoutOption } from './edits.ts'
-import { SmallIconButton, TimeField, InlineTextArea } from './Fields.tsx'
+import { InlineTextArea, SmallIconButton, TimeField } from './Fields.tsx'
 import { ProbeEditor } from './ProbeEditor.tsx'
 import type { Draft } from './useDraft.ts'
 

@@ -8,7 +8,7 @@ import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { inTimeOrder, swapSteps, withItem } from './edits.ts'
-import { SmallIconButton, InlineTextArea } from './Fields.tsx'
+import { InlineTextArea, SmallIconButton } from './Fields.tsx'
 import type { Draft } from './useDraft.ts'
 
 /** Replaces the steps and focuses the one at index `focus`. */

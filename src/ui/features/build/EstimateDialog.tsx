@@ -23,7 +23,14 @@ const FIELDS: readonly {
   { key: 'years', title: 'Retention (years)', factor: 1, max: 100 },
 ]
 
-const DEFAULT_INPUTS = { usersADay: '1000000', requests: '10', writes: '10', bytes: '1000', peak: '2', years: '5' }
+const DEFAULT_INPUTS = {
+  usersADay: '1000000',
+  requests: '10',
+  writes: '10',
+  bytes: '1000',
+  peak: '2',
+  years: '5',
+}
 
 export function EstimateDialog() {
   const { lab, view } = useWorkspace()

@@ -50,7 +50,9 @@ export class Attempt {
     update({ progress: { share: 0, text: 'Starting' }, error: null })
     try {
       const request = { challenge: this.challenge, line: design.text }
-      const card = await requestGrade(pool.runners, request, { onProgress: (progress) => update({ progress }) })
+      const card = await requestGrade(pool.runners, request, {
+        onProgress: (progress) => update({ progress }),
+      })
       if (this.pool === pool) this.setResult(card && { ...design, card })
     } catch (error) {
       if (this.pool === pool) this.setResult(null, error instanceof Error ? error.message : String(error))

@@ -21,7 +21,7 @@ import {
   rename,
   undoActions,
 } from './editor.ts'
-import { updateNodes, readDistance, withDistance } from './edits.ts'
+import { readDistance, updateNodes, withDistance } from './edits.ts'
 import { Field } from './Field.tsx'
 import { type Sketch, sketchOf } from './sketch.ts'
 import './cluster.css'

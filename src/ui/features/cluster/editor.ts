@@ -8,12 +8,12 @@ import { type Action, action } from '../../actions/action.ts'
 import { startSandbox } from '../../state/sandbox.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import {
-  updateNodes,
   freeName,
   idsIn,
   nameProblem,
   newNode,
   renameInCluster,
+  updateNodes,
   withNode,
   withoutNodes,
   withPreset,
@@ -24,7 +24,7 @@ function make(title: string, run: () => void, more: Partial<Action> = {}): Actio
   return action({ id: `cluster.${title.replaceAll(' ', '.')}`, title, run, group: 'Build', ...more })
 }
 
-export function edit({ lab, view }: Workspace, title: string, cluster: Cluster): boolean {
+function edit({ lab, view }: Workspace, title: string, cluster: Cluster): boolean {
   const problem = sketchOf(lab).edit(title, cluster)
   if (problem !== null) view.set({ notice: problem })
   return problem === null

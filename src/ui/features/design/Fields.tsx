@@ -70,7 +70,7 @@ export function QuantityField({ type, zero = null, onSet, ...rest }: NumberField
 
 type SetOption = (field: OptionField, value: OptionValue | null) => Promise<string | null>
 
-export function Option({ field, onSet }: { readonly field: OptionField; readonly onSet: SetOption }) {
+function Option({ field, onSet }: { readonly field: OptionField; readonly onSet: SetOption }) {
   const id = useId()
   const { view } = useWorkspace()
   const { key, title, help, type, zero, text, value, choices, isDefault } = field

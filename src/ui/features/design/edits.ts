@@ -1,7 +1,13 @@
 // Translates canvas gestures into design edits.
 
 import { type Connection, type Design, findComponent } from '../../../design/design.ts'
-import { addComponent, connect, disconnect, type DesignEditResult, removeComponent } from '../../../design/edit.ts'
+import {
+  addComponent,
+  connect,
+  type DesignEditResult,
+  disconnect,
+  removeComponent,
+} from '../../../design/edit.ts'
 import { type Kind, nounOf } from '../../../design/kinds.ts'
 import type { StageItem } from '../../base/selectable.ts'
 import type { Edit } from './editor.ts'

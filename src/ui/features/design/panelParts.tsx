@@ -12,7 +12,13 @@ export function keepFocus({ currentTarget }: MouseEvent): void {
   currentTarget.closest('aside')?.focus({ preventScroll: true })
 }
 
-export function PanelHeader({ target, children }: { readonly target: StageItem; readonly children: ReactNode }) {
+export function PanelHeader({
+  target,
+  children,
+}: {
+  readonly target: StageItem
+  readonly children: ReactNode
+}) {
   const editor = useEditor()
   const buttons = [
     ['Delete', Trash2, () => editor.edit(remove(target))],

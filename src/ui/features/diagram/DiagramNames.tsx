@@ -15,7 +15,10 @@ export function DiagramNames({ geometry }: { geometry: DiagramGeometry }) {
       {geometry.layout.lanes.map(({ id, isClient, y, pitch }) => {
         const isSelected = selection?.kind === 'node' && selection.id === id
         return (
-          <li key={id} style={{ top: y, '--lane-h': `${Math.min(MAX_NAME_HEIGHT_PX, pitch)}px` } as CSSProperties}>
+          <li
+            key={id}
+            style={{ top: y, '--lane-h': `${Math.min(MAX_NAME_HEIGHT_PX, pitch)}px` } as CSSProperties}
+          >
             <button
               type="button"
               data-client={isClient || undefined}

@@ -2,7 +2,7 @@
 
 import { type CSSProperties, useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import type { HoveredEvent } from '../../figures/diagram/Diagram.tsx'
 import { pointOf } from '../../figures/diagram/drawOverlay.ts'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'

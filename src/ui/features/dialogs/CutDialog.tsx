@@ -6,7 +6,7 @@ import { Checkbox, CheckboxGroup, Label, Radio, RadioGroup } from 'react-aria-co
 import { cutShapes } from '../../actions/cuts.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { inject } from '../../actions/faults.ts'
-import { describeLinks, linksBetween, formatLinks, formatNameList } from '../../actions/names.ts'
+import { describeLinks, formatLinks, formatNameList, linksBetween } from '../../actions/names.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 type CutDirection = 'both' | 'out' | 'in'

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { ImpactGroup, ImpactPicture } from '../../../lab/explain/impact/picture.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function ImpactDialog({ fault }: { fault: string }) {

@@ -2,7 +2,6 @@
 // opened.
 
 import { useEffect, useState } from 'react'
-import { runFuturesInWorkers } from '../../../lab/tools/batch/oddsClient.ts'
 import {
   FUTURES,
   type Future,
@@ -11,6 +10,7 @@ import {
   oddsOf,
   reseedCommand,
 } from '../../../lab/tools/batch/futures.ts'
+import { runFuturesInWorkers } from '../../../lab/tools/batch/oddsClient.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { isAwaitingCandidateAnswer } from '../../state/player.ts'
@@ -163,9 +163,11 @@ function useFutures(): FuturesState & { readonly again: () => void } {
       setFound(({ futures }) => ({ ...NONE, futures: [...futures, ...more], isDone }))
     const fail = (problem: string) => setFound((before) => ({ ...before, problem }))
     setFound(NONE)
-    if (isAwaitingCandidateAnswer(lab.getState())) return fail('Answer the question first: the futures would give it away.')
+    if (isAwaitingCandidateAnswer(lab.getState()))
+      return fail('Answer the question first: the futures would give it away.')
     void lab.moment().then((document) => {
-      if (!isClosed) stop = runFuturesInWorkers(startFutures(), { document, horizonUs: HORIZON_US }, FUTURES, take, fail)
+      if (!isClosed)
+        stop = runFuturesInWorkers(startFutures(), { document, horizonUs: HORIZON_US }, FUTURES, take, fail)
     })
     return () => {
       isClosed = true

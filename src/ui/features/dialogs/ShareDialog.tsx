@@ -64,7 +64,11 @@ function Links() {
   }, [workspace])
   if (isHanded && isChallenge(state))
     return (
-      <LinkField label="Your design, for the interviewer" link={toAbsoluteLink(reviewLink(workspace))} isFirst />
+      <LinkField
+        label="Your design, for the interviewer"
+        link={toAbsoluteLink(reviewLink(workspace))}
+        isFirst
+      />
     )
   if (isHanded)
     return (

@@ -25,7 +25,13 @@ const SIGN_TITLES: Readonly<Record<Sign, string>> = {
   changes: 'changes',
 }
 
-export function UntilField({ typed, onType }: { typed: FieldConditionInput; onType: (typed: FieldConditionInput) => void }) {
+export function UntilField({
+  typed,
+  onType,
+}: {
+  typed: FieldConditionInput
+  onType: (typed: FieldConditionInput) => void
+}) {
   const { nodes } = useLab().frame
   const node = nodes.find(({ id }) => id === typed.node)
   const set = (change: Partial<FieldConditionInput>) => onType({ ...typed, ...change })

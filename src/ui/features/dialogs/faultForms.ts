@@ -47,7 +47,7 @@ const share = (start: number): Field => ({
 const us = (n: number | undefined) => Math.round((n ?? 0) * 1000)
 
 /** Describes a set of links for a form title, e.g. "between n1 and n2". */
-export function linkScopeText(links: 'all' | readonly (readonly [string, string])[]): string {
+function linkScopeText(links: 'all' | readonly (readonly [string, string])[]): string {
   if (links === 'all') return 'on every link'
   const [first] = links
   if (first === undefined) return 'on no link'

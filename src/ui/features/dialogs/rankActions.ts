@@ -31,6 +31,9 @@ export function rankActions(all: readonly Action[], typed: string, lesson?: Main
   const ahead =
     lesson === undefined || lesson.isMisspelled
       ? named
-      : named.filter(({ id, full }) => !/^(open|term)\./.test(id) && hasWords(normalizeForSearch(full).split(/[^\w'-]+/)))
+      : named.filter(
+          ({ id, full }) =>
+            !/^(open|term)\./.test(id) && hasWords(normalizeForSearch(full).split(/[^\w'-]+/)),
+        )
   return [...new Set([...ahead, ...main, ...named, ...matches])]
 }

@@ -1,7 +1,7 @@
 // Search results: glossary terms with their lessons, then other lessons that match the query.
 
 import { glossaryLink } from '../../base/glossaryLink.ts'
-import type { TermMatch, GalleryResults } from './galleryFilter.ts'
+import type { GalleryResults, TermMatch } from './galleryFilter.ts'
 import { Lessons } from './Lessons.tsx'
 
 export function SearchResults({ found: { answers, others, rest } }: { found: GalleryResults }) {

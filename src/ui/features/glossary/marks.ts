@@ -13,7 +13,14 @@ export interface Piece {
 const MAX_MARKED_TERMS = 2
 
 /** Terms that are never underlined: they occur in almost every lesson and are clear from the stage. */
-const UNMARKED_TERMS: ReadonlySet<string> = new Set(['term', 'primary', 'replica', 'committed', 'conflict', 'backup'])
+const UNMARKED_TERMS: ReadonlySet<string> = new Set([
+  'term',
+  'primary',
+  'replica',
+  'committed',
+  'conflict',
+  'backup',
+])
 
 const BY_NAME: ReadonlyMap<string, Term> = new Map(
   TERMS.flatMap((term) =>

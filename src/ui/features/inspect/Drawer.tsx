@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, memo, useEffect, useRef } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { useMoment } from '../../state/player.ts'
 import { findOpenTab, listTabs, TAB_TITLES } from '../../state/tabs.ts'
 import type { InspectTab } from '../../state/view.ts'
@@ -107,7 +107,9 @@ function EventControls({ transport }: Props) {
 /** A separate component, because it re-renders on every animation frame. */
 function Clock() {
   const atUs = useMoment(useWorkspace().player)
-  const event = useLabPart(({ frame }) => `event ${formatGroupedInteger(frame.row + 1)} of ${formatGroupedInteger(frame.rows)}`)
+  const event = useLabPart(
+    ({ frame }) => `event ${formatGroupedInteger(frame.row + 1)} of ${formatGroupedInteger(frame.rows)}`,
+  )
   return (
     <span translate="no" title={event}>
       {formatSimTime(atUs)}

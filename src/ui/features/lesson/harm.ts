@@ -1,7 +1,8 @@
 // The text of the badge below the stage. It must agree with the captions and the picture.
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
-import { pluralize, formatThousands } from '../../../kit/system/words.ts'
+import { pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { listSteps } from '../../state/lesson.ts'
 

@@ -5,7 +5,7 @@ import { goTo } from '../../state/hooks/useRoute.ts'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
 import { queueMove } from '../../state/moveQueue.ts'
 import { isQuestionOpen } from '../../state/player.ts'
-import { setListPosition, goToAdjacentStory } from '../../state/setList/position.ts'
+import { goToAdjacentStory, setListPosition } from '../../state/setList/position.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
 const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>> = {

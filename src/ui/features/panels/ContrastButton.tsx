@@ -1,6 +1,6 @@
 // Buttons that switch to or from the scenario's variant, or show both runs side by side.
 
-import { sideBySideAction, contrastAction } from '../../actions/contrast.ts'
+import { contrastAction, sideBySideAction } from '../../actions/contrast.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 export function ContrastButton() {

@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import type { FeedLine, FieldChange } from '../../../lab/run/frame.ts'
-import { formatSimTime, fieldName, fieldValue } from '../../base/format.ts'
+import { fieldName, fieldValue, formatSimTime } from '../../base/format.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'
 

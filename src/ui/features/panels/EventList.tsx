@@ -130,7 +130,9 @@ function Row({ i, topPx, isActive, list }: RowProps) {
       >
         why
       </span>
-      <time className="data quiet">{line === undefined ? '' : formatSimTime(line.atUs).replace(' ms', '')}</time>
+      <time className="data quiet">
+        {line === undefined ? '' : formatSimTime(line.atUs).replace(' ms', '')}
+      </time>
     </div>
   )
 }

@@ -23,7 +23,10 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldLocatio
           name={Array.isArray(fields) ? `#${Number(key) + 1}` : fieldName(key)}
           path={key}
           json={json}
-          place={{ ...place, path: [...place.path, Array.isArray(fields) ? realListIndex(fields, key) : key] }}
+          place={{
+            ...place,
+            path: [...place.path, Array.isArray(fields) ? realListIndex(fields, key) : key],
+          }}
         />
       ))}
     </ul>
@@ -52,7 +55,9 @@ function Field({ name, path, json, place }: FieldProps) {
         <FieldActions title={`${name}: ${fieldValue(path, json)}`} place={place} />
       </li>
     )
-  const size = Array.isArray(json) ? pluralize(json.length, 'item') : pluralize(Object.keys(json).length, 'field')
+  const size = Array.isArray(json)
+    ? pluralize(json.length, 'item')
+    : pluralize(Object.keys(json).length, 'field')
   return (
     <li>
       <details>

@@ -40,7 +40,11 @@ function Charts({ ledger }: Pick<Judgement, 'ledger'>) {
         {latency.length === 0 ? (
           <p className="quiet">No responses yet.</p>
         ) : (
-          <Series {...axis} points={latency} label={`Latency of ${formatGroupedInteger(latency.length)} operations`} />
+          <Series
+            {...axis}
+            points={latency}
+            label={`Latency of ${formatGroupedInteger(latency.length)} operations`}
+          />
         )}
       </section>
       {staleness.length > 0 && (

@@ -5,7 +5,7 @@ import { type KeyboardEvent, useState } from 'react'
 import { Button, Checkbox, GridList, GridListItem, type Key } from 'react-aria-components'
 import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
 import type { ListedIntervention } from '../../../lab/run/frame.ts'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { EditBar } from './EditBar.tsx'
 import { editForKey } from './editKeys.ts'
@@ -52,7 +52,8 @@ export function Interventions() {
           </GridList>
           {run.interventions.length > list.length && (
             <p className="quiet">
-              and {formatGroupedInteger(run.interventions.length - list.length)} later ones, which are not listed
+              and {formatGroupedInteger(run.interventions.length - list.length)} later ones, which are not
+              listed
             </p>
           )}
         </div>

@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 /** The number of rows shown initially, and added by each "more" click. */
@@ -109,7 +109,9 @@ function Line({ line }: { readonly line: LedgerLine }) {
 function incorrectResultText(broken: NonNullable<LedgerLine['broken']>): string {
   const { word, truth, versions, behindUs, against } = broken
   const behind = [
-    versions === undefined ? null : `${formatGroupedInteger(versions)} ${versions === 1 ? 'version' : 'versions'} newer`,
+    versions === undefined
+      ? null
+      : `${formatGroupedInteger(versions)} ${versions === 1 ? 'version' : 'versions'} newer`,
     behindUs === undefined ? null : `for ${formatSimTime(behindUs)}`,
     against === undefined ? null : `against ${against}`,
   ].filter((part) => part !== null)

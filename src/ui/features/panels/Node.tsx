@@ -100,7 +100,10 @@ function Timers({ node, timers }: { node: string; timers: InspectedNode['timers'
           <span className="data">
             in {formatSimTime(Math.max(0, dueUs - nowUs))}, at {formatSimTime(dueUs)}
           </span>
-          <FieldActions title={`timer ${name}: at ${formatSimTime(dueUs)}`} place={{ node, path: ['timers', name] }} />
+          <FieldActions
+            title={`timer ${name}: at ${formatSimTime(dueUs)}`}
+            place={{ node, path: ['timers', name] }}
+          />
         </li>
       ))}
     </ul>

@@ -2,8 +2,8 @@
 
 import { useState } from 'react'
 import { ToggleButton, ToggleButtonGroup } from 'react-aria-components'
-import type { TimeShare, RequestSelector } from '../../../kit/pictures/requestPicture.ts'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import type { RequestSelector, TimeShare } from '../../../kit/pictures/requestPicture.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { Request } from '../../figures/request/Request.tsx'
 import { useRequest } from '../../state/hooks/useRequest.ts'
 

@@ -131,7 +131,8 @@ function outline({ frame }: LabState): readonly OutlineItem[] {
       ),
       children: flights.map((flight) => {
         const target: Selection = { kind: 'message', id: flight.id }
-        const fate = flight.lost?.reason ?? (flight.isHeld ? 'held' : `arrives at ${formatSimTime(flight.arrivesUs)}`)
+        const fate =
+          flight.lost?.reason ?? (flight.isHeld ? 'held' : `arrives at ${formatSimTime(flight.arrivesUs)}`)
         return { id: stageItemKey(target), text: `${flight.line}, ${fate}`, target, children: [] }
       }),
     },

@@ -1,7 +1,7 @@
 // Key figures for the latest placement change: the share of keys moved, against the minimum needed.
 
 import { maxOverMean, type RingModel } from '../../figures/ring/model.ts'
-import { groupedNumberText, bytesProgressText, percent, loadRatioText } from '../../figures/ring/numbers.ts'
+import { bytesProgressText, groupedNumberText, loadRatioText, percent } from '../../figures/ring/numbers.ts'
 
 export function PlacementNumbers({ model }: { readonly model: RingModel }) {
   const rows = placementFiguresOf(model)

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
-import { groupedNumberText, percent, signedNumberText, loadRatioText } from '../../figures/ring/numbers.ts'
+import { groupedNumberText, loadRatioText, percent, signedNumberText } from '../../figures/ring/numbers.ts'
 import { placeText } from '../../figures/ring/ringItems.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 import { placementFiguresOf } from './PlacementNumbers.tsx'
@@ -17,7 +17,11 @@ export function PlacementTable({ here, there, names }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keys
     <section className="placement-tables" aria-label="Placement metrics" tabIndex={0}>
-      {there === null ? <Numbers model={here} /> : <ComparedSummary here={here} there={there} names={names} />}
+      {there === null ? (
+        <Numbers model={here} />
+      ) : (
+        <ComparedSummary here={here} there={there} names={names} />
+      )}
       <Nodes here={here} there={there} names={names} />
       <Moves model={here} title={there === null ? 'Old and new owners' : `Old and new owners, ${names[0]}`} />
       {there !== null && <Moves model={there} title={`Old and new owners, ${names[1]}`} />}
@@ -248,7 +252,10 @@ function StaleRoutingTables({ model: { picture } }: { model: RingModel }) {
           <Row
             key={who}
             name={who}
-            cells={[says, groupedNumberText(owners.filter((node, i) => node !== picture.keys[i]!.owners[0]).length)]}
+            cells={[
+              says,
+              groupedNumberText(owners.filter((node, i) => node !== picture.keys[i]!.owners[0]).length),
+            ]}
           />
         ))}
       </tbody>

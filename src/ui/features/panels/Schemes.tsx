@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { PlacingPicture } from '../../../kit/pictures/placement.ts'
-import { groupedNumberText, percent, loadRatioText } from '../../figures/ring/numbers.ts'
+import { groupedNumberText, loadRatioText, percent } from '../../figures/ring/numbers.ts'
 import { type PlacingChoice, type Placings, usePlacings } from '../../state/hooks/usePlacings.ts'
 
 interface Props {

@@ -3,7 +3,7 @@
 
 import type { OperationRemark, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
-import { formatSimTime, formatGroupedInteger } from '../../base/format.ts'
+import { formatGroupedInteger, formatSimTime } from '../../base/format.ts'
 import { Evidence } from '../../figures/evidence/Evidence.tsx'
 import { VerdictMark } from '../../figures/glyphs/Verdict.tsx'
 import { useLab, useWorkspace } from '../../state/workspace.ts'

@@ -19,6 +19,8 @@ const ENDING = /(?:ings?|ed|es|e|s)$/
 function stemsOf(text: string): readonly string[] {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? []
   return [
-    ...new Set(words.filter(({ length }) => length >= MIN_WORD_LENGTH).map((word) => word.replace(ENDING, ''))),
+    ...new Set(
+      words.filter(({ length }) => length >= MIN_WORD_LENGTH).map((word) => word.replace(ENDING, '')),
+    ),
   ]
 }

@@ -44,7 +44,11 @@ function Task({ current, next }: { current: Current; next: string | null }) {
         {!isMet && <p className="practice-state">{excess ?? progress.missing}</p>}
         {!isMet && excess === null && progress.ahead === null && !current.isUntouched && <Unsolved />}
       </div>
-      {isMet ? <SolvedActions next={next} /> : <UnsolvedActions current={current} next={next} progress={progress} />}
+      {isMet ? (
+        <SolvedActions next={next} />
+      ) : (
+        <UnsolvedActions current={current} next={next} progress={progress} />
+      )}
     </section>
   )
 }
@@ -56,8 +60,8 @@ function Unsolved() {
   if (last === undefined) return null
   return (
     <p className="practice-state">
-      <b className="broken">Not solved.</b> The last action was “{last.title}” at {formatSimTime(last.atUs)}. Try it
-      earlier or later, or try something else.
+      <b className="broken">Not solved.</b> The last action was “{last.title}” at {formatSimTime(last.atUs)}.
+      Try it earlier or later, or try something else.
     </p>
   )
 }

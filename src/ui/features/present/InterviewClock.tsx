@@ -2,7 +2,14 @@
 
 import { useEffect, useReducer } from 'react'
 import { presentationStore, type Talk } from '../../state/presentation/talk.ts'
-import { elapsedText, LENGTHS, PHASES, phaseOf, type Timer, toggleTimer } from '../../state/presentation/timer.ts'
+import {
+  elapsedText,
+  LENGTHS,
+  PHASES,
+  phaseOf,
+  type Timer,
+  toggleTimer,
+} from '../../state/presentation/timer.ts'
 
 export function InterviewClock({ talk }: { talk: Talk }) {
   const [, tick] = useReducer((ticks: number) => ticks + 1, 0)
@@ -11,7 +18,8 @@ export function InterviewClock({ talk }: { talk: Talk }) {
     return () => clearInterval(every)
   }, [])
   const { timer } = talk
-  const set = (change: Partial<Timer>) => presentationStore.set({ talk: { ...talk, timer: { ...timer, ...change } } })
+  const set = (change: Partial<Timer>) =>
+    presentationStore.set({ talk: { ...talk, timer: { ...timer, ...change } } })
   const isPaused = timer.sinceMs === null
   const phase = phaseOf(timer, Date.now())
   return (

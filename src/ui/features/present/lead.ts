@@ -49,6 +49,7 @@ function cueSender(workspace: Workspace, talk: string): () => void {
         send()
       })
     }
-    if (run.link !== '') post(presentationStore.get().audience, talk, { kind: 'cue', cue: cueOf(workspace, run.link) })
+    if (run.link !== '')
+      post(presentationStore.get().audience, talk, { kind: 'cue', cue: cueOf(workspace, run.link) })
   }
 }

@@ -3,7 +3,7 @@
 
 import { NEXT } from '../../../lab/run/words/next.ts'
 import { isQuestionOpen } from '../../state/player.ts'
-import { setListPosition, goToAdjacentStory } from '../../state/setList/position.ts'
+import { goToAdjacentStory, setListPosition } from '../../state/setList/position.ts'
 import { isOver, isTakeawayShown } from '../../state/storyEnd.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import type { Move } from './messages.ts'
@@ -46,7 +46,8 @@ async function back({ lab, view }: Workspace): Promise<unknown> {
 /** Returns the label of the Next button, or null at the end of the presentation. */
 export function nextLabel({ lab, view }: Workspace): string | null {
   const state = lab.getState()
-  if (isTakeawayShown(state, view.get())) return setListPosition.get().place?.nextTitle == null ? null : 'Next story'
+  if (isTakeawayShown(state, view.get()))
+    return setListPosition.get().place?.nextTitle == null ? null : 'Next story'
   if (isQuestionOpen(state) || state.frame.row === state.run.predict?.row) return 'Reveal'
   return isOver(state) ? 'Finish' : (state.press?.label ?? NEXT)
 }

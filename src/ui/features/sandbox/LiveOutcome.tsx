@@ -4,7 +4,7 @@
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { LabState } from '../../../lab/session/state.ts'
-import { formatGroupedInteger, formatDuration } from '../../base/format.ts'
+import { formatDuration, formatGroupedInteger } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
 

@@ -14,16 +14,16 @@ import { addDrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { iconOf } from '../../base/actionIcons.ts'
 import { formatDuration, formatSeconds } from '../../base/format.ts'
+import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
 import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
 import { armTrigger } from './Toolbar.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
 
-export function listLines({ actions, miss }: Account): AccountLine[] {
+function listLines({ actions, miss }: Account): AccountLine[] {
   const lines = actions.flatMap((each) => [each, ...each.consequences])
   return [...lines, ...(miss ? [miss] : [])].sort((a, b) => a.row - b.row)
 }

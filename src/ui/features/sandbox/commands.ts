@@ -5,7 +5,7 @@ import type { Command } from '../../../kit/engineTypes.ts'
 import type { Frame, MenuItem, RunInfo } from '../../../lab/run/frame.ts'
 import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
-import { type StageLink, listLinks, type StageItem } from '../../base/selectable.ts'
+import { listLinks, type StageItem, type StageLink } from '../../base/selectable.ts'
 
 /** A menu entry. The Crash and Slow tools run the entry whose `tool` names them. */
 export interface Choice {

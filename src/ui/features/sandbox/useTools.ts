@@ -112,7 +112,11 @@ async function applyTool(
   return workspace.view.set({ notice: 'That tool needs a running server, a link or a message' })
 }
 
-export async function sendRequest({ lab, view }: Workspace, action: string, target: StageItem): Promise<unknown> {
+export async function sendRequest(
+  { lab, view }: Workspace,
+  action: string,
+  target: StageItem,
+): Promise<unknown> {
   const items = target.kind === 'node' ? await lab.menu(target.id) : []
   const item = items.find(({ id }) => id === action)
   if (item !== undefined) return lab.inject(item.command)

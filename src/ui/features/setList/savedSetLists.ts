@@ -3,7 +3,7 @@
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { type SetList, writeSetList } from '../../state/setList/setList.ts'
 import { listOf, withList } from '../../state/shelf/shelf.ts'
-import { updateShelf, saveShelfEntry, shelfStore } from '../../state/shelf/storage.ts'
+import { saveShelfEntry, shelfStore, updateShelf } from '../../state/shelf/storage.ts'
 
 export async function saveSetList(list: SetList): Promise<string> {
   const link = await writeSetList(list)

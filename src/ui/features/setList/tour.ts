@@ -1,8 +1,8 @@
 // Plays through a set list. A candidate's list accumulates their answers and branches, so its link contains them all.
 // An author's list is not modified.
 
-import type { StoredSession } from '../../../lab/session/storedSession.ts'
 import type { LabState } from '../../../lab/session/state.ts'
+import type { StoredSession } from '../../../lab/session/storedSession.ts'
 import { writeAddress } from '../../state/hooks/useRoute.ts'
 import { opened, openLink } from '../../state/openLink.ts'
 import { presentationStore } from '../../state/presentation/talk.ts'

@@ -3,7 +3,7 @@
 import { type CSSProperties, memo, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
 import { iconOf } from '../../base/actionIcons.ts'
-import { formatSimTime, formatSeconds } from '../../base/format.ts'
+import { formatSeconds, formatSimTime } from '../../base/format.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import { useSlider } from '../../figures/shared/useSlider.ts'
 import { useFurthestSeenUs } from '../../state/hooks/useFurthestSeenUs.ts'

@@ -12,15 +12,15 @@ import { milliseconds } from '../shared/time.ts'
 import { useBox } from '../shared/useBox.ts'
 import { useSlider } from '../shared/useSlider.ts'
 import type { AnnotationsView } from './annotations.ts'
-import { describeChartLines, currentValuesText } from './ariaLabels.ts'
+import { currentValuesText, describeChartLines } from './ariaLabels.ts'
 import {
-  VALUE_GAP_PX,
-  type ChartsLayout,
   type ChartsInput,
+  type ChartsLayout,
   type ChartsMoment,
-  layOutCharts,
   chartsMoment,
   GUTTER,
+  layOutCharts,
+  VALUE_GAP_PX,
 } from './charts.ts'
 import type { ChartRow } from './rows.ts'
 import type { ValueView } from './values.ts'
@@ -232,7 +232,12 @@ interface ChartAnnotationsProps {
   readonly isFutureHidden: boolean
 }
 
-function ChartAnnotations({ view: { faults, labels, grace, brokenX }, needleX, width, isFutureHidden }: ChartAnnotationsProps) {
+function ChartAnnotations({
+  view: { faults, labels, grace, brokenX },
+  needleX,
+  width,
+  isFutureHidden,
+}: ChartAnnotationsProps) {
   const hatch = useHatch()
   return (
     <>

@@ -20,7 +20,12 @@ export function describeChartLines({ charts, everyUs }: TimeCharts, atUs: number
   return charts.flatMap((chart) => chart.lines.map((line) => describeChartLine(chart, line, everyUs, atUs)))
 }
 
-function describeChartLine({ title, unit }: TimeChart, line: TimeLine, everyUs: number, atUs: number): string {
+function describeChartLine(
+  { title, unit }: TimeChart,
+  line: TimeLine,
+  everyUs: number,
+  atUs: number,
+): string {
   const known = line.values.slice(0, Math.max(0, Math.floor(atUs / everyUs)))
   const name = line.title === title ? title : `${title}, ${line.title}`
   const now = valueAt(line, everyUs, atUs)

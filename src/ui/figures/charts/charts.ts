@@ -18,7 +18,7 @@ export interface ChartsInput extends AnnotationsInput {
   readonly lastsUs: number
 }
 
-export interface TitleView {
+interface TitleView {
   readonly key: string
   readonly text: string
   readonly y: number

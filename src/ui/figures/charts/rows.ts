@@ -5,7 +5,7 @@ import { line as lineShape } from 'd3-shape'
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
 import { textWidth } from '../shared/textWidth.ts'
 
-export interface LineView {
+interface LineView {
   readonly key: string
   readonly style: TimeLine['style'] | 'other'
   readonly path: string

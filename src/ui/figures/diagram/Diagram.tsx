@@ -155,7 +155,8 @@ export function Diagram(props: DiagramProps) {
   useLayoutEffect(askOver, [askOver, measure, look, lit, props.chain, props.isFutureHidden])
   useFollowPlayhead(latest, viewport, geometry, askOver)
 
-  const zoom = (factor: number) => viewport.move(zoomSpan(viewport.span(), factor, 0.5, viewport.whole(), mode))
+  const zoom = (factor: number) =>
+    viewport.move(zoomSpan(viewport.span(), factor, 0.5, viewport.whole(), mode))
   const pan = (share: number) => viewport.move(panSpan(viewport.span(), share, viewport.whole()))
   const fit = () => viewport.move(null)
   useImperativeHandle(props.handle, () => ({ zoom, fit, geometry: measure }))

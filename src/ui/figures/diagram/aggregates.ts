@@ -5,7 +5,15 @@
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
-import { LOST, LOST_DISTANCE_OFFSET, ORDINARY_OFFSET, type Pair, PER_PAIR, HEARTBEAT_OFFSET, FULL_DISTANCE } from './tallies.ts'
+import {
+  FULL_DISTANCE,
+  HEARTBEAT_OFFSET,
+  LOST,
+  LOST_DISTANCE_OFFSET,
+  ORDINARY_OFFSET,
+  type Pair,
+  PER_PAIR,
+} from './tallies.ts'
 
 const HUES = 5
 /** The weight of a heartbeat relative to other messages. */
@@ -165,7 +173,8 @@ class Counter {
     const { tally } = this
     let total = 0
     for (let hue = 0; hue < HUES; hue++) {
-      const weight = tally[at + ORDINARY_OFFSET + hue]! + tally[at + HEARTBEAT_OFFSET + hue]! * HEARTBEAT_WEIGHT
+      const weight =
+        tally[at + ORDINARY_OFFSET + hue]! + tally[at + HEARTBEAT_OFFSET + hue]! * HEARTBEAT_WEIGHT
       if (weight === 0) continue
       total += weight
       if (this.slantPx === 0) this.addInk(column, pair, hue, weight)
@@ -173,7 +182,10 @@ class Counter {
     if (total === 0) return
     if (this.slantPx > 0) this.addRibbon(column, pair, at, total)
     if (tally[at + LOST]! > 0)
-      this.losses[column]!.push({ pair, share: tally[at + LOST_DISTANCE_OFFSET]! / FULL_DISTANCE / tally[at + LOST]! })
+      this.losses[column]!.push({
+        pair,
+        share: tally[at + LOST_DISTANCE_OFFSET]! / FULL_DISTANCE / tally[at + LOST]!,
+      })
   }
 
   private addInk(column: number, { from, to }: Pair, hue: number, weight: number): void {
@@ -186,7 +198,8 @@ class Counter {
     const { x, columnPx } = this.columns
     const { yOf } = this.layout
     let hue = 0
-    const weightOf = (h: number) => this.tally[at + ORDINARY_OFFSET + h]! + this.tally[at + HEARTBEAT_OFFSET + h]! * HEARTBEAT_WEIGHT
+    const weightOf = (h: number) =>
+      this.tally[at + ORDINARY_OFFSET + h]! + this.tally[at + HEARTBEAT_OFFSET + h]! * HEARTBEAT_WEIGHT
     for (let h = 1; h < HUES; h++) if (weightOf(h) > weightOf(hue)) hue = h
     this.ribbons.push({
       x: x + column * columnPx,

@@ -1,7 +1,7 @@
 // Draws logical clock values on the diagram's lanes when there is room for them.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
-import { drawTextBackground, type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, drawTextBackground, type Pen } from '../shared/pen.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { type ClockView, placeClocks } from '../timePane/clocks.ts'

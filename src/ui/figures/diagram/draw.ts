@@ -1,15 +1,15 @@
 // Draws the diagram with any pen. From back to front: aggregated messages, faults, lanes, messages, individual events,
 // the rail and the axis. Losses and violations are drawn on top.
 
-import { ALARM, DIAMOND, hatch, type CanvasTheme, outline, type Pen, drawText } from '../shared/pen.ts'
+import { ALARM, type CanvasTheme, DIAMOND, drawText, hatch, outline, type Pen } from '../shared/pen.ts'
 import { drawClocks } from './clocks.ts'
 import {
   drawBars,
-  drawStretchStarts,
   drawClientLanes,
   drawFaultNames,
   drawFaults,
   drawStretches,
+  drawStretchStarts,
 } from './drawLanes.ts'
 import { drawAggregates, drawCrosses, drawLines } from './drawMessages.ts'
 import type { DiagramGeometry } from './geometry.ts'
@@ -20,7 +20,12 @@ export interface DrawOptions {
   readonly selected: string | null
 }
 
-export function draw(pen: Pen, geometry: DiagramGeometry, look: CanvasTheme, { selected }: DrawOptions): void {
+export function draw(
+  pen: Pen,
+  geometry: DiagramGeometry,
+  look: CanvasTheme,
+  { selected }: DrawOptions,
+): void {
   const { layout, messages, stretches, scale } = geometry
   const phase = -scale.span.from / scale.perPx
   highlightSelectedLane(pen, geometry, look, selected)
@@ -52,7 +57,12 @@ export function drawNames(pen: Pen, { layout }: DiagramGeometry, look: CanvasThe
     })
 }
 
-function highlightSelectedLane(pen: Pen, { layout, width }: DiagramGeometry, look: CanvasTheme, selected: string | null): void {
+function highlightSelectedLane(
+  pen: Pen,
+  { layout, width }: DiagramGeometry,
+  look: CanvasTheme,
+  selected: string | null,
+): void {
   const row = layout.lanes.find(({ id }) => id === selected)
   if (row === undefined) return
   pen.fillStyle = look.wash

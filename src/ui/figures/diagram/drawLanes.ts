@@ -1,7 +1,7 @@
 // Draws the lanes: node roles and downtime, client operation bars, and faults as bands and walls.
 
 import { group } from 'd3-array'
-import { crossAt, drawTextBackground, hatch, type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, crossAt, drawText, drawTextBackground, hatch, type Pen } from '../shared/pen.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { FaultView } from './faultViews.ts'
 import type { DiagramGeometry } from './geometry.ts'
@@ -28,7 +28,12 @@ export function drawClientLanes(
   pen.stroke()
 }
 
-export function drawStretches(pen: Pen, look: CanvasTheme, views: readonly StretchView[], phase: number): void {
+export function drawStretches(
+  pen: Pen,
+  look: CanvasTheme,
+  views: readonly StretchView[],
+  phase: number,
+): void {
   const groups = group(views, ({ style, hue }) => `${style} ${hue}`)
   for (const own of groups.values()) {
     const { style, hue } = own[0]!
@@ -143,7 +148,13 @@ function dashes(pen: Pen, x1: number, x2: number, y: number, w: number): void {
   for (let x = x1; x < x2; x += 7) pen.fillRect(x, y - w / 2, Math.min(4, x2 - x), w)
 }
 
-function drawBarText(pen: Pen, look: CanvasTheme, { text, x, y }: BarText, colour: string, isData: boolean): void {
+function drawBarText(
+  pen: Pen,
+  look: CanvasTheme,
+  { text, x, y }: BarText,
+  colour: string,
+  isData: boolean,
+): void {
   const { small } = look.sizes
   drawTextBackground(pen, look, x, y, isData ? dataWidth(text, small) : textWidth(text, small))
   drawText(pen, look, text, x, y, { colour, isData, weight: isData ? 400 : 600 })

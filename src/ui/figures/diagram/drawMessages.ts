@@ -4,7 +4,7 @@ import { group } from 'd3-array'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { CORNERS } from '../glyphs/paths.ts'
 import { direction } from '../shared/geometry.ts'
-import { ARROW, crossAt, DIAMOND, type CanvasTheme, outline, type Pen } from '../shared/pen.ts'
+import { ARROW, type CanvasTheme, crossAt, DIAMOND, outline, type Pen } from '../shared/pen.ts'
 import type { Aggregates, DensityStrokes, Ribbon } from './aggregates.ts'
 import type { Layout } from './layout.ts'
 import { type Lines, WITH_CROSS, WITH_MARK } from './lines.ts'
@@ -118,7 +118,14 @@ export function drawLines(pen: Pen, look: CanvasTheme, { lines, count }: Message
   drawLost(pen, look, lines, Math.max(3, r))
 }
 
-function strokeLines(pen: Pen, look: CanvasTheme, lines: Lines, hue: number, isQuiet: boolean, width: number): void {
+function strokeLines(
+  pen: Pen,
+  look: CanvasTheme,
+  lines: Lines,
+  hue: number,
+  isQuiet: boolean,
+  width: number,
+): void {
   let isAny = false
   pen.beginPath()
   for (let i = 0; i < lines.count; i++) {

@@ -2,7 +2,7 @@
 // future of the hovered event.
 
 import { lerpPoint, type Point } from '../shared/geometry.ts'
-import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { milliseconds } from '../shared/time.ts'
 import { type Cone, NEVER } from './cone.ts'
@@ -105,7 +105,13 @@ export function drawNeedle(
   })
 }
 
-function drawHighlight(pen: Pen, model: Model, geometry: DiagramGeometry, look: CanvasTheme, lit: EventHighlight): void {
+function drawHighlight(
+  pen: Pen,
+  model: Model,
+  geometry: DiagramGeometry,
+  look: CanvasTheme,
+  lit: EventHighlight,
+): void {
   dimConcurrentEvents(pen, geometry, look, lit.cone)
   drawCarriers(pen, model, geometry, look, lit.cone)
   if (lit.message >= 0) drawMessageLine(pen, model, geometry, look, lit.message, look.sizes.line + 1.5)
@@ -115,7 +121,7 @@ function drawHighlight(pen: Pen, model: Model, geometry: DiagramGeometry, look: 
 }
 
 /** Returns the x of the cone's past and future boundaries on each lane, clamped to the viewport. */
-export function coneBoundariesOf({ layout, scale, width }: DiagramGeometry, { past, future }: Cone) {
+function coneBoundariesOf({ layout, scale, width }: DiagramGeometry, { past, future }: Cone) {
   const inside = (x: number) => Math.max(-1, Math.min(width + 1, x))
   return layout.lanes.map(({ lane, y, pitch }) => ({
     y,
@@ -161,7 +167,13 @@ function dimConcurrentEvents(pen: Pen, geometry: DiagramGeometry, look: CanvasTh
   )
 }
 
-function drawBorder(pen: Pen, look: CanvasTheme, points: readonly Point[], top: number, bottom: number): void {
+function drawBorder(
+  pen: Pen,
+  look: CanvasTheme,
+  points: readonly Point[],
+  top: number,
+  bottom: number,
+): void {
   pen.beginPath()
   pen.moveTo(points[0]!.x, top)
   for (const { x, y } of points) pen.lineTo(x, y)

@@ -27,7 +27,7 @@ export interface FaultView {
 }
 
 /** Bands above the lanes use at most this many rows. */
-export const MAX_FAULT_ROWS = 3
+const MAX_FAULT_ROWS = 3
 /** The vertical offset in pixels between simultaneous walls in the same lane gap. */
 const WALL_SPACING_PX = 10
 

@@ -7,8 +7,8 @@ import type { ClockView } from '../timePane/clocks.ts'
 import { type AxisTick, axisTicks } from './axis.ts'
 import { clocksOf } from './clocks.ts'
 import { type FaultView, faultRowsOf, faultViews } from './faultViews.ts'
-import { type Layout, layoutOf } from './layout.ts'
 import { type BarView, barsOf, type StretchView, stretchesOf } from './laneViews.ts'
+import { type Layout, layoutOf } from './layout.ts'
 import {
   type Dot,
   dotsOf,

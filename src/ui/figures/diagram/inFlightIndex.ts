@@ -7,7 +7,7 @@ const BLOCK_BITS = 5
 const FOREVER = 0x7fffffff
 
 /** Returns the row at which the message ends, or FOREVER if it is still in flight. */
-export function endOf({ messages }: RunColumns, id: number): number {
+function endOf({ messages }: RunColumns, id: number): number {
   const end = messages.endRow[id]!
   return end < 0 ? FOREVER : end
 }

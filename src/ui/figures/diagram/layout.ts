@@ -88,7 +88,7 @@ function clampPitch(pitch: number, share: number, sizes: FigureSizes): number {
   return Math.min(MAX_PITCH * share, Math.max(sizes.small * MIN_PITCH_EMS, pitch))
 }
 
-export function axisHeight(sizes: FigureSizes): number {
+function axisHeight(sizes: FigureSizes): number {
   return sizes.small * 2.4
 }
 

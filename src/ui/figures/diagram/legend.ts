@@ -2,16 +2,16 @@
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
-import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { drawStretches } from './drawLanes.ts'
 import { drawLines } from './drawMessages.ts'
 import type { DiagramGeometry } from './geometry.ts'
-import { WITH_CROSS, WITH_MARK } from './lines.ts'
 import type { StretchView } from './laneViews.ts'
+import { WITH_CROSS, WITH_MARK } from './lines.ts'
 import type { Model } from './model.ts'
 
-export const MARK_NAMES: Readonly<Record<Mark, string>> = {
+const MARK_NAMES: Readonly<Record<Mark, string>> = {
   request: 'request',
   reply: 'reply',
   vote: 'vote request',

@@ -2,14 +2,14 @@
 
 import { FLYING, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'
 import type { Layout } from './layout.ts'
+import { inFlightShare, lostShare } from './messageProgress.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
-import { inFlightShare, lostShare } from './messageProgress.ts'
 
 /** Line endings: the message's mark if delivered, a cross if lost, or nothing if in flight or clipped. */
 export const WITH_MARK = 0
 export const WITH_CROSS = 1
-export const WITH_NOTHING = 2
+const WITH_NOTHING = 2
 
 export interface Lines {
   readonly count: number

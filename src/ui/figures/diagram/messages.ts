@@ -56,7 +56,12 @@ export function firstSentFrom({ columns: { messages }, shown }: Model, row: numb
  * Returns the typical horizontal distance from send to arrival, in pixels. It is a sample median, so long-held messages
  * do not skew it.
  */
-function medianSlantOf({ columns: { messages }, shown }: Model, scale: Scale, from: number, to: number): number {
+function medianSlantOf(
+  { columns: { messages }, shown }: Model,
+  scale: Scale,
+  from: number,
+  to: number,
+): number {
   const step = Math.max(1, Math.floor((to - from) / SAMPLES))
   const ways: number[] = []
   for (let place = from; place < to; place += step) {

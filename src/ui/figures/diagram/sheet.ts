@@ -1,7 +1,7 @@
 // Exports the diagram as an image with a title, lane names, a legend and a link to the same moment. The same drawing
 // code produces SVG and, through a canvas, PNG.
 
-import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { draw, drawNames } from './draw.ts'
 import { drawNeedle, type Playhead } from './drawOverlay.ts'

@@ -173,7 +173,13 @@ const Figure = memo(function Figure(
       </SceneContext>
       {faults.length > 0 && <Faults faults={faults} port={port} />}
       {onSelect && !editing && cluster.nodes.some(({ reason }) => reason) && (
-        <ReasonCallouts nodes={cluster.nodes} layout={layout} faults={faults} viewport={port.viewport} room={room} />
+        <ReasonCallouts
+          nodes={cluster.nodes}
+          layout={layout}
+          faults={faults}
+          viewport={port.viewport}
+          room={room}
+        />
       )}
       {flights.length > 0 && (
         <Flights flights={flights} port={port} handsOf={handsOf} selectedKey={selectedKey} />

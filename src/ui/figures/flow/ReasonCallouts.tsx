@@ -3,7 +3,7 @@
 import type { Viewport } from '@xyflow/react'
 import { useMemo } from 'react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
-import { squareAround, type Box, inflateBox, type Size } from '../shared/geometry.ts'
+import { type Box, inflateBox, type Size, squareAround } from '../shared/geometry.ts'
 import { Callout, CalloutTail } from '../stage/Callout.tsx'
 import { placeCallouts } from '../stage/callouts.ts'
 import type { FaultMark } from './faults.ts'

@@ -1,7 +1,7 @@
 // Draws the traffic on a wire. Its width shows the rate, retries have their own hue, and the failing share is dashed.
 
 import { px } from '../shared/geometry.ts'
-import { offsetPathOf, lengthOf, type Polyline, spotAt } from './polyline.ts'
+import { lengthOf, offsetPathOf, type Polyline, spotAt } from './polyline.ts'
 import type { Stripes } from './stream.ts'
 import './stream.css'
 

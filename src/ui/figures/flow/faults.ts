@@ -4,7 +4,6 @@
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
 import type { LinkPicture } from '../../../kit/pictures/picture.ts'
 import {
-  lerpPoint,
   angleDeg,
   type Box,
   boxAt,
@@ -14,13 +13,14 @@ import {
   distance,
   dot,
   inflateBox,
+  lerpPoint,
   meetsBox,
-  translatePoint,
   normal,
   overlap,
   type Point,
+  translatePoint,
 } from '../shared/geometry.ts'
-import { pickCheapest, createLabelSpace } from '../shared/labelPlacement.ts'
+import { createLabelSpace, pickCheapest } from '../shared/labelPlacement.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { type Layout, locateServer, type PlacedComponent } from './layout.ts'
 import { shiftPoints, spotAt } from './polyline.ts'

@@ -4,7 +4,7 @@
 import type { BoxShape, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { MapPicture } from '../../../kit/pictures/picture.ts'
 
-export interface FlowServer {
+interface FlowServer {
   readonly id: string
   readonly region: string | null
 }

@@ -1,6 +1,15 @@
 // A wire as a polyline: the position at a fraction of its length, and parallel offset lines.
 
-import { angleDeg, direction, distance, dot, translatePoint, normal, type Point, pathOf } from '../shared/geometry.ts'
+import {
+  angleDeg,
+  direction,
+  distance,
+  dot,
+  normal,
+  type Point,
+  pathOf,
+  translatePoint,
+} from '../shared/geometry.ts'
 
 /** A point on the path and the path's direction there. */
 export interface Knot {

@@ -1,6 +1,6 @@
 // The path of each call. It runs straight through columns and bends only between them, so it crosses no component.
 
-import { lerpPoint, type Box, centre, type Point } from '../shared/geometry.ts'
+import { type Box, centre, lerpPoint, type Point } from '../shared/geometry.ts'
 import type { FlowCall, FlowGraph } from './graph.ts'
 import type { PlacedComponent } from './layout.ts'
 import { buildPolyline, type Polyline } from './polyline.ts'
@@ -74,7 +74,8 @@ export function routeCalls(
       isMain,
       hasRate: isLabeled(call, graph),
       // The label goes in the first column that the route passes through, or else in the gap between its ends.
-      labelAt: points.length > 4 ? lerpPoint(points[2]!, points[3]!, 0.5) : lerpPoint(points[1]!, points[2]!, 0.5),
+      labelAt:
+        points.length > 4 ? lerpPoint(points[2]!, points[3]!, 0.5) : lerpPoint(points[1]!, points[2]!, 0.5),
       way: buildPolyline((isBackward ? points.reverse() : points).map((at) => ({ at, towards }))),
     }
   })

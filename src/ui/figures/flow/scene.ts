@@ -19,7 +19,7 @@ export interface FlowEditing {
   readonly onConnect: (from: string, to: string) => void
 }
 
-export type Pressable = Partial<ThingProps> & {
+type Pressable = Partial<ThingProps> & {
   readonly role?: 'button'
   readonly 'aria-label'?: string
   readonly 'aria-pressed'?: boolean

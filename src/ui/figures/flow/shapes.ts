@@ -2,7 +2,7 @@
 // layout is ready for the first paint.
 
 import { describeRegion } from '../../base/format.ts'
-import { squareAround, type Box, type Point } from '../shared/geometry.ts'
+import { type Box, type Point, squareAround } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
 

@@ -2,7 +2,7 @@
 
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
 import { type StageItem, stageItemKey } from '../../base/selectable.ts'
-import { lerpPoint, centre, translatePoint, type Point } from '../shared/geometry.ts'
+import { centre, lerpPoint, type Point, translatePoint } from '../shared/geometry.ts'
 import type { Stop } from '../stage/roving.ts'
 import { nameEnds } from './labels.ts'
 import type { Layout, PlacedComponent } from './layout.ts'
@@ -12,7 +12,9 @@ import { editorKey } from './scene.ts'
 export function listEditorStops({ components, routes }: Layout): Stop[] {
   const stop = (thing: StageItem, at: Point): Stop => ({ key: editorKey(thing), thing, at })
   return [
-    ...components.map((each) => stop({ kind: 'node', id: each.name }, translatePoint(centre(each.body), each, 1))),
+    ...components.map((each) =>
+      stop({ kind: 'node', id: each.name }, translatePoint(centre(each.body), each, 1)),
+    ),
     ...routes
       .filter(({ isMain }) => isMain)
       .map(({ from, to, labelAt }) => stop({ kind: 'link', a: from, b: to }, labelAt)),
@@ -21,7 +23,8 @@ export function listEditorStops({ components, routes }: Layout): Stop[] {
 
 export function listRunStops({ components, routes }: Layout, databases: readonly DatabasePicture[]): Stop[] {
   const stop = (thing: StageItem, at: Point): Stop => ({ key: stageItemKey(thing), thing, at })
-  const locate = (owner: PlacedComponent, id: string) => translatePoint(centre(owner.places.get(id)!), owner, 1)
+  const locate = (owner: PlacedComponent, id: string) =>
+    translatePoint(centre(owner.places.get(id)!), owner, 1)
   return [
     ...components.flatMap((each) =>
       each.servers.map(({ id }) => stop({ kind: 'node', id }, locate(each, id))),

@@ -34,7 +34,7 @@ export function widthOf(perS: number): number {
 }
 
 /** One stripe of a stream: its width, and the offset of its center from the wire. */
-export interface Stripe {
+interface Stripe {
   readonly width: number
   readonly aside: number
 }

@@ -72,7 +72,9 @@ export function buildViews(
   })
   const sums = routes.map(({ senders, receivers }) => {
     const from = new Set(senders)
-    return combineWires(receivers.flatMap((id) => incoming.get(id)?.filter((wire) => from.has(wire.from)) ?? []))
+    return combineWires(
+      receivers.flatMap((id) => incoming.get(id)?.filter((wire) => from.has(wire.from)) ?? []),
+    )
   })
   const views = routes.map((route, i): [string, RouteView] => {
     const isSameCall = (k: number) => routes[k]!.from === route.from && routes[k]!.to === route.to

@@ -17,7 +17,7 @@ export interface NodeGlyphProps {
 }
 
 /** Clients are drawn smaller than servers: they are outside the system. */
-export const CLIENT_SHARE = 0.63
+const CLIENT_SHARE = 0.63
 
 /** The half-width and half-height of the payment card glyph, in radii. */
 const CARD_WIDTH = 1.02

@@ -6,7 +6,15 @@ import type { TablePicture } from '../../../kit/pictures/tablePicture.ts'
 import { useSizes } from '../shared/sizes.ts'
 import { MAX_ROW_NAME_CHARS, truncateName } from '../shared/textWidth.ts'
 import { useBox } from '../shared/useBox.ts'
-import { type CellView, cellChars, hasLeadingColumn, legendMarksOf, legendText, type RowView, rowViews } from './logTable.ts'
+import {
+  type CellView,
+  cellChars,
+  hasLeadingColumn,
+  legendMarksOf,
+  legendText,
+  type RowView,
+  rowViews,
+} from './logTable.ts'
 import './logTable.css'
 
 export interface LogTableProps {

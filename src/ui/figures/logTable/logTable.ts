@@ -46,7 +46,8 @@ function view(table: TablePicture, row: TableRowPicture, i: number, lastApplied:
     classes: classesOf(cell),
     isLastApplied: i === lastApplied,
     hasBar,
-    words: table.names === undefined ? entryAriaLabel(cell, table, index) : namedCellAriaLabel(cell, table, i),
+    words:
+      table.names === undefined ? entryAriaLabel(cell, table, index) : namedCellAriaLabel(cell, table, i),
   }
 }
 

@@ -7,7 +7,13 @@ import { cross } from '../glyphs/paths.ts'
 import { px } from '../shared/geometry.ts'
 import { useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
-import { type RequestGeometry, type RowView, requestGeometry, requestSummaryText, type AttemptView } from './request.ts'
+import {
+  type AttemptView,
+  type RequestGeometry,
+  type RowView,
+  requestGeometry,
+  requestSummaryText,
+} from './request.ts'
 import './request.css'
 
 interface RequestProps {

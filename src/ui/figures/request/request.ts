@@ -3,16 +3,16 @@
 
 import { scaleLinear } from 'd3-scale'
 import type {
+  RequestAttempt,
   RequestPicture,
   RequestStop,
-  RequestAttempt,
   TimeInterval,
 } from '../../../kit/pictures/requestPicture.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { milliseconds, type Tick, timeTicks } from '../shared/time.ts'
 
-export interface BarView {
+interface BarView {
   /** `waits` is queueing time, `late` is queueing after the caller gave up, and `works` is processing time. */
   readonly style: 'waits' | 'late' | 'works'
   readonly x: number
@@ -66,7 +66,10 @@ export function requestGeometry(
   sizes: FigureSizes,
 ): RequestGeometry {
   const { wantedUs, endedUs, users, tries } = request
-  const shown = tries.map((one) => ({ ...one, stops: mergeRepeatedRejections(one.stops.filter(isWorthARow)) }))
+  const shown = tries.map((one) => ({
+    ...one,
+    stops: mergeRepeatedRejections(one.stops.filter(isWorthARow)),
+  }))
   const names = [users, ...shown.flatMap(({ stops }) => stops.map(({ node }) => node))]
   const left = Math.min(width / 3, Math.max(...names.map((name) => textWidth(name, sizes.medium))) + 12)
   const toUs = endOf(request, nowUs)
@@ -152,7 +155,11 @@ function endOf({ wantedUs, endedUs, tries }: RequestPicture, nowUs: number): num
   return Math.max(endedUs, Math.min(most, last), wantedUs + 1)
 }
 
-function titleOf({ number, sentUs }: RequestAttempt, before: RequestAttempt | undefined, wantedUs: number): string {
+function titleOf(
+  { number, sentUs }: RequestAttempt,
+  before: RequestAttempt | undefined,
+  wantedUs: number,
+): string {
   const name = `attempt ${number}`
   const fromUs = before?.stops[0]?.goneUs ?? before?.sentUs ?? wantedUs
   return sentUs - fromUs < 1000 ? name : `${name}, ${milliseconds(sentUs - fromUs)} later`
@@ -241,7 +248,10 @@ function ticksOf(spanUs: number, width: number, { small }: FigureSizes): Request
 }
 
 /** Summarizes the request's outcome and any wasted work in a sentence or two. */
-export function requestSummaryText({ wantedUs, endedUs, failure, tries }: RequestPicture, nowUs: number): string {
+export function requestSummaryText(
+  { wantedUs, endedUs, failure, tries }: RequestPicture,
+  nowUs: number,
+): string {
   const waited = milliseconds((endedUs ?? nowUs) - wantedUs, {
     tenths: (endedUs ?? nowUs) - wantedUs < 10_000,
   })

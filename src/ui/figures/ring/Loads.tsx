@@ -5,9 +5,9 @@ import { useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
 import { type LoadBar, type LoadColumn, type LoadsGeometry, loadsGeometry, nodeAt } from './loads.ts'
 import type { RingModel } from './model.ts'
-import { highlightedNodeOf, type PlacementProps, HighlightCaption } from './Ring.tsx'
-import { usePointing } from './usePointing.ts'
 import { PlacementNavigator } from './PlacementNavigator.tsx'
+import { HighlightCaption, highlightedNodeOf, type PlacementProps } from './Ring.tsx'
+import { usePointing } from './usePointing.ts'
 
 export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
   const { model, selected, isSaid = true } = props
@@ -40,7 +40,13 @@ export function Loads(props: PlacementProps & { readonly isSaid?: boolean }) {
           }}
         />
       </div>
-      {isSaid && <HighlightCaption model={model} pointing={pointing} hint="Bar: now. Tick: before the latest change." />}
+      {isSaid && (
+        <HighlightCaption
+          model={model}
+          pointing={pointing}
+          hint="Bar: now. Tick: before the latest change."
+        />
+      )}
     </figure>
   )
 }

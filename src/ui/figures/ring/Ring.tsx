@@ -9,12 +9,12 @@ import { drawKeys } from './drawKeys.ts'
 import { drawRing } from './drawRing.ts'
 import { hitAt } from './hit.ts'
 import type { RingModel } from './model.ts'
+import { PlacementNavigator } from './PlacementNavigator.tsx'
 import { rimLabels } from './rimLabels.ts'
 import { ringGeometry } from './ringGeometry.ts'
 import { countOf, sentenceOf } from './ringItems.ts'
 import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
-import { PlacementNavigator } from './PlacementNavigator.tsx'
 
 /** The props shared by all placement figures. */
 export interface PlacementProps {
@@ -79,7 +79,11 @@ export function Ring(props: RingProps) {
           hit={(at, isFine) => hitAt(model, geometry, at, isFine ? FINE_PX : COARSE_PX)}
         />
       </div>
-      <HighlightCaption model={model} pointing={pointing} hint={model.picture.arcs === null ? NO_CIRCLE : HINT} />
+      <HighlightCaption
+        model={model}
+        pointing={pointing}
+        hint={model.picture.arcs === null ? NO_CIRCLE : HINT}
+      />
     </figure>
   )
 }
@@ -109,7 +113,11 @@ function ringLabel(model: RingModel): string {
 }
 
 /** Returns the index of the highlighted node, or else of the selected node, or null. */
-export function highlightedNodeOf(model: RingModel, { lit }: Pointing, selected: string | null): number | null {
+export function highlightedNodeOf(
+  model: RingModel,
+  { lit }: Pointing,
+  selected: string | null,
+): number | null {
   if (lit?.kind === 'node') return lit.index
   if (lit?.kind === 'token') return model.picture.arcs?.owner[lit.index] ?? null
   const index = model.picture.nodes.findIndex(({ id }) => id === selected)

@@ -4,12 +4,12 @@ import { useMemo, useRef } from 'react'
 import { useCanvasTheme } from '../shared/canvasTheme.ts'
 import { useBox } from '../shared/useBox.ts'
 import { drawRuler, drawRulerKeys } from './drawRuler.ts'
-import { highlightedNodeOf, type PlacementProps, HighlightCaption } from './Ring.tsx'
+import { PlacementNavigator } from './PlacementNavigator.tsx'
+import { HighlightCaption, highlightedNodeOf, type PlacementProps } from './Ring.tsx'
 import { rulerGeometry } from './rulerGeometry.ts'
 import { rulerHit } from './rulerHit.ts'
 import { useLayers } from './useLayers.ts'
 import { usePointing } from './usePointing.ts'
-import { PlacementNavigator } from './PlacementNavigator.tsx'
 
 const FINE_PX = 6
 const COARSE_PX = 16

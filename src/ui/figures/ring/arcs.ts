@@ -7,7 +7,7 @@ import { firstWhere } from '../../../kit/util/firstWhere.ts'
 export const CIRCLE = 4_294_967_296
 
 /** A range of positions [from, until) that does not wrap around. */
-export interface Stretch {
+interface Stretch {
   readonly from: number
   readonly until: number
 }

@@ -1,7 +1,7 @@
 // Draws the ring's overlay: the keys at the current time, and the path from the highlighted key to its replicas.
 
 import type { Point } from '../shared/geometry.ts'
-import { ARROW, type CanvasTheme, outline, type Pen, drawText } from '../shared/pen.ts'
+import { ARROW, type CanvasTheme, drawText, outline, type Pen } from '../shared/pen.ts'
 import { type KeyMark, type KeyMarks, keyMarks } from './keyMarks.ts'
 import { type RingModel, walkOf } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
@@ -74,7 +74,13 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
 
 // The path from a key to its replicas.
 
-function drawReplicaPath(pen: Pen, model: RingModel, key: number, geometry: RingGeometry, look: CanvasTheme): void {
+function drawReplicaPath(
+  pen: Pen,
+  model: RingModel,
+  key: number,
+  geometry: RingGeometry,
+  look: CanvasTheme,
+): void {
   const { centre, radii } = geometry
   const { at, owners } = model.picture.keys[key]!
   const start = onCircle(centre, radii.keys, angleOf(at))

@@ -2,7 +2,7 @@
 // are drawn in a separate layer.
 
 import type { RingNodePicture } from '../../../kit/pictures/picture.ts'
-import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { maxCountOf } from './bins.ts'
 import type { RingModel } from './model.ts'
@@ -106,7 +106,12 @@ function spoke(pen: Pen, { centre }: RingGeometry, from: number, to: number, ang
 }
 
 /** Draws each pixel bin's token count from the outer edge, and the selected node's share from the inner edge. */
-function drawPieces(pen: Pen, geometry: RingGeometry, { count, tokens, selected }: PixelBins, look: CanvasTheme): void {
+function drawPieces(
+  pen: Pen,
+  geometry: RingGeometry,
+  { count, tokens, selected }: PixelBins,
+  look: CanvasTheme,
+): void {
   const { inner, outer } = geometry.radii
   const [full, width] = [maxCountOf(tokens), outer - inner]
   columns(pen, geometry, count, look.ink3, (i) => [outer - (0.4 * width * tokens[i]!) / full, outer])
@@ -152,7 +157,12 @@ function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, loo
 const MAX_MAGNIFICATION = 8
 
 /** Draws the moved share of each pixel bin as a bar, stacked by hue. */
-function drawRimPieces(pen: Pen, geometry: RingGeometry, hues: readonly Float32Array[], look: CanvasTheme): void {
+function drawRimPieces(
+  pen: Pen,
+  geometry: RingGeometry,
+  hues: readonly Float32Array[],
+  look: CanvasTheme,
+): void {
   const { rim, rimWidth } = geometry.radii
   const count = hues[0]!.length
   const base = new Float32Array(count)

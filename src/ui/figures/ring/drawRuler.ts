@@ -1,7 +1,7 @@
 // Draws the ruler: the ranges that each node owns, with the keys on top. A moved key changes row but keeps its
 // horizontal position.
 
-import { type CanvasTheme, type Pen, drawText } from '../shared/pen.ts'
+import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { progressOf } from './keyMarks.ts'
 import type { RingModel } from './model.ts'
 import { hueIndex } from './ringGeometry.ts'
@@ -169,7 +169,13 @@ function drawTrail(pen: Pen, x: number, from: number, to: number, colour: string
 }
 
 /** Highlights a key and its replicas in both strips, joined by a dotted line. */
-function drawHighlightedKey(pen: Pen, { picture }: RingModel, geometry: RulerGeometry, look: CanvasTheme, key: number): void {
+function drawHighlightedKey(
+  pen: Pen,
+  { picture }: RingModel,
+  geometry: RulerGeometry,
+  look: CanvasTheme,
+  key: number,
+): void {
   const owners = picture.keys[key]?.owners ?? []
   const places = geometry.strips.flatMap((strip) => {
     const place = strip.keys.find((each) => each.key === key)
@@ -189,7 +195,14 @@ function drawHighlightedKey(pen: Pen, { picture }: RingModel, geometry: RulerGeo
     for (const [i, node] of owners.entries()) drawCopy(pen, x, rowY(geometry, strip, node), i, geometry, look)
 }
 
-function drawCopy(pen: Pen, x: number, y: number, order: number, { rowH }: RulerGeometry, look: CanvasTheme): void {
+function drawCopy(
+  pen: Pen,
+  x: number,
+  y: number,
+  order: number,
+  { rowH }: RulerGeometry,
+  look: CanvasTheme,
+): void {
   const isLarge = rowH >= look.sizes.small * 1.2
   pen.beginPath()
   pen.arc(x, y, isLarge ? look.sizes.small * 0.62 : 3.5, 0, 2 * Math.PI)

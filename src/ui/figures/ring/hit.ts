@@ -3,7 +3,7 @@
 import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
-import { ringDistance, placeAt } from './polar.ts'
+import { placeAt, ringDistance } from './polar.ts'
 import type { RingGeometry } from './ringGeometry.ts'
 import type { RingItem } from './ringItems.ts'
 

@@ -22,7 +22,7 @@ export function progressOf(
   return flight === undefined ? 0 : transferProgressOf(flight, atUs)
 }
 
-export function transferProgressOf({ sentUs, arrivesUs }: RingFlightPicture, atUs: number): number {
+function transferProgressOf({ sentUs, arrivesUs }: RingFlightPicture, atUs: number): number {
   if (arrivesUs <= sentUs) return atUs < sentUs ? 0 : 1
   return Math.max(0, Math.min(1, (atUs - sentUs) / (arrivesUs - sentUs)))
 }
@@ -38,7 +38,7 @@ export interface KeyMark {
 }
 
 /** A bin of keys, used when keys are too dense to draw individually. */
-export interface KeyPile {
+interface KeyPile {
   readonly angle: number
   readonly count: number
   /** The number of keys in the bin that change owner. */

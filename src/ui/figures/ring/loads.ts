@@ -5,7 +5,7 @@ import { scaleLinear } from 'd3-scale'
 import type { Measure } from '../../state/view.ts'
 import type { Size } from '../shared/geometry.ts'
 import { fairShares, type RingModel } from './model.ts'
-import { groupedNumberText, percent, loadRatioText } from './numbers.ts'
+import { groupedNumberText, loadRatioText, percent } from './numbers.ts'
 
 export interface LoadBar {
   readonly y: number

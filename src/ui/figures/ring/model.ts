@@ -4,14 +4,14 @@ import type { RingKeyPicture, RingNodePicture, RingPicture } from '../../../kit/
 import type { Measure } from '../../state/view.ts'
 import { arcAt, type MovedArc, movedArcs, sharesOf, tokensOf } from './arcs.ts'
 
-export interface KeyState {
+interface KeyState {
   /** True if the key's primary owner changed. */
   readonly isMoved: boolean
   /** True if one of the key's owners has not received it yet. */
   readonly isAwaited: boolean
 }
 
-export interface Totals {
+interface Totals {
   readonly keys: number
   /** The number of keys whose primary owner changed in the latest change. */
   readonly moved: number

@@ -10,7 +10,7 @@ import { angleOf, onCircle } from './polar.ts'
 export const MAX_BADGES = 36
 const MIN_LABELED_PX = 180
 
-export interface Badge {
+interface Badge {
   readonly node: number
   /** The token's ring position. The badge may be shifted from it to avoid its neighbors. */
   readonly at: number

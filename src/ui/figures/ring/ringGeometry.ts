@@ -6,7 +6,7 @@ import type { Measure } from '../../state/view.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { eachArc, type MovedArc } from './arcs.ts'
-import { histogramOf, addCoverage } from './bins.ts'
+import { addCoverage, histogramOf } from './bins.ts'
 import { fairShares, measureValueOf, type RingModel } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
 
@@ -22,7 +22,7 @@ export interface Radii {
   readonly bars: { readonly from: number; readonly to: number } | null
 }
 
-export interface ArcMark {
+interface ArcMark {
   readonly owner: number
   readonly from: number
   readonly until: number

@@ -11,7 +11,7 @@ import type { RingModel } from './model.ts'
 /**
  * A range that a node owns, in pixels. `share` is the owned fraction if arcs are narrower than a pixel, otherwise 1.
  */
-export interface Segment {
+interface Segment {
   readonly node: number
   readonly x: number
   readonly width: number
@@ -100,7 +100,10 @@ function arcSegments({ arcs, nodes }: RingPicture, width: number): readonly Segm
 }
 
 /** Bins arcs by pixel, giving each node's share of each pixel. */
-function binnedSegments({ arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>, count: number): readonly Segment[] {
+function binnedSegments(
+  { arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>,
+  count: number,
+): readonly Segment[] {
   const rows = nodes.map(() => new Float32Array(count))
   eachArc(arcs!, (from, until, node) => addCoverage(rows[node]!, from, until))
   return rows.flatMap((row, node) =>

@@ -3,8 +3,8 @@
 import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
-import type { RulerGeometry, Strip } from './rulerGeometry.ts'
 import type { RingItem } from './ringItems.ts'
+import type { RulerGeometry, Strip } from './rulerGeometry.ts'
 
 export function rulerHit(
   model: RingModel,

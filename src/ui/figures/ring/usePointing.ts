@@ -3,7 +3,14 @@
 
 import { useCallback, useState } from 'react'
 import type { PlacementProps } from './Ring.tsx'
-import { positionAfterKey, countOf, positionOf, type RingItem, type RingItemKind, ringItemAt } from './ringItems.ts'
+import {
+  countOf,
+  positionAfterKey,
+  positionOf,
+  type RingItem,
+  type RingItemKind,
+  ringItemAt,
+} from './ringItems.ts'
 
 interface Place {
   readonly kind: RingItemKind

@@ -7,7 +7,7 @@ import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { milliseconds, type Tick, timeTicks } from '../shared/time.ts'
 
-export interface SeriesPoint {
+interface SeriesPoint {
   readonly atUs: number
   readonly valueUs: number
   /** True if the point is a guarantee violation. It is drawn in red, on top of the others. */

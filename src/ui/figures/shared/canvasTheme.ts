@@ -28,7 +28,7 @@ function buildCanvasTheme(read: Read, sizes: FigureSizes): CanvasTheme {
 }
 
 /** Reads the theme that applies to `element`, which may differ from the page's. */
-export function readCanvasTheme(element: Element, sizes: FigureSizes): CanvasTheme {
+function readCanvasTheme(element: Element, sizes: FigureSizes): CanvasTheme {
   const style = getComputedStyle(element)
   return buildCanvasTheme((token) => style.getPropertyValue(token).trim(), sizes)
 }

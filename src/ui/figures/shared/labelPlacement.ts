@@ -2,11 +2,11 @@
 // candidate box is computed.
 
 import {
+  areaOutside,
   type Box,
   inflateBox,
   meetsBox,
   meetsCircle,
-  areaOutside,
   overlap,
   type Point,
   type Segment,

@@ -57,7 +57,14 @@ export interface TextStyle {
 }
 
 /** Draws text vertically centered on `y`. */
-export function drawText(pen: Pen, look: CanvasTheme, text: string, x: number, y: number, style: TextStyle): void {
+export function drawText(
+  pen: Pen,
+  look: CanvasTheme,
+  text: string,
+  x: number,
+  y: number,
+  style: TextStyle,
+): void {
   const { colour, isData = false, weight = 400, align = 'left', sizePx = look.sizes.small } = style
   pen.font = `${weight} ${sizePx}px ${isData ? look.dataFont : look.textFont}`
   pen.textAlign = align
@@ -75,7 +82,15 @@ export function drawTextBackground(pen: Pen, look: CanvasTheme, x: number, y: nu
 const HATCH_SPACING_PX = 6
 
 /** Draws 45-degree hatching from `x1` to `x2`. `phase` keeps the pattern fixed to the content while panning. */
-export function hatch(pen: Pen, look: CanvasTheme, x1: number, x2: number, y: number, h: number, phase = 0): void {
+export function hatch(
+  pen: Pen,
+  look: CanvasTheme,
+  x1: number,
+  x2: number,
+  y: number,
+  h: number,
+  phase = 0,
+): void {
   pen.beginPath()
   const first = x1 - h + ((((phase - x1 + h) % HATCH_SPACING_PX) + HATCH_SPACING_PX) % HATCH_SPACING_PX)
   for (let x = first; x < x2; x += HATCH_SPACING_PX) {

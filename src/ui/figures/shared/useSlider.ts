@@ -42,7 +42,7 @@ export function useSlider(
  * Returns the time that a key seeks to, or null for other keys. Page Up and Page Down are left to presentation
  * clickers.
  */
-export function timeAfterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
+function timeAfterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
   const clamp = (us: number) => Math.max(0, Math.min(endUs, Math.round(us)))
   switch (key) {
     case 'ArrowRight':

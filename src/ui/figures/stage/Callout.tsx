@@ -2,7 +2,7 @@
 // label.
 
 import { type CSSProperties, use } from 'react'
-import { type Box, direction, translatePoint, normal, pathOf } from '../shared/geometry.ts'
+import { type Box, direction, normal, pathOf, translatePoint } from '../shared/geometry.ts'
 import { type Callout as CalloutView, inThePast, TITLE_OVERHANG_PX } from './callouts.ts'
 import type { LossList } from './lossList.ts'
 import { MomentContext } from './moment.ts'
@@ -47,7 +47,11 @@ const TAIL_HALF_WIDTH_PX = 8
 export function CalloutTail({ stem: [tip, base] }: Pick<CalloutView, 'stem'>) {
   if (tip === undefined || base === undefined) return null
   const across = normal(direction(tip, base))
-  const d = pathOf(translatePoint(base, across, TAIL_HALF_WIDTH_PX), tip, translatePoint(base, across, -TAIL_HALF_WIDTH_PX))
+  const d = pathOf(
+    translatePoint(base, across, TAIL_HALF_WIDTH_PX),
+    tip,
+    translatePoint(base, across, -TAIL_HALF_WIDTH_PX),
+  )
   return <path d={d} className="callout-tail" />
 }
 

@@ -75,7 +75,7 @@ export function boxesOf(arrangement: Arrangement, room: Room): Box[] {
 }
 
 /** Zero if a straight wall fits between the sides. */
-export function partitionCost(sides: readonly [Group, Group], boxes: readonly Box[]): number {
+function partitionCost(sides: readonly [Group, Group], boxes: readonly Box[]): number {
   const [a, b] = sides.map((side) => side.map((node) => boxes[node]!)) as [Box[], Box[]]
   if (findDivider(a, b) !== null) return 0
   return canEnclose(a, b) || canEnclose(b, a) ? COST.enclosed : COST.mixed

@@ -2,14 +2,14 @@
 
 import { polygonHull } from 'd3-polygon'
 import {
-  lerpPoint,
   type Box,
   inflateBox,
+  lerpPoint,
   meetsBox,
-  translatePoint,
   normal,
   type Point,
   type Segment,
+  translatePoint,
 } from '../shared/geometry.ts'
 
 /** Candidate wall normals in order of preference: a vertical wall, a horizontal one, then slanted ones. */
@@ -30,7 +30,10 @@ export function findDivider(a: readonly Box[], b: readonly Box[]): Segment | nul
     const [low, high] = [Math.min(one.max, other.max), Math.max(one.min, other.min)]
     if (high - low < MIN_DIVIDER_GAP_PX) continue
     const middle = translatePoint({ x: 0, y: 0 }, direction, (low + high) / 2)
-    return { from: translatePoint(middle, normal(direction), -FAR_PX), to: translatePoint(middle, normal(direction), FAR_PX) }
+    return {
+      from: translatePoint(middle, normal(direction), -FAR_PX),
+      to: translatePoint(middle, normal(direction), FAR_PX),
+    }
   }
   return null
 }
@@ -54,7 +57,10 @@ function clip({ from, to }: Segment, box: Box): Segment {
     return Math.abs(delta) < 1 ? [0, 1] : ends.sort((a, b) => a - b)
   }
   const [x, y] = [range('x', box.w), range('y', box.h)]
-  return { from: lerpPoint(from, to, Math.max(x[0]!, y[0]!)), to: lerpPoint(from, to, Math.min(x[1]!, y[1]!)) }
+  return {
+    from: lerpPoint(from, to, Math.max(x[0]!, y[0]!)),
+    to: lerpPoint(from, to, Math.min(x[1]!, y[1]!)),
+  }
 }
 
 /** The convex outline of some cards, closed: its last point repeats the first. */

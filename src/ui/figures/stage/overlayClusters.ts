@@ -2,7 +2,11 @@
 
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 
-export function overlayClusters(here: ClusterPicture, other: ClusterPicture, otherName: string): ClusterPicture {
+export function overlayClusters(
+  here: ClusterPicture,
+  other: ClusterPicture,
+  otherName: string,
+): ClusterPicture {
   const nodes = here.nodes.map((node) => {
     const twin = other.nodes.find(({ id }) => id === node.id)
     const isSame = twin === undefined || summarize(twin) === summarize(node)

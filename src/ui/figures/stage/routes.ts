@@ -2,15 +2,15 @@
 
 import { least } from 'd3-array'
 import {
-  lerpPoint,
   type Box,
   centre,
   direction,
   inflateBox,
+  lerpPoint,
   meetsBox,
-  translatePoint,
   normal,
   type Point,
+  translatePoint,
 } from '../shared/geometry.ts'
 import { segmentsOf } from './outlines.ts'
 
@@ -52,14 +52,21 @@ export function findBend(
 /** `asidePx` shifts the route to the right of its direction, so that a request and its reply do not overlap. */
 export function traceRoute(from: Box, to: Box, bendPx: number, asidePx: number): Route {
   const right = normal(direction(centre(from), centre(to)))
-  const [start, end] = [translatePoint(centre(from), right, asidePx), translatePoint(centre(to), right, asidePx)]
+  const [start, end] = [
+    translatePoint(centre(from), right, asidePx),
+    translatePoint(centre(to), right, asidePx),
+  ]
   const [first, second] = [
     translatePoint(lerpPoint(start, end, 0.2), right, bendPx),
     translatePoint(lerpPoint(start, end, 0.8), right, bendPx),
   ]
   const at = (t: number) => {
     const middle = lerpPoint(first, second, t)
-    return lerpPoint(lerpPoint(lerpPoint(start, first, t), middle, t), lerpPoint(middle, lerpPoint(second, end, t), t), t)
+    return lerpPoint(
+      lerpPoint(lerpPoint(start, first, t), middle, t),
+      lerpPoint(middle, lerpPoint(second, end, t), t),
+      t,
+    )
   }
   const exit = (box: Box, inside: number, outside: number) => {
     const padded = inflateBox(box, CARD_CLEARANCE_PX)

@@ -2,7 +2,7 @@
 // side.
 
 import { polygonContains } from 'd3-polygon'
-import { direction, distance, translatePoint, type Point } from '../shared/geometry.ts'
+import { direction, distance, type Point, translatePoint } from '../shared/geometry.ts'
 
 export interface StrokeNode {
   readonly id: string
@@ -57,5 +57,11 @@ function closeSwipe(stroke: readonly Point[], side: 1 | -1): Point[] {
   const forward = direction(first, last)
   const across = { x: -forward.y * side, y: forward.x * side }
   const [before, after] = [translatePoint(first, forward, -FAR_PX), translatePoint(last, forward, FAR_PX)]
-  return [before, ...stroke, after, translatePoint(after, across, FAR_PX), translatePoint(before, across, FAR_PX)]
+  return [
+    before,
+    ...stroke,
+    after,
+    translatePoint(after, across, FAR_PX),
+    translatePoint(before, across, FAR_PX),
+  ]
 }

@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react'
 import type { MenuPlace, StageItem } from '../../base/selectable.ts'
-import { stopAfterArrowKey, isArrow, nearestNode, type Stop } from './roving.ts'
+import { isArrow, nearestNode, type Stop, stopAfterArrowKey } from './roving.ts'
 
 const LONG_PRESS_MS = 500
 const DRAG_THRESHOLD_PX = 8

@@ -2,7 +2,7 @@
 
 import { LANES, type LanesStill as Still } from '../../../catalog/thumbnail.ts'
 import { Hold } from '../timePane/Holds.tsx'
-import { StretchStart, LaneLine } from '../timePane/Lanes.tsx'
+import { LaneLine, StretchStart } from '../timePane/Lanes.tsx'
 import { Message } from './Message.tsx'
 import { Note } from './Note.tsx'
 

@@ -9,7 +9,7 @@ import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import type { ClockView } from './clocks.ts'
 import type { LaneFlightView } from './messages.ts'
 import type { OperationView } from './operations.ts'
-import type { LaneView, FaultLabelView, SpanView, TruthView } from './timePane.ts'
+import type { FaultLabelView, LaneView, SpanView, TruthView } from './timePane.ts'
 import type { TrailPaths } from './trailPaths.ts'
 
 export function TrueValueLine({ view, y }: { readonly view: TruthView; readonly y: number }) {
@@ -18,7 +18,13 @@ export function TrueValueLine({ view, y }: { readonly view: TruthView; readonly 
       <path d={`M${px(view.x1)} ${y}H${px(view.x2)}`} className={view.isNow ? 'truth now' : 'truth'} />
       {view.begins && <path d={`M${px(view.x1)} ${y - 5}v10`} className="op" />}
       {view.text && (
-        <TextWithBackground text={view.text} x={view.textX} y={y} isData classes={view.isNow ? 'mono' : 'mono soft'} />
+        <TextWithBackground
+          text={view.text}
+          x={view.textX}
+          y={y}
+          isData
+          classes={view.isNow ? 'mono' : 'mono soft'}
+        />
       )}
     </>
   )
@@ -80,7 +86,12 @@ export function FaultLabel({ word }: { readonly word: FaultLabelView }) {
 export function Clock({ view: { clock, at, textAt } }: { readonly view: ClockView }) {
   return (
     <>
-      <TextWithBackground text={clock.text} {...textAt} isData classes={clock.isLocal ? 'mono' : 'mono soft'} />
+      <TextWithBackground
+        text={clock.text}
+        {...textAt}
+        isData
+        classes={clock.isLocal ? 'mono' : 'mono soft'}
+      />
       {clock.isLocal && <circle cx={px(at.x)} cy={px(at.y)} r={3.5} className="m-solid" />}
     </>
   )
@@ -93,7 +104,9 @@ export function Span({ view }: { readonly view: SpanView }) {
       <g transform={`translate(${px(view.x1)} ${view.y})`}>
         <Wall length={view.x2 - view.x1} thickness={6} />
       </g>
-      {view.textX !== null && <TextWithBackground text={view.title} x={view.textX} y={view.y} classes="soft" />}
+      {view.textX !== null && (
+        <TextWithBackground text={view.title} x={view.textX} y={view.y} classes="soft" />
+      )}
     </>
   )
 }

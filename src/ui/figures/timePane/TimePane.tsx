@@ -14,15 +14,15 @@ import { CLOCK_LEGEND } from './clocks.ts'
 import { Hold, LogRecord } from './Holds.tsx'
 import {
   Clock,
-  StretchStart,
+  FaultLabel,
   LaneFlight,
   LaneLine,
-  TextWithBackground,
   OperationBar,
   Span,
+  StretchStart,
+  TextWithBackground,
   Trail,
   TrueValueLine,
-  FaultLabel,
 } from './Lanes.tsx'
 import { fitRows, type TimePaneGeometry, type TimePaneInput, timePaneGeometry } from './timePane.ts'
 import { trailPaths } from './trailPaths.ts'

@@ -1,7 +1,7 @@
 // Geometry of messages between lanes: in-flight ones up to their current position, and past ones.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
-import { lerpPoint, direction, translatePoint, type Point } from '../shared/geometry.ts'
+import { direction, lerpPoint, type Point, translatePoint } from '../shared/geometry.ts'
 import type { TimePaneInput } from './timePane.ts'
 import { DOT } from './trailPaths.ts'
 

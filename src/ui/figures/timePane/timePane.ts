@@ -270,7 +270,13 @@ function placeSpans(input: TimePaneInput, x: Scale, width: number, sizes: Figure
 }
 
 /** Places each node fault's label just above the lane at its start. Labels that do not fit are omitted. */
-function placeFaultLabels(input: TimePaneInput, x: Scale, middle: Middles, width: number, sizes: FigureSizes) {
+function placeFaultLabels(
+  input: TimePaneInput,
+  x: Scale,
+  middle: Middles,
+  width: number,
+  sizes: FigureSizes,
+) {
   const taken = new Map<number, number>()
   return input.faultSpans.flatMap((span): FaultLabelView[] => {
     const y = span.node === null ? undefined : middle.get(span.node)

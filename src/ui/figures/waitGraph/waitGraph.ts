@@ -3,7 +3,7 @@
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'
-import { direction, translatePoint, type Point, type Size } from '../shared/geometry.ts'
+import { direction, type Point, type Size, translatePoint } from '../shared/geometry.ts'
 
 export interface WaitGraphGeometry {
   readonly nodes: readonly {

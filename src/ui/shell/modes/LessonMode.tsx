@@ -18,12 +18,14 @@ import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport } from '../../features/transport/Transport.tsx'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
-import { isQuestionOpen, isAwaitingCandidateAnswer } from '../../state/player.ts'
+import { isAwaitingCandidateAnswer, isQuestionOpen } from '../../state/player.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/lesson/lesson.css'
 
-const Practising = lazyView(async () => (await import('../../features/practice/PracticePanel.tsx')).PracticePanel)
+const Practising = lazyView(
+  async () => (await import('../../features/practice/PracticePanel.tsx')).PracticePanel,
+)
 const ChartsView = lazyView(async () => (await import('../../features/figures/ChartsView.tsx')).ChartsView)
 const LogView = lazyView(async () => (await import('../../features/figures/LogView.tsx')).LogView)
 const TimeView = lazyView(async () => (await import('../../features/figures/TimeView.tsx')).TimeView)

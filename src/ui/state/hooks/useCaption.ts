@@ -6,5 +6,7 @@ import { useLabPart, useViewPart } from '../workspace.ts'
 
 export function useCaption(): string {
   const summedUp = useViewPart((view) => view.summedUp)
-  return useLabPart((state) => (isTakeawayShown(state, { summedUp }) && state.run.learnt) || findCaption(state))
+  return useLabPart(
+    (state) => (isTakeawayShown(state, { summedUp }) && state.run.learnt) || findCaption(state),
+  )
 }

@@ -89,7 +89,9 @@ export function useRoute(workspace: Workspace, home: string): Route {
       lastWrittenHash = text
       const here = location.hash
       const show = () => location.hash === here && setRoute(next)
-      void Promise.race([openLink(workspace, text, readHistorySession()), sleep(MAX_OPEN_WAIT_MS)]).finally(show)
+      void Promise.race([openLink(workspace, text, readHistorySession()), sleep(MAX_OPEN_WAIT_MS)]).finally(
+        show,
+      )
     }
     addEventListener('hashchange', onHash)
     if (window.origin === 'null') addEventListener('click', followLink)

@@ -20,7 +20,7 @@ export const PHASES = [
 
 const MINUTE_MS = 60_000
 
-export function elapsedMs({ beforeMs, sinceMs }: Timer, nowMs: number): number {
+function elapsedMs({ beforeMs, sinceMs }: Timer, nowMs: number): number {
   return beforeMs + (sinceMs === null ? 0 : Math.max(0, nowMs - sinceMs))
 }
 

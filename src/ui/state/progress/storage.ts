@@ -1,7 +1,7 @@
 // Persists progress in localStorage, shared by all tabs. If storage is blocked, progress lasts until the page closes.
 
 import { createStore } from '../../base/store.ts'
-import { merge, EMPTY_PROGRESS, type Progress, parse, serialize } from './progress.ts'
+import { EMPTY_PROGRESS, merge, type Progress, parse, serialize } from './progress.ts'
 
 const KEY = 'netsplit.progress'
 

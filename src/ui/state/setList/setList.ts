@@ -27,7 +27,7 @@ const Schema = v.object({
   items: v.pipe(v.array(Item), v.minLength(1), v.maxLength(MAX_STORIES)),
 })
 
-export type SetItem = v.InferOutput<typeof Item>
+type SetItem = v.InferOutput<typeof Item>
 export type SetList = v.InferOutput<typeof Schema>
 
 /** `at` is the zero-based index of the story to open. */

@@ -12,7 +12,7 @@ import { isChallenge } from '../view.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 import { contentOf, documentOf } from './content.ts'
 import { newId } from './shelf.ts'
-import { idOf, saveShelfEntry, saveEdit, shelfStore } from './storage.ts'
+import { idOf, saveEdit, saveShelfEntry, shelfStore } from './storage.ts'
 
 /** The autosave state of one run, since it was opened. */
 interface AutosaveState {
@@ -95,7 +95,10 @@ export async function saveRunToShelf({ lab, view }: Workspace): Promise<void> {
   if (work !== null) work.entry ??= entryWith(content)
 }
 
-function describeEntry({ scenario, sim, frame, story, isHanded }: LabState): { title: string; about: string } {
+function describeEntry({ scenario, sim, frame, story, isHanded }: LabState): {
+  title: string
+  about: string
+} {
   const nodes = frame.cluster.nodes.filter(({ glyph }) => glyph !== 'client')
   const parts = [
     sim.title.replace(/ \(.*/, ''),

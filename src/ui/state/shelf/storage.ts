@@ -49,7 +49,10 @@ export function idOf(content: string): string | null {
 }
 
 /** Saves the entry, and returns the notice to show. */
-export function saveShelfEntry(entry: Omit<Entry, 'id' | 'keptMs'>, id = idOf(entry.content) ?? newId()): string {
+export function saveShelfEntry(
+  entry: Omit<Entry, 'id' | 'keptMs'>,
+  id = idOf(entry.content) ?? newId(),
+): string {
   updateShelf((shelf) => withEntry(shelf, { ...entry, id, keptMs: Date.now() }))
   return shelfStore.get().problem ?? SAVED_NOTICE
 }
@@ -62,7 +65,10 @@ export function saveEdit(edit: Omit<Entry, 'keptMs'>, baseContent: string): { id
     return withEntry(shelf, entry)
   })
   const conflict = `This run was changed in another tab. Both versions are in My runs; this one is “${entry.name}”.`
-  return { id: entry.id, notice: shelfStore.get().problem ?? (entry.id === edit.id ? SAVED_NOTICE : conflict) }
+  return {
+    id: entry.id,
+    notice: shelfStore.get().problem ?? (entry.id === edit.id ? SAVED_NOTICE : conflict),
+  }
 }
 
 /** Merges an exported file into the shelf, and returns the notice to show. */

@@ -5,8 +5,8 @@ import type { Command } from '../../../../src/engine/intervention.ts'
 import { between } from '../../../../src/kit/chaos/partitions.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
 import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 
 export interface Setup {
   readonly line?: string

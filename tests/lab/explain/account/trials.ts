@@ -14,7 +14,7 @@ import type { Session } from '../../../../src/lab/session/session.ts'
 import { open, type Setup } from './runs.ts'
 
 const MS = 1000
-export const END_US = 11_000 * MS
+const END_US = 11_000 * MS
 
 const PRIMARY = 'n1 + n2 + n3 + m + c1 + c2'
 const SHOP = 'k1 + stock + card + courier + c1 + c2'

@@ -114,7 +114,9 @@ const isKnown = ({ f }: Judged) => MODELS.kv.operations.includes(f)
 describe('read back by the checkers', () => {
   test.each(testRuns())('%s is judged by what the page judges it by', (_name, make) => {
     const { recorded, world } = make()
-    const here = historyOf(checkableHistoryOf(recorded.narrated.sim, world.history)).filter(isKnown).map(judged)
+    const here = historyOf(checkableHistoryOf(recorded.narrated.sim, world.history))
+      .filter(isKnown)
+      .map(judged)
     if (here.length === 0) return
     const isSame = (format: 'edn' | 'history') => {
       const { text } = exportRun(recorded, format)

@@ -11,7 +11,7 @@ export interface LogEvent {
 }
 
 /** As it stands in ShiViz's documentation: what an empty first line means. */
-export const DEFAULT_PARSER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'
+const DEFAULT_PARSER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'
 
 export function readLog(file: string): LogEvent[] {
   const [parser = '', delimiter, ...rest] = file.split('\n')

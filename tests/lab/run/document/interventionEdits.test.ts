@@ -9,8 +9,8 @@ import { createWorld } from '../../../../src/engine/world.ts'
 import type { Command, Intervention } from '../../../../src/kit/engineTypes.ts'
 import { startSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
 import type { InterventionEdit } from '../../../../src/lab/run/document/interventionEdits.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 import { ping, pingSim } from '../../pingSim.ts'
 
 const PLACE = { sim: pingSim, scenario: ping }

@@ -30,7 +30,10 @@ describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', 
 })
 
 test('an answer to a heartbeat is as quiet as the heartbeat', () => {
-  const session = createDefaultSession(SIMS, places.find(({ scenario }) => scenario.id === 'raft/leader-dies')!)
+  const session = createDefaultSession(
+    SIMS,
+    places.find(({ scenario }) => scenario.id === 'raft/leader-dies')!,
+  )
   session.seek({ to: 'opening' })
   const answers = session.state.frame.trails.filter(({ to }) => to === 'n1')
   expect(new Set(answers.slice(0, 20).map(({ mark }) => mark))).toContain('heartbeat')

@@ -3,10 +3,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  MAX_CHECKPOINTS,
   type CheckpointInfo,
-  MIN_SPACING,
   checkpointSpacing,
+  MAX_CHECKPOINTS,
+  MIN_SPACING,
   thinCheckpoints,
 } from '../../../../src/lab/run/timeline/checkpoints.ts'
 

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { findPlace } from '../../../../src/document/document.ts'
 import { metricText } from '../../../../src/kit/metrics/metric.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 
 function opened(scenario: string, without: readonly string[] = []): Session {
   const session = createDefaultSession(SIMS, findPlace(SIMS, scenario)!)

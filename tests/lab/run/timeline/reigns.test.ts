@@ -4,13 +4,16 @@
 import { expect, test } from 'vitest'
 import { sim as replication } from '../../../../sims/replication/sim.ts'
 import type { Sim } from '../../../../src/kit/system/sim.ts'
-import type { Session } from '../../../../src/lab/session/session.ts'
 import { createDefaultSession } from '../../../../src/lab/session/defaultSession.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
 import { Odds } from '../../../../src/lab/tools/batch/odds.ts'
 import { sim as raft } from '../../../sims/raft/whole.ts'
 
 function opened(sim: Sim, id: string): Session {
-  const session = createDefaultSession([sim], { sim, scenario: sim.scenarios.find((each) => each.id === id)! })
+  const session = createDefaultSession([sim], {
+    sim,
+    scenario: sim.scenarios.find((each) => each.id === id)!,
+  })
   session.predict('skip')
   session.seek({ to: 'end' })
   return session

@@ -1,6 +1,11 @@
 // Every command in words: as a button, as a sentence in the feed, and as a chip while it is in force.
 import { expect, test } from 'vitest'
-import { isolateFromServers, cutInboundLinks, cutOutboundLinks, shape } from '../../../../src/kit/chaos/partitions.ts'
+import {
+  cutInboundLinks,
+  cutOutboundLinks,
+  isolateFromServers,
+  shape,
+} from '../../../../src/kit/chaos/partitions.ts'
 import type { Command } from '../../../../src/kit/engineTypes.ts'
 import {
   actionTitle,

@@ -6,13 +6,13 @@ import { readRun } from '../../../../src/document/links/link.ts'
 import { registryWith } from '../../../../src/document/registry.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
+import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import {
-  requestSearch,
-  requestSearchOptions,
   BadSearchRequest,
   connectRunner,
+  requestSearch,
+  requestSearchOptions,
 } from '../../../../src/lab/tools/pool/requestSearch.ts'
-import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import { serveSearch } from '../../../../src/lab/tools/pool/searchWorker.ts'
 import type { Runner } from '../../../../src/lab/tools/pool/tasks.ts'
 import { AimedRun } from '../../../../src/lab/tools/search/aimedRun.ts'

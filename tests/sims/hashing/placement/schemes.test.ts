@@ -3,7 +3,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundedOwners, loadLimitsOf, placeBounded } from '../../../../sims/hashing/protocol/placement/bounded.ts'
+import {
+  boundedOwners,
+  loadLimitsOf,
+  placeBounded,
+} from '../../../../sims/hashing/protocol/placement/bounded.ts'
 import { copiesOf, domainAt } from '../../../../sims/hashing/protocol/placement/copies.ts'
 import { withPartitionOwner } from '../../../../sims/hashing/protocol/placement/directory.ts'
 import { maglevTable } from '../../../../sims/hashing/protocol/placement/maglev.ts'

@@ -2,7 +2,7 @@
 
 import type { Row } from '../../../../sims/isolation/protocol/sql.ts'
 import type { Order } from '../../../../src/engine/process.ts'
-import { type RandomSource, createRandomSource } from '../../../../src/kit/chaos/random.ts'
+import { createRandomSource, type RandomSource } from '../../../../src/kit/chaos/random.ts'
 
 export const SESSIONS = [0, 1, 2]
 export const KEYS = ['a', 'b', 'c', 'd']
