@@ -1,7 +1,7 @@
 // The thumbnail of a hash ring: who owns which arc, a sample of the keys, and each node's share of them.
 
 import type { RingStill } from '../../src/catalog/thumbnail.ts'
-import type { RingPicture } from '../../src/kit/pictures/picture.ts'
+import type { RingPicture } from '../../src/kit/pictures/ringPicture.ts'
 
 const RING_SIZE = 2 ** 32
 const MAX_ARCS = 24

@@ -6,9 +6,10 @@ import { firstWhere } from './firstWhere.ts'
 import type { MessageRef } from './intervention.ts'
 import type { Scalar } from './json.ts'
 import { Shapes } from './packed.ts'
-import { IN_PAGE, PAGE_ROWS, Pages } from './pages.ts'
+import { IN_PAGE, Pages } from './pages.ts'
 import type { Message, NodeId } from './process.ts'
 import { Scalars, StringTable } from './scalars.ts'
+import { FIELDS, LATENCY, messagePage, NTH, notePage, rowPage, WAITED } from './tracePages.ts'
 
 export const ROW_KINDS = ['boot', 'deliver', 'lost', 'timer', 'synced', 'intervention'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
@@ -53,42 +54,6 @@ const DELIVERED = 1
 const LOST = 2
 /** Notes of the observer belong to no node. */
 const NO_NODE = 0xffff
-
-const rowPage = () => ({
-  atUs: new Float64Array(PAGE_ROWS),
-  kind: new Uint8Array(PAGE_ROWS),
-  node: new Uint16Array(PAGE_ROWS),
-  cause: new Int32Array(PAGE_ROWS),
-  /** The message id for deliver and lost rows. For other rows, the interned label. */
-  what: new Int32Array(PAGE_ROWS),
-  /** Index of the row's first note. */
-  note: new Int32Array(PAGE_ROWS),
-})
-
-const messagePage = () => ({
-  from: new Uint16Array(PAGE_ROWS),
-  to: new Uint16Array(PAGE_ROWS),
-  sentRow: new Int32Array(PAGE_ROWS),
-  endRow: new Int32Array(PAGE_ROWS),
-  fate: new Uint8Array(PAGE_ROWS),
-  fault: new Int32Array(PAGE_ROWS),
-  shape: new Uint16Array(PAGE_ROWS),
-  /** Offset of the message's values: WAITED, LATENCY and NTH, followed by its own fields. */
-  fields: new Int32Array(PAGE_ROWS),
-})
-
-/**
- * Positions within a message's values: rows spent waiting for a sync, latency in µs, sequence number on the link, and
- * the first message field.
- */
-const [WAITED, LATENCY, NTH, FIELDS] = [0, 1, 2, 3]
-
-const notePage = () => ({
-  node: new Uint16Array(PAGE_ROWS),
-  code: new Int32Array(PAGE_ROWS),
-  /** Offset of the note's first parameter. */
-  params: new Int32Array(PAGE_ROWS),
-})
 
 export class Trace {
   rows = 0

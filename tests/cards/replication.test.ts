@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Truth } from '../../sims/replication/observer/truth.ts'
-import type { MasterDisk, MasterMemory } from '../../sims/replication/protocol/master.ts'
+import type { MasterDisk, MasterMemory } from '../../sims/replication/protocol/masterState.ts'
 import type { Disk, Memory } from '../../sims/replication/protocol/state.ts'
 import { sim } from '../../sims/replication/sim.ts'
 import { testCards } from './checkCards.ts'

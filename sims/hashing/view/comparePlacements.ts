@@ -2,13 +2,13 @@
 // Every key is placed by the same functions that the simulated nodes use, so nothing is estimated.
 
 import { hueOf } from '../../../src/kit/index.ts'
-import type { ArcsPicture, RingNodePicture, RingPicture } from '../../../src/kit/pictures/picture.ts'
 import type {
   PlacementQuery,
   PlacementSimulator,
   PlacingPicture,
 } from '../../../src/kit/pictures/placement.ts'
 import { MAX_PLACEMENT_QUERY } from '../../../src/kit/pictures/placement.ts'
+import type { ArcsPicture, RingNodePicture, RingPicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { evenStarts } from '../protocol/keys.ts'
 import { keysOf, type Layout, optionsOf, placedText } from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'

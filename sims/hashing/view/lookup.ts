@@ -1,7 +1,7 @@
 // Explains how a layout finds a key's node: in general, and for the request in progress.
 
 import { pluralize } from '../../../src/kit/index.ts'
-import type { RingPicture } from '../../../src/kit/pictures/picture.ts'
+import type { RingPicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { copiesIn, hashOf, type Layout, ownersOf, placementOf } from '../protocol/layout.ts'
 import { isRing } from '../protocol/placement/ring.ts'
 import { schemeOf } from '../protocol/placement/schemes.ts'

@@ -1,7 +1,7 @@
 // Derives the ring picture from the layouts before and after the latest change: arc ownership, moved keys, and how each
 // other scheme would handle the same keys and the same change.
 
-import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/pictures/picture.ts'
+import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { evenStarts } from '../protocol/keys.ts'
 import {
   hashOf,

@@ -6,7 +6,7 @@ import type {
   RingFlightPicture,
   RingNodePicture,
   RingPicture,
-} from '../../../src/kit/pictures/picture.ts'
+} from '../../../src/kit/pictures/ringPicture.ts'
 import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { recentlyServedCount } from '../protocol/rateCounter.ts'

@@ -1,7 +1,8 @@
 // Records what triggered each removal and failover. The manager forgets that as soon as it announces the new group.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { currentOf, type MasterDisk, type MasterMemory } from '../protocol/master.ts'
+import { currentOf } from '../protocol/master.ts'
+import type { MasterDisk, MasterMemory } from '../protocol/masterState.ts'
 
 /** The start of a configuration change. */
 export interface Trigger {

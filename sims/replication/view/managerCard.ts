@@ -11,7 +11,8 @@ import {
   timerPart,
 } from '../../../src/kit/index.ts'
 import { canKeepPrimary, countFenceReplies, fenceRepliesNeeded } from '../protocol/failover.ts'
-import { type Change, currentOf, type MasterMemory, withDriftMargin } from '../protocol/master.ts'
+import { currentOf, withDriftMargin } from '../protocol/master.ts'
+import type { Change, MasterMemory } from '../protocol/masterState.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import type { PictureView } from '../system.ts'
 

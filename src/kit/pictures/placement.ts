@@ -2,7 +2,7 @@
 // joined or left. The system's own placement code answers them, without affecting the run.
 
 import type { PictureView } from '../system/sim.ts'
-import type { RingPicture } from './picture.ts'
+import type { RingPicture } from './ringPicture.ts'
 
 export interface PlacementQuery {
   /** The id of one scheme. Schemes are queried one at a time, so that other requests are not blocked. */

@@ -40,11 +40,11 @@ import type {
   KeyPicture,
   LanePicture,
   Mark,
-  RingPicture,
   WrongAnswer,
 } from '../pictures/picture.ts'
 import type { PlacementSimulator } from '../pictures/placement.ts'
 import type { Requests } from '../pictures/requestPicture.ts'
+import type { RingPicture } from '../pictures/ringPicture.ts'
 import type { TablePicture } from '../pictures/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../pictures/transactionsPicture.ts'
 import type { Sandbox } from '../sandbox/sandbox.ts'

@@ -16,10 +16,10 @@ import type {
   KeyPicture,
   LanePicture,
   OperationPicture,
-  RingPicture,
   TrailPicture,
   TruthPicture,
 } from '../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../kit/pictures/ringPicture.ts'
 import type { TablePicture } from '../../kit/pictures/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../../kit/pictures/transactionsPicture.ts'
 import type { StepFigure } from '../../kit/story/scenario.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { sim } from '../../../sims/hashing/sim.ts'
-import type { RingPicture } from '../../../src/kit/pictures/picture.ts'
+import type { RingPicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import type { MenuItem } from '../../../src/lab/run/frame.ts'
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { ArcsPicture } from '../../../src/kit/pictures/picture.ts'
+import type { ArcsPicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { CIRCLE, eachArc, movedArcs, ownerAt, sharesOf, tokensOf } from '../../../src/ui/figures/ring/arcs.ts'
 import { addCoverage, histogramOf } from '../../../src/ui/figures/ring/bins.ts'
 import { aRing, arcsOf } from './pictures.ts'

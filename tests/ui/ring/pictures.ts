@@ -11,7 +11,7 @@ import type {
   RingKeyPicture,
   RingNodePicture,
   RingPicture,
-} from '../../../src/kit/pictures/picture.ts'
+} from '../../../src/kit/pictures/ringPicture.ts'
 
 export function members(count: number): Member[] {
   return Array.from({ length: count }, (_, i) => ({ id: `n${i + 1}`, weight: 1, domain: `n${i + 1}` }))

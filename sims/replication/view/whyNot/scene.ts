@@ -1,6 +1,6 @@
 // The shared input of the "why not?" explanations: the replicas, the current primary and the master's state.
 
-import type { MasterDisk, MasterMemory } from '../../protocol/master.ts'
+import type { MasterDisk, MasterMemory } from '../../protocol/masterState.ts'
 import { activePrimaryOf, type LiveReplica, type Replica, replicasIn } from '../../replicas.ts'
 import type { PictureView } from '../../system.ts'
 

@@ -2,7 +2,7 @@
 // side.
 
 import { type CSSProperties, useMemo, useState } from 'react'
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { type PageLayout, usePageLayout } from '../../base/usePageLayout.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'

@@ -2,8 +2,8 @@
 // and key counts may exceed those of any run.
 
 import { useState } from 'react'
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { PlacingPicture } from '../../../kit/pictures/placement.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { groupedNumberText, loadRatioText, percent } from '../../figures/ring/numbers.ts'
 import { type PlacingChoice, type Placings, usePlacings } from '../../state/hooks/usePlacings.ts'
 

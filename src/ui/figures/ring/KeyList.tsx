@@ -1,6 +1,6 @@
 // Named keys with the nodes that hold them, and the owners that they had before the latest change.
 
-import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { hasNewPrimary, listDots } from './holdings.ts'
 import { listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'

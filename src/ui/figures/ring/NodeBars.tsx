@@ -1,6 +1,6 @@
 // Bars that compare nodes by keys owned and recent requests. Used when there are too many keys to name.
 
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { colorOf } from './nodeColor.ts'
 
 export function NodeBars({ picture }: { readonly picture: RingPicture }) {

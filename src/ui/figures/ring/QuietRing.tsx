@@ -1,7 +1,7 @@
 // The hash ring on the stage: colored nodes, their arcs, the replicas of each key, and the lookup in progress.
 
 import { useRef } from 'react'
-import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { ArcsPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { distance } from '../shared/geometry.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'

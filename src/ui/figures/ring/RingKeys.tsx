@@ -1,6 +1,6 @@
 // The keys on the ring: a dot per replica in its node's color, and marks for lost or unavailable keys.
 
-import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Point } from '../shared/geometry.ts'
 import { hasNewPrimary, listDots } from './holdings.ts'
 import { colorOf } from './nodeColor.ts'

@@ -1,7 +1,7 @@
 // Hash ring arithmetic: who owns a position, and which ranges changed owner. Positions run from 0 to 2^32. An arc
 // starts after the previous token and ends at its own, so the first arc wraps around.
 
-import type { ArcsPicture } from '../../../kit/pictures/picture.ts'
+import type { ArcsPicture } from '../../../kit/pictures/ringPicture.ts'
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 
 export const CIRCLE = 4_294_967_296

@@ -1,7 +1,7 @@
 // Draws the ring's static layer: arcs, tokens, moved ranges and the load bars in the center. Keys move with time and
 // are drawn in a separate layer.
 
-import type { RingNodePicture } from '../../../kit/pictures/picture.ts'
+import type { RingNodePicture } from '../../../kit/pictures/ringPicture.ts'
 import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { maxCountOf } from './bins.ts'

@@ -1,7 +1,7 @@
 // Shows where keys are actually stored, as opposed to where the cluster map assigns them: each key's dots, and summary
 // text.
 
-import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import type { RingModel } from './model.ts'
 import { hasNamedKeys, hasReplicas } from './namedKeys.ts'

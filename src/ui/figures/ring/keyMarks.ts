@@ -1,7 +1,7 @@
 // Positions keys on the ring at a given time. A key's angle is fixed by its hash. A key that changes owner moves
 // outward to the rim, following the progress of the message that carries it.
 
-import type { RingFlightPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingFlightPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { histogramOf, maxCountOf } from './bins.ts'
 import type { RingModel } from './model.ts'
 import { angleOf } from './polar.ts'

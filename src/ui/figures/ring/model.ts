@@ -1,6 +1,6 @@
 // The size-independent model shared by all placement figures. Displayed totals are computed once here.
 
-import type { RingKeyPicture, RingNodePicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingKeyPicture, RingNodePicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Measure } from '../../state/view.ts'
 import { arcAt, type MovedArc, movedArcs, sharesOf, tokensOf } from './arcs.ts'
 

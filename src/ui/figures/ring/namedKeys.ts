@@ -1,6 +1,6 @@
 // Whether a ring's keys are few enough to be named. The stage's legend needs this before the ring is loaded.
 
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 
 /** More keys than this are drawn as dots and counted. */
 const MAX_NAMED_KEYS = 16

@@ -1,6 +1,7 @@
 // The color of a node on the ring, on its bars and on its card.
 
-import type { ClusterPicture, Hue, NodePicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { ClusterPicture, Hue, NodePicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 
 /** Two more hues than other figures use, because color is the only indication of an arc's owner. */
 const RING_HUES = 6

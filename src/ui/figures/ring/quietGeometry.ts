@@ -1,6 +1,6 @@
 // Layout of the ring on the stage: its radius, its arcs as SVG paths, and where each node is drawn.
 
-import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { ArcsPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { CIRCLE } from './arcs.ts'

@@ -1,7 +1,8 @@
 // Geometry of the ring. From outside to inside: moved ranges, arcs with their tokens, keys, and a load bar per node.
 // When arcs are too narrow to draw individually, they are binned by pixel.
 
-import type { Hue, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { Hue } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Measure } from '../../state/view.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'

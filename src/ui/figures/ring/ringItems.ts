@@ -1,6 +1,6 @@
 // The items on the ring and the ruler that can be hovered or reached by keyboard, and their text descriptions.
 
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import { percent } from './numbers.ts'

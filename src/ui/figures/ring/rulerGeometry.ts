@@ -2,7 +2,7 @@
 // Hash partitioning looks scattered in key order, and range partitioning looks scattered in hash order.
 
 import { scaleLinear } from 'd3-scale'
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Size } from '../shared/geometry.ts'
 import { CIRCLE, eachArc } from './arcs.ts'
 import { addCoverage } from './bins.ts'

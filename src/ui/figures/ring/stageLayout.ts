@@ -1,6 +1,7 @@
 // Decides how the ring and the node cards share the stage, and which nodes get a card.
 
-import type { ClusterPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Size } from '../shared/geometry.ts'
 import { planStage } from '../stage/plan.ts'
 import { hasNamedKeys } from './namedKeys.ts'

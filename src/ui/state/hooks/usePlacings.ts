@@ -2,8 +2,8 @@
 // opened at the same moment, so the displayed run can keep playing. A new request cancels the previous one immediately.
 
 import { useEffect, useState } from 'react'
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import type { PlacementQuery, PlacingPicture } from '../../../kit/pictures/placement.ts'
+import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { rejectIfStopped } from '../../../lab/remote/rejectIfStopped.ts'
 import { type SpareLab, useWorkspace } from '../workspace.ts'
 
