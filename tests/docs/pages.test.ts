@@ -91,3 +91,7 @@ test('docs/extending.md puts each optional field of a system in its group', () =
   expect(fields.length).toBeGreaterThan(10)
   expect(fields.filter(({ field, group }) => !declares(group, field))).toEqual([])
 })
+
+test('ARCHITECTURE.md has at most 1,500 words', () => {
+  expect(textOf('ARCHITECTURE.md').trim().split(/\s+/).length).toBeLessThanOrEqual(1500)
+})
