@@ -24,7 +24,7 @@ const uses = sources
           isDirect: !from!.endsWith('kit/index.ts'),
         })),
       )
-    const qualified = [...text.matchAll(/\\bkit\\.(\\w+)|const \\{([^}]*)\\} = kit\\n/g)]
+    const qualified = [...text.matchAll(/\bkit\.(\w+)|const \{([^}]*)\} = kit\n/g)]
       .flatMap(([, name, names]) => name ?? listOf(names!))
       .map((name) => ({ name, isDirect: false }))
     return [...named, ...qualified].map((use) => ({ ...use, system, path }))

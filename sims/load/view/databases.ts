@@ -1,10 +1,7 @@
 // Replicated databases in the flow picture: the role and lag of each server, and what is wrong.
 
 import { canTalk, milliseconds, pluralize } from '../../../src/kit/index.ts'
-import type {
-  DatabasePicture as FlowDatabase,
-  ReplicaPicture,
-} from '../../../src/kit/pictures/flowPicture.ts'
+import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { latestLeader, unreplicatedIn } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import {

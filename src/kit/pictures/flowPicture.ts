@@ -15,10 +15,10 @@ export interface FlowPicture {
   /** A user has read a stale value within the last second. */
   readonly hasStaleReads?: true
   /** The stores that run a replication protocol. Each of their servers is also among `boxes`. */
-  readonly databases?: readonly DatabasePicture[]
+  readonly databases?: readonly FlowDatabase[]
 }
 
-export interface DatabasePicture {
+export interface FlowDatabase {
   /** The component's name, as in `BoxPicture.box`. */
   readonly box: string
   /** The label on the links between replicas: "async", "Raft". */

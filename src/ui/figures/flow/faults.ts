@@ -1,7 +1,7 @@
 // Lays out link fault marks. A fault that affects a whole route or replication link is drawn on that line. Any other
 // fault gets its own wire between the affected servers.
 
-import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
+import type { FlowDatabase } from '../../../kit/pictures/flowPicture.ts'
 import type { LinkPicture } from '../../../kit/pictures/picture.ts'
 import {
   angleDeg,
@@ -53,7 +53,7 @@ const REPLICA_RADIUS_PX = 24
 export function markFaults(
   layout: Layout,
   links: readonly LinkPicture[],
-  databases: readonly DatabasePicture[],
+  databases: readonly FlowDatabase[],
   area: Box,
 ): FaultMark[] {
   if (links.length === 0) return []
@@ -149,7 +149,7 @@ function clampPoint(point: Point, box: Box): Point {
 function markInside(
   component: PlacedComponent,
   links: readonly LinkPicture[],
-  databases: readonly DatabasePicture[],
+  databases: readonly FlowDatabase[],
 ): Unlabeled[] {
   const shards = databases
     .find(({ box }) => box === component.name)

@@ -1,6 +1,6 @@
 // Lists the figure's focusable items and their positions, for arrow-key navigation.
 
-import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
+import type { FlowDatabase } from '../../../kit/pictures/flowPicture.ts'
 import { type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { centre, lerpPoint, type Point, translatePoint } from '../shared/geometry.ts'
 import type { Stop } from '../stage/roving.ts'
@@ -21,7 +21,7 @@ export function listEditorStops({ components, routes }: Layout): Stop[] {
   ]
 }
 
-export function listRunStops({ components, routes }: Layout, databases: readonly DatabasePicture[]): Stop[] {
+export function listRunStops({ components, routes }: Layout, databases: readonly FlowDatabase[]): Stop[] {
   const stop = (thing: StageItem, at: Point): Stop => ({ key: stageItemKey(thing), thing, at })
   const locate = (owner: PlacedComponent, id: string) =>
     translatePoint(centre(owner.places.get(id)!), owner, 1)
@@ -47,7 +47,7 @@ export function linkOf(route: Route): StageItem {
 /** Lists the links from each leader to its followers. Only the ring form has room to draw them. */
 export function listReplicationLinks(
   { name, form }: PlacedComponent,
-  databases: readonly DatabasePicture[],
+  databases: readonly FlowDatabase[],
 ): (readonly [leader: string, follower: string])[] {
   const replicas = (form === 'ring' && databases.find(({ box }) => box === name)?.shards[0]) || []
   const withKind = (wanted: string) => replicas.filter(({ kind }) => kind === wanted).map(({ node }) => node)

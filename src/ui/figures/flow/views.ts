@@ -1,11 +1,6 @@
 // Computes the displayed state of each route and server at one moment.
 
-import type {
-  BoxPicture,
-  DatabasePicture,
-  FlowPicture,
-  WirePicture,
-} from '../../../kit/pictures/flowPicture.ts'
+import type { BoxPicture, FlowDatabase, FlowPicture, WirePicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture, FlightPicture, LinkPicture } from '../../../kit/pictures/picture.ts'
 import { type Box, centre, translatePoint } from '../shared/geometry.ts'
 import type { FlightView } from './FlightHead.tsx'
@@ -39,7 +34,7 @@ export interface RouteView extends LinkFault {
 export interface Views {
   readonly servers: ReadonlyMap<string, ServerView>
   readonly routes: ReadonlyMap<string, RouteView>
-  readonly databases: readonly DatabasePicture[]
+  readonly databases: readonly FlowDatabase[]
   /** Only the links that have a fault. */
   readonly links: readonly LinkPicture[]
 }
