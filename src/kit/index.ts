@@ -161,7 +161,6 @@ export { findNote, forChangedRuns } from './story/moments.ts'
 export { type GoalPart, holdsUntilGoal, type Practice, violationGoal } from './story/practice.ts'
 export type {
   Beat,
-  Claim,
   NarratedMoment,
   Row,
   Scenario,

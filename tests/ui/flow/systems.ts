@@ -2,7 +2,7 @@
 
 import type {
   BoxPicture,
-  DatabasePicture,
+  FlowDatabase,
   FlowPicture,
   WirePicture,
 } from '../../../src/kit/pictures/flowPicture.ts'
@@ -49,7 +49,7 @@ export function aFlow(...layers: readonly (readonly string[])[]): FlowPicture {
   }
 }
 
-export function aDatabase(leader: string): DatabasePicture {
+export function aDatabase(leader: string): FlowDatabase {
   const replicas = ['db1', 'db2', 'db3'].map((node) =>
     node === leader
       ? ({ node, role: 'primary', kind: 'leader', lag: null } as const)

@@ -1,7 +1,7 @@
 // The picture of a design that is not running: its structure, without metrics.
 
 import type { ComponentModel, DesignModel } from '../../../design/model.ts'
-import type { BoxShape, DatabasePicture, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
+import type { BoxShape, FlowDatabase, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import { type FlowComponent, type FlowGraph, formatTitle } from '../../figures/flow/graph.ts'
 
 const SHAPES: Readonly<Record<string, BoxShape>> = { log: 'queue', cdn: 'cache', limiter: 'balancer' }
@@ -52,7 +52,7 @@ const ROLES = {
   quorum: ['replica', 'replica'],
 } as const
 
-function drawDatabase({ name, database }: ComponentModel, { shards }: FlowComponent): DatabasePicture | null {
+function drawDatabase({ name, database }: ComponentModel, { shards }: FlowComponent): FlowDatabase | null {
   if (database === null || shards === null || database.replication.protocol === 'none') return null
   const { replication } = database
   const hasPrimary = replication.protocol === 'primary-replica'
