@@ -55,7 +55,8 @@ function badReads({ truth, history }: View, kind: 'stale' | 'wrong', explanation
 }
 
 /**
- * Counts flaws in the current read models only. A rebuild clears these counts, but earlier wrong reads stay counted.
+ * Counts skipped and repeated events in the current read models only. A rebuild clears these counts, but not the count
+ * of earlier wrong reads.
  */
 function modelFlaws({ models, ledger }: Truth): readonly Detail[] {
   const memos = Object.values(models)

@@ -63,8 +63,8 @@ function membersIn({ nodes }: View): readonly NodeId[] {
 }
 
 /**
- * A member on the smaller side of a partition accuses every member on the other side, so its accusations are merged
- * into one line.
+ * Whether `node` is on the smaller side of a partition from `accused`. Such a node accuses every member on the other
+ * side, so its accusations are merged into one line.
  */
 function isOnSmallerSide(view: View, node: NodeId, accused: NodeId): boolean {
   const countReached = (from: NodeId) => membersIn(view).filter((id) => canTalk(view, from, id)).length
@@ -110,7 +110,8 @@ function findReason(view: View, running: readonly NodeId[]): string | null {
 
 function reply({ id, f, client, outcome, result }: Operation, view: View): string | null {
   const memory = nodesRunning(view.nodes, 'client').find((node) => node.id === client)!.memory!
-  // A queued request may have started already, and changed the target.
+  // The client may already have started its next queued request, in which case `memory` no longer identifies the node
+  // that failed to reply.
   if (outcome !== 'ok')
     return memory.operation === id
       ? `The request failed: ${awaitedBy(memory)} did not reply`

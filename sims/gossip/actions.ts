@@ -3,7 +3,7 @@
 import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
-/** These use the same keyboard shortcuts as write and read in other systems. */
+/** These actions use the same keyboard shortcuts as write and read in other systems. */
 export const actions = kit.forClients<System>([
   { ...kit.WRITE, id: 'request', title: 'Send a request', order: () => ({ name: 'request' }) },
   { ...kit.READ, id: 'lookup', title: 'Refresh the list of instances', order: () => ({ name: 'lookup' }) },

@@ -1,4 +1,4 @@
-// The messages and state of SWIM, and the kit's types bound to them.
+// The type definitions for SWIM's messages and node state, and the kit's generic types specialized for them.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
@@ -34,14 +34,17 @@ export type Message =
 export interface MemberMemory {
   /** The membership list, including the member itself. */
   members: Record<kit.NodeId, Entry>
-  /** By member: how many times its entry has been piggybacked. Removed at the retransmit limit. */
+  /**
+   * Maps each member to the number of times its entry has been piggybacked. The count is removed when it reaches the
+   * retransmit limit.
+   */
   transmissions: Record<kit.NodeId, number>
   seq: number
-  /** The targets of this period that have not been acknowledged. */
+  /** The probe targets that have not sent an ack in this period. */
   awaited: kit.NodeId[]
   /** Whether the user started this period by ordering a probe. */
   isOrdered: boolean
-  /** Round robin: the targets left in this pass. */
+  /** The targets that remain to be probed in the current round-robin pass. */
   upcoming: kit.NodeId[]
   syncCount: number
   /** Running totals for the observer. */
@@ -64,7 +67,7 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   lookupCount: number
 }
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 type Fields = Record<'member' | 'from' | 'observer' | 'order', string> & Record<'status' | 'earlier', Status>
 
 export interface System {

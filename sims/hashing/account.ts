@@ -97,7 +97,8 @@ function describeMove(view: View): AccountEvent | null {
   ])
   const topic = `moved ${layout.members.map(({ id, weight }) => `${id}:${weight}`)} ${layout.scheme} ${moved.length}`
   if (moved.length === 0) {
-    // A change that reverses an unfinished one moves nothing, although owners changed in between.
+    // If a layout change reverses an unfinished rebalancing, there is no net movement, although keys changed owner in
+    // between.
     const text =
       view.truth.totalMoved > 0
         ? 'Every key ends up with its owner from before this rebalancing'

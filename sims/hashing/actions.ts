@@ -43,7 +43,10 @@ function findSplitPoint(node: NodeView): string | null {
   return largest.sort()[largest.length >> 1] ?? null
 }
 
-/** The last partition of the other node that has the most partitions for its weight, or -1 if no other node has any. */
+/**
+ * Picks the other node with the most partitions relative to its weight, and returns its last partition. Returns -1 if
+ * no other node has a partition.
+ */
 function findPartitionToTakeOver(node: NodeView): number {
   const layout = layoutOf(node)
   const owners = layout?.deal?.owners ?? []
@@ -73,7 +76,7 @@ const memberActions: readonly ActionSpec[] = [
   {
     id: 'remove',
     title: 'Remove from the cluster',
-    // Also offered for a node that is down, where it is the only useful action.
+    // This action is also offered for a node that is down, because it is the only useful one for such a node.
     appliesTo: (node) => node.process === 'cache' || layoutOf(node) !== null,
     to: 'directory',
     order: ({ id }) => ({ name: 'remove', node: id }),
@@ -127,7 +130,8 @@ const clientActions = forClients<HashingSystem>([
     id: 'write',
     title: 'Write a new value',
     key: 'W',
-    // Deriving both from the operation count gives each write a unique value, and cycles through the keys.
+    // The key and the value are derived from the operation count, so that writes cycle through the keys and each has a
+    // unique value.
     order: (node, history) => ({
       name: 'write',
       key: keyAt(node.plan, ((7 * history.length) % 100) % postsKnownTo(node)),

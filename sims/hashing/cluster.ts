@@ -1,4 +1,5 @@
-// The node kinds and presets for a custom sharded store or cache tier.
+// Defines the node kinds that a custom sharded store or cache tier can contain, and the preset clusters offered as
+// starting points.
 
 import {
   CLIENT_KIND,
@@ -59,7 +60,10 @@ export const own: OwnCluster = {
   },
 }
 
-/** The replication factor that overrides the `copies` setting: the shard size, or 1 for caches. Null otherwise. */
+/**
+ * Returns the replication factor if the topology fixes it: the shard size, or 1 for caches. Returns null if the
+ * `copies` setting applies.
+ */
 function fixedCopies(nodes: readonly ClusterNode[]): number | null {
   const shard = optionOf(dataNodesOf(nodes)[0]!, 'shard')
   if (shard !== null) return replicasOf(shard, nodes)

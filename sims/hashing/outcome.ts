@@ -1,4 +1,5 @@
-// What sharding adds to the outcome of a run. Duplicates are not measured.
+// Computes the sharding results of a run: lost writes and keys, stale reads, partial writes and keys moved. Duplicates
+// are not measured.
 
 import {
   ALL_COPIES_LOST,
@@ -24,7 +25,7 @@ export function outcome(view: OutcomeView<Truth, HashingSystem>): Findings {
   return { lostWrites, staleReads, details: [lostKeys(view), partialWrites(view), moved] }
 }
 
-/** Includes keys that were stored before the run began. */
+/** Counts the lost keys, including keys that were stored before the run began. */
 function lostKeys({ truth, nodes }: OutcomeView<Truth, HashingSystem>): Detail {
   const first = truth.firstKeyLoss
   const count = first === null ? 0 : listLostKeys(nodes, truth.layout!).length

@@ -1,4 +1,5 @@
-// This system's names and types, and the kit's types bound to them.
+// The type definitions for this system's messages, notes and guarantees, and the kit's generic types specialized for
+// them.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants } from './guarantees.ts'
@@ -13,7 +14,7 @@ import type { rules } from './rules.ts'
 import type { StoreSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 interface Fields
   extends Record<'member' | 'owner' | 'client' | 'from' | 'to', kit.NodeId>,
     Record<'key' | 'nextKey' | 'write' | 'domains' | 'op' | 'order' | 'query', string> {

@@ -10,8 +10,8 @@ import type { NodeView, System } from './system.ts'
 const MAX_OFFERED_KEYS = 6
 
 /**
- * Also counts a BEGIN or COMMIT that has been sent or queued, so that the user can issue several statements at the same
- * moment.
+ * Whether the session is in a transaction. A BEGIN or COMMIT that is in flight or queued already counts, so that the
+ * user can issue several statements at the same moment.
  */
 function isInTransaction({ memory }: NodeView<'client'>): boolean {
   const verbs = [memory?.query?.verb, ...(memory?.queue ?? []).map(({ statement }) => statement.verb)]
@@ -41,7 +41,10 @@ export const actions: readonly ActionSpec<System>[] = [
   },
 ]
 
-/** A row that the session can see may be read or changed. Any other key may be inserted. */
+/**
+ * Lists the statements offered for a session. Rows that the session can see may be read or changed, and any other key
+ * may be inserted.
+ */
 export function nodeActions(node: NodeView, { nodes }: NodeActionsView<System>): readonly NodeAction[] {
   if (node.process !== 'client' || node.memory === null) return []
   const { keys, spareKeys } = schemaOf(node)

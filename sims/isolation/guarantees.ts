@@ -1,4 +1,4 @@
-// What the database guarantees at each level, and one rule switch that breaks each guarantee.
+// The guarantees of each isolation level and, for each guarantee, a rule that can be disabled to break it.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { LEVEL_NAMES } from './protocol/sql.ts'

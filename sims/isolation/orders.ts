@@ -17,7 +17,7 @@ export interface Task {
 const MAX_VALUE = 1_000_000_000
 const KEY_PATTERN = /^[a-z0-9][a-z0-9:_-]{0,15}$/
 
-/** The accepted sets of fields, by order. A trailing ? marks an optional field. */
+/** The combinations of fields that each order accepts. A trailing ? marks an optional field. */
 const FORMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['begin', ['retry?']],
   ['select', ['key forUpdate?', 'from to', '']],
@@ -73,7 +73,7 @@ function fieldProblem(field: string, value: unknown): string | null {
   return typeof value === 'boolean' ? null : `${is}: it must be true or false`
 }
 
-/** The order must be valid. */
+/** Converts an order to a task. The order must already have been validated. */
 export function parseOrder(order: Order): Task {
   const { name, key = '', from = ALL_KEYS.key, to = ALL_KEYS.lastKey, value, add, addToRead } = order
   if (name === 'select' && key === '')

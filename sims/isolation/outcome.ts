@@ -79,7 +79,10 @@ function findLostCommits({ truth, history }: View): NonNullable<Findings['lostWr
   return incidentsAt(losses)
 }
 
-/** The aborts after which the client did not try again, whether it had used up its attempts or never retries. */
+/**
+ * Finds the aborts that were not retried, either because the client had used up its attempts or because it never
+ * retries.
+ */
 function findAbandoned(history: readonly Operation[], aborts: readonly Operation[]): Incidents {
   const final = new Set(aborts.filter((each) => !replyOf(each)!.isRetried))
   const retrying = new Set<string>()
@@ -108,7 +111,8 @@ export function outcome(view: View): Findings {
     lostWrites: findLostCommits(view),
     ...(isOnlyWaitingForLocks(view) && { outageExplanation: LOCK_WAIT }),
     details: [
-      // A comparison shows only the first few differences, and these two are the trade-off.
+      // Anomalies and aborts come first because they are the main trade-off, and a comparison of runs shows only the
+      // first few differences.
       { id: 'anomalies', title: 'anomalies', value: truth.wrong.length },
       { id: 'aborts', title: 'aborts', value: aborts.length },
       ...ANOMALIES.map(([id, kind]) => {

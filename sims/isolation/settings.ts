@@ -17,7 +17,7 @@ export type Schema = {
   readonly keys: readonly string[]
   /** Keys for clients to insert, in order. */
   readonly spareKeys: readonly string[]
-  /** Lessons about isolation leave the log out of the picture until the server crashes. */
+  /** Whether the log is always drawn. Lessons about isolation hide it until the server crashes. */
   readonly showsLog: boolean
 }
 

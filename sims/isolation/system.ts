@@ -1,4 +1,4 @@
-// This system's messages, notes and state, and the kit's types bound to them.
+// The type definitions for this system's messages, notes and state, and the kit's generic types specialized for them.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
@@ -25,7 +25,7 @@ export type Message =
   | { readonly type: 'Busy'; readonly n: number }
   | { readonly type: 'Keepalive' }
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 interface Fields
   extends Record<'client' | 'key' | 'sql' | 'reply' | 'order' | 'range' | 'found' | 'expected', string> {
   why: keyof typeof reasons

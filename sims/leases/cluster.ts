@@ -1,4 +1,5 @@
-// The node kinds and presets for a custom distributed lock cluster.
+// Defines the node kinds that a custom distributed lock cluster can contain, and the preset clusters offered as
+// starting points.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

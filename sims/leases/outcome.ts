@@ -39,7 +39,7 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
     timeoutUs: lateAfterUs(view),
     lostWrites: incidentsAt(losses),
     duplicateWrites: incidentsAt([...kept.values()].flatMap((versions) => versions.find(isRepeat) ?? [])),
-    // Double holders harm no client unless an update is lost, which fencing prevents.
+    // Two simultaneous lock holders harm no client unless an update is lost, which fencing prevents.
     details: [
       { id: 'doubleHolders', title: 'double holders', value: overlap.count },
       {
@@ -74,7 +74,10 @@ function isRepeat({ entry }: Version, i: number, versions: readonly Version[]): 
   return versions.findIndex((each) => each.entry.k === entry.k) < i
 }
 
-/** The overwrite or crash that removed the version, or the acknowledgement if that came later. */
+/**
+ * Returns the event at which a write counts as lost: the overwrite or crash that removed its version, or the
+ * acknowledgement if that came later.
+ */
 function lossOf(
   operation: Operation,
   lost: Version | undefined,
@@ -91,8 +94,8 @@ function lossOf(
 }
 
 /**
- * The latency above which a job counts as late. Infinite in a healthy run, because the lock has no queue and so waits
- * are unbounded. A client that gives up is still an error.
+ * The latency above which a job counts as late. It is infinite in a healthy run, because the lock has no queue and
+ * waits are therefore unbounded. A job that the client gives up on still counts as an error.
  */
 function lateAfterUs({ truth, settings }: OutcomeView<Truth, LeasesSystem>): number {
   const isDisrupted = truth.ledger.isDisrupted || truth.grants.some(({ end }) => end === 'ranOut')

@@ -119,8 +119,9 @@ export type LeaseSettings = SettingsFrom<typeof settings>
 export const traffic: Partial<LeaseSettings> = { workloadEveryUs: 120 * MS }
 
 /**
- * The values that random runs draw their settings from. Storage that checks nothing is excluded, because it guarantees
- * nothing. Every TTL is longer than a read plus a write: with a shorter one and no renewal, no job would ever finish.
+ * The values that random runs draw their settings from. Storage that does not validate writes is excluded, because it
+ * guarantees nothing. Every TTL is longer than a read plus a write: with a shorter TTL and no renewal, no job would
+ * ever finish.
  */
 export const swarm = {
   ttlUs: [400 * MS, 700 * MS, 1_200 * MS],

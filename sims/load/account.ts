@@ -19,7 +19,7 @@ import type { LoadSystem, NodeView } from './system.ts'
 
 type View = AccountView<LoadSystem>
 
-/** Shorter queues are normal in a healthy system. */
+/** The length from which a queue is reported. Shorter queues are normal in a healthy system. */
 const LONG_QUEUE = 10
 
 const REJECTIONS: Readonly<Record<string, string>> = {
@@ -118,8 +118,8 @@ export const account: AccountWords<LoadSystem> = {
 }
 
 /**
- * True if `server` itself caused the timeout. A timeout propagates up the whole call chain, and components that only
- * wait for the next one are not blamed.
+ * True if `server` itself caused the timeout. A timeout propagates up the whole call chain, so a component that is
+ * merely waiting for a downstream call is not blamed.
  */
 function isAtFault(view: View, caller: string, server: string): boolean {
   const node = view.nodes.find(({ id }) => id === server)!
@@ -152,7 +152,8 @@ function findOutages(view: View): readonly Condition[] {
       if (reached === to.length || found.get(box)?.tone === 'stuck') continue
       // Callers bypass a cache that is down.
       if (reached === 0 && cache !== undefined) continue
-      // With replica groups, a count of reachable servers says little: it matters which ones are reachable.
+      // With replica groups, availability depends on which servers are reachable rather than how many, so a partial
+      // count is not reported.
       if (reached > 0 && groups !== undefined) continue
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${caller.id}`

@@ -14,7 +14,8 @@ import type {
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   'users(90/s, 3 tries, 300ms timeout) -> db(2 workers, 10ms, 40 places)',
-  // Little spare capacity and a long queue: a server that processes abandoned requests takes very long to recover.
+  // This design has little spare capacity and a long queue, so a server that processes abandoned requests takes a very
+  // long time to recover.
   'users(100/s, 400ms timeout) -> db(1 worker, 120/s, 100000 places)',
   'users(60/s, 2 tries, 400ms timeout) -> lb(two choices, checks every 300ms) -> api*3(2 workers, 15ms, 20 places, hedge after 40ms)',
   'users(80/s, 500ms timeout) -> gate:balancer(at most 60/s, bursts of 8) -> api*2(2 workers, 10ms)',

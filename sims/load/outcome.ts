@@ -1,4 +1,4 @@
-// What the users of a design experienced over the whole run, read from the observer's ledger.
+// Reads from the observer's ledger what the users of a design experienced over the whole run.
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
@@ -52,7 +52,7 @@ function hasKeys(node: NodeView): boolean {
   return node.process === 'users' && usersPlan(node).keys > 0
 }
 
-/** Without keys or jobs, writes cannot be distinguished from reads. */
+/** Whether write outcomes can be measured. Without keys or jobs, writes cannot be distinguished from reads. */
 function measuresWrites({ nodes }: View): boolean {
   return (
     nodes.some(isQueue) ||
@@ -60,7 +60,10 @@ function measuresWrites({ nodes }: View): boolean {
   )
 }
 
-/** A dirty value has no version yet, so with write-back, finding no stale read does not prove there was none. */
+/**
+ * Whether stale reads can be measured. They cannot with a write-back cache, because its dirty values have no version
+ * yet, so a stale read could go undetected.
+ */
 function measuresReads({ nodes, truth }: View): boolean {
   const caches = nodes.filter(({ process }) => process === 'cache')
   const isComparable = (cache: NodeView) =>
@@ -128,8 +131,8 @@ function queuedRequests(nodes: readonly NodeView[]): Detail {
 }
 
 /**
- * Reported as a detail and not as a harm, because the p99 target has a default that a deliberately slow design never
- * chose.
+ * The amount by which p99 latency exceeds its target. It is reported as a detail and not as harm to users, because the
+ * target may be a default that does not suit a deliberately slow design.
  */
 function p99OverGoal({ settings }: View, p99Us: number | null): Detail {
   return {

@@ -15,13 +15,17 @@ const LIMITERS = [
   'sliding window',
   'sliding log',
 ]
-/** Under overload these delay every request past its timeout, with or without faults, so they get high limits only. */
+/**
+ * These limiters are used only with high limits. Under overload they delay every request past its timeout, even without
+ * faults.
+ */
 const DELAYING_LIMITERS = ['leaky bucket', 'leaky bucket, 2 undelayed']
 const HIGH_LIMIT_PER_S = 30
 
 export const randomDesigns: RandomDesigns = {
   draw: (seed) => design(createRandomSource(seed, 'any design')),
-  // An ejection ends only at the next 10 s sweep, and a breaker may then have to close.
+  // Recovery can take this long because an ejection ends only at the next 10 s sweep, and a circuit breaker may then
+  // still have to close.
   settings: { recoveryUs: 16 * S },
   durationUs: 60 * S,
 }
@@ -152,7 +156,7 @@ function work(dice: RandomSource): string[] {
   ]
 }
 
-/** Options with which a caller protects itself from the component. */
+/** Generates the options that protect a caller from failures of the component. */
 function resilience(dice: RandomSource): string[] {
   const breaker = `breaker at 50%, breaker of ${dice.pick([4, 20])}, tries again after 1s, ${dice.integer(2, 5)} probes`
   return someOf(dice, [

@@ -1,4 +1,5 @@
-// The sandbox of a system under load. Its trade-offs are options of the design, so its controls replace the design's text.
+// The sandbox of a system under load. The trade-offs are options in the design, so the sandbox controls work by
+// rewriting the design's text.
 
 import {
   findComponent,
@@ -67,7 +68,7 @@ function listControls(line: string): readonly SettingControl[] {
   const rewrite = (key: string, value: OptionValue): string => {
     const edited = setOption(design, name, key, value)
     if (value === current[key] || !edited.ok) return line
-    // Replacing one word keeps the user's layout and comments.
+    // Try replacing just the one word, which keeps the user's formatting and comments.
     const replaced = line.replace(
       new RegExp(`([^\\w-])${current[key]}(?![\\w-])`),
       (_, before) => before + value,

@@ -29,7 +29,10 @@ interface Totals {
   readonly busyUs: number
 }
 
-/** A request counts in the window in which it ends, and a write in the one in which it is lost or duplicated. */
+/**
+ * The statistics of an interval. A request is counted in the window in which it ends, and a write in the window in
+ * which it is lost or duplicated.
+ */
 export interface Window extends Counts {
   readonly errorRate: number | null
   /** Latency percentiles of successful requests, accurate to within 2%. */
@@ -42,7 +45,9 @@ export interface Window extends Counts {
 export interface ComponentUsage {
   readonly name: string
   readonly requests: number
-  /** The share of the time that its workers were busy, on average and on its busiest server. */
+  /**
+   * The fraction of time that the component's workers were busy: averaged over all servers, and on the busiest server.
+   */
   readonly utilization: number
   readonly peakUtilization: number
   readonly busiest: string

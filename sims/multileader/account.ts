@@ -24,7 +24,10 @@ import type { System } from './system.ts'
 
 type View = AccountView<System>
 
-/** Anti-entropy often resends a write that is still in flight. Only an older one was really missed. */
+/**
+ * A write counts as missed only if it is at least this old, because anti-entropy often resends writes that are still in
+ * flight.
+ */
 const MIN_MISSED_US = 500_000
 const INDEPENDENT = 'Each region [can|could] accept writes without waiting for the others'
 
@@ -61,8 +64,8 @@ export const account: AccountWords<System> = {
 }
 
 /**
- * The operation that a harm is attributed to. An overdraft or a resurrected item has no single cause, so the latest
- * update is used.
+ * Finds the operation that an anomaly is attributed to. An overdraft or a resurrected item has no single cause, so it
+ * is attributed to the latest update.
  */
 function findHarmed(row: number, { truth, history }: View): Operation | undefined {
   const wrong = truth.wrong.findLast(({ incident }) => incident.row === row)
@@ -135,7 +138,7 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
     .filter(({ counts }) => hasSeen(counts, write))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
-  // A region that has seen a lost write has no copy of it.
+  // Do not list copies of a lost write: a region may have seen the write but no longer holds it.
   if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
   return `${verb} while only ${listNodes(holders)} had it`

@@ -6,7 +6,7 @@ import { formatTask } from './protocol/text.ts'
 import { BALANCE, CART, type Task } from './protocol/writes.ts'
 
 export const ITEMS = ['tea', 'jam', 'rice', 'milk']
-/** Longer than the usual pause between two writes, so that last write wins soon drops one. */
+/** The clock skew exceeds the usual interval between two writes, so that last write wins soon discards a write. */
 const CLOCK_SKEW_S = 2
 const MAX_AMOUNT = 1_000_000
 const NAME_RULE = 'a name of up to 16 letters and digits that starts with a letter'

@@ -1,4 +1,4 @@
-// What multi-leader replication guarantees, and the rule switches that break it.
+// The guarantees of multi-leader replication, and the rules that can be disabled to break them.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { isLastWriteWins } from './protocol/resolution.ts'

@@ -8,7 +8,10 @@ import type { Data } from './protocol/resolution.ts'
 import type { Task, Value, Vector, Write } from './protocol/writes.ts'
 import type { MultiLeaderSettings, Resolution } from './settings.ts'
 
-/** `id` is the idempotency key. `isForHome` is fixed for all retries, so that only one region can execute the request. */
+/**
+ * A client's request. `id` is the idempotency key. `isForHome` sends it to the home region for approval, and is the
+ * same in all retries, so that only one region can execute the request.
+ */
 export type Request = Task & { type: 'Request'; id: number; client: kit.NodeId; isForHome: boolean }
 type Reply = {
   type: 'Reply'
@@ -58,7 +61,7 @@ export const notes = {
   'overdrawn(value)': 'The approved withdrawals take the account to {value}',
 }
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 type Fields = Record<'client' | 'from' | 'home' | 'peer' | 'region' | 'actor', kit.NodeId> &
   Record<
     'change' | 'other' | 'stamp' | 'otherStamp' | 'vector' | 'value' | 'answer' | 'item' | 'order' | 'why',

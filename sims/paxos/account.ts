@@ -20,7 +20,10 @@ import type { LogRecord, System } from './system.ts'
 
 type View = AccountView<System>
 
-/** Competing writers reject each other once or twice in any run. */
+/**
+ * The number of rejections from which proposers are reported as duelling. One or two rejections between competing
+ * writers occur in any run.
+ */
 const MIN_DUEL_REJECTIONS = 4
 
 export const account: AccountWords<System> = {

@@ -1,4 +1,4 @@
-// The Paxos sandbox: with or without a leader, and crashes between the phases.
+// The Paxos sandbox, with controls for using a stable leader and for crashes between the two phases.
 
 import { crashIf, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { System } from './system.ts'

@@ -1,4 +1,4 @@
-// Defines the single-decree Paxos system.
+// The entry point of single-decree Paxos, which assembles the protocol, observer, views and lessons into one system.
 
 import * as kit from '../../src/kit/index.ts'
 import { invariants, rules } from './guarantees.ts'

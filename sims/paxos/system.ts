@@ -71,7 +71,9 @@ export interface Attempt {
   value: number
   /** The acceptors that have replied in this phase. */
   replies: kit.NodeId[]
-  /** By register: the proposal to adopt, among those that the promises reported. */
+  /**
+   * Maps each register to the proposal to adopt, which is the one with the highest ballot that the promises reported.
+   */
   reported: Record<string, Proposal>
   waiters: Record<kit.NodeId, Waiter>
   rejections: number
@@ -86,7 +88,7 @@ export interface ProposerMemory {
   attempts: Record<string, Attempt>
   /** The result of the leader's phase 1, which covers all registers. Null unless this proposer is the leader. */
   term: Pick<Attempt, 'ballot' | 'reported'> | null
-  /** By client: the read in progress, and the acceptors that have reported an empty register. */
+  /** Maps each client to its read in progress and the acceptors that have reported an empty register. */
   reads: Record<kit.NodeId, { n: number; replies: kit.NodeId[] }>
   chosen: Record<string, number>
   lastChosenKey: string | null
@@ -101,14 +103,14 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   /** The id of the last operation that got a reply, or -1. */
   finished: number
   /**
-   * Selects the register for automatic operations, after rounding down. Grows with time if clients compete, otherwise
-   * with each write.
+   * Selects the register for automatic operations, after rounding down. It grows with time if clients compete for
+   * registers, and otherwise with each write.
    */
   position: number
   positionUs: number
 }
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 type Fields = Record<'key' | 'order' | 'acceptor' | 'proposer' | 'leader' | 'client' | 'next', string>
 
 export interface System {

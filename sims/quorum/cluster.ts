@@ -1,4 +1,4 @@
-// Node kinds, presets and defaults for building a custom leaderless store.
+// Defines the node kinds that a custom leaderless store can contain, with its preset clusters and default settings.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

@@ -4,7 +4,7 @@ import type { Operation } from '../../src/kit/index.ts'
 import { REFUSED } from './protocol/client.ts'
 import { valueText } from './protocol/versions.ts'
 
-/** "x=7", "read x", "read x at one" */
+/** Formats an operation, such as "x=7", "read x" or "read x at one". */
 export function operationLabel({
   f,
   key,

@@ -1,10 +1,10 @@
-// The leaderless sandbox: N, R and W.
+// The sandbox for leaderless replication, with controls for N, R and W.
 
 import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'
 import type { QuorumSystem } from './system.ts'
 
-/** More buttons would not fit in a row. Inspect has the full range. */
+/** The largest N offered, because more buttons would not fit in one row. The Inspect view offers the full range. */
 const MAX_COPIES = 5
 
 /** Turns write-back off for R = 1 and on otherwise, because a read that writes back needs W replicas. */

@@ -1,4 +1,5 @@
-// Defines the leaderless quorum store system.
+// The entry point of the leaderless quorum store, which assembles the protocol, observer, views and lessons into one
+// system.
 
 import { nextWrite } from '../../src/kit/client/actions.ts'
 import {
@@ -85,8 +86,8 @@ export const sim = defineSim<QuorumSystem>({
   checks: { invariants, observer, outcome, judged: { before } },
   chaos: {
     swarm,
-    // Covers both extremes: small clusters have no fallback nodes, and in a large one most nodes are not replicas of a
-    // given key.
+    // These topologies cover both extremes: small clusters have no fallback nodes, and in a large cluster most nodes
+    // are not replicas of a given key.
     chaosTopologies: [null, null, null, topology(2, 2), topology(3, 2), topology(3, 2), topology(9, 4)],
   },
   controls: { sandbox: () => import('./sandbox.ts').then(({ sandbox }) => sandbox), actions },

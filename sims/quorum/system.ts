@@ -10,7 +10,7 @@ import type { rules } from './rules.ts'
 import type { QuorumSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 interface Fields
   extends Record<'replica' | 'from' | 'client' | 'server' | 'owner' | 'fallback' | 'peer', kit.NodeId>,
     Record<'key' | 'value' | 'old' | 'own' | 'latest' | 'other' | 'write' | 'order', string> {

@@ -151,7 +151,10 @@ function reply(operation: Operation, view: View): string | null {
   return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`
 }
 
-/** After a timeout, the reply may come from a different server than the one that the user chose. */
+/**
+ * Describes a read that timed out and was retried, since its reply may come from a different server than the user
+ * chose.
+ */
 function describeRetriedRead(read: Operation, { nodes, settings }: View): string | null {
   const { client, key, result, invokedUs, completedUs } = read
   const memory = nodes.find((node) => node.process === 'client' && node.id === client)?.memory

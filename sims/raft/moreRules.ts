@@ -1,5 +1,5 @@
-// Bugs that can be enabled in snapshots, membership changes, leadership transfer and sessions: common mistakes beyond
-// Figure 2.
+// Bugs that can be enabled in snapshots, membership changes, leadership transfer and sessions. They are common mistakes
+// in the parts of Raft that Figure 2 does not cover.
 
 import { defineRules } from '../../src/kit/index.ts'
 

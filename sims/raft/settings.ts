@@ -145,5 +145,4 @@ export const settings = defineSettings([
 
 export type RaftSettings = SettingsFrom<typeof settings>
 
-/** Every setting at its default. */
 export const defaults = defaultsOf(settings)

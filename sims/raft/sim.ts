@@ -48,7 +48,7 @@ const actions: readonly ActionSpec[] = [
   ...forClients<RaftSystem>([WRITE, READ]),
 ]
 
-/** The leader of the highest term: an older one may not know yet that it was deposed. */
+/** Returns the leader with the highest term. A leader from an older term may not know yet that it was deposed. */
 function leader(nodes: readonly NodeView[]): string | null {
   const leaders = nodes.filter(isRunning).filter((node) => node.memory.role === 'leader')
   leaders.sort((a, b) => b.disk.currentTerm - a.disk.currentTerm)

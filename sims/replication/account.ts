@@ -149,7 +149,7 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
   }
   const change = manager.memory?.change
-  // A failover first waits for the old lease to expire.
+  // Do not report a failover as stuck too early, because it first waits for the old lease to expire.
   if (!change || group === null || view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
   if (explainBlockedFailover(view.nodes) !== null)
     return 'Failover [waits|waited] for a replica that may hold the only copy of a write'
@@ -166,7 +166,7 @@ function reply({ id: operation, client, f, outcome }: Operation, view: View): st
   const replicas = nodesRunning(view.nodes, 'replica')
   const sender = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory
   if (sender?.finished !== operation) return null
-  // Another write may have the same key and value.
+  // Match by client id and sequence number, because another write may have the same key and value.
   const isIt = (write: { readonly clientId: string; readonly sequenceNum: number }) =>
     write.clientId === sender.clientId && write.sequenceNum === sender.finishedNum
   const holders = replicas

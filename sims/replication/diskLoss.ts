@@ -3,7 +3,7 @@
 import { canKeepPrimary, countFenceReplies, fencedMembers, fenceRepliesNeeded } from './protocol/failover.ts'
 import type { NodeView } from './system.ts'
 
-/** Null unless the master is waiting for more replies because of a disk loss. */
+/** Explains the wait if the master needs more fence replies because of a disk loss. Returns null otherwise. */
 export function explainBlockedFailover(nodes: readonly NodeView[]): string | null {
   const master = nodes.find((node) => node.process === 'master')
   const fenced = master?.memory?.change?.fenced

@@ -1,4 +1,4 @@
-// The settings under which each guarantee applies. For example, async replication gives no durability across a
+// Defines the settings under which each guarantee applies. For example, async replication gives no durability across a
 // failover, and replica reads give no freshness. Each function returns the reason why its guarantee does not apply, or
 // null if it does.
 
@@ -26,14 +26,14 @@ export function whyLogsMayDiverge(settings: ReplicationSettings): string | null 
     : 'manual failover can promote a replica that lacks writes'
 }
 
-/** Why clients might not all observe a single history. null if they must. */
+/** Why clients might not all observe a single history. null if a single history is guaranteed. */
 export function whyNotOneHistory(settings: ReplicationSettings): string | null {
   const { whenCutOff } = settings
   if (whenCutOff === 'answer') return 'a replica that is cut off still answers'
   return whyNotDurable(settings)
 }
 
-/** Why a read at the default consistency level might be stale. null if it cannot be. */
+/** Why a read at the default consistency level might be stale. null if such reads are always fresh. */
 export function whyNotFresh(settings: ReplicationSettings): string | null {
   const { reads } = settings
   return reads === 'anywhere'

@@ -17,8 +17,8 @@ import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
 /**
- * The replica without its service time, which the host models. A new primary reports as soon as a replica replies, not
- * at its next heartbeat.
+ * The hosted replica has no service time of its own, because the host models it. A new primary reports to the master as
+ * soon as a replica replies, instead of at its next heartbeat.
  */
 const { serviceUs: _, ...untimed } = replica
 const server: typeof replica = {

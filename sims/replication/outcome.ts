@@ -1,4 +1,4 @@
-// What replication adds to the outcome of a run.
+// Outcome findings specific to replication.
 
 import {
   completionOf,

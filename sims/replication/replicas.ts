@@ -29,12 +29,15 @@ function epochOf(replica: LiveReplica): number {
   return configurationOf(replica)?.epoch ?? 0
 }
 
-/** Whether, by the replica's own clock, its lease has expired or it got none in time after starting. */
+/**
+ * Whether the replica's lease has expired by its own clock. Also true if the replica received no lease in time after
+ * starting.
+ */
 export function isLeaseExpired({ memory, clock }: Replica): boolean {
   return memory !== null && clock.monotonicUs >= memory.cutOffFromUs
 }
 
-/** Whether the lease has expired and the replica has handled the expiry, which a paused replica has not. */
+/** Whether the lease has expired and the replica has handled the expiry. A paused replica has not handled it yet. */
 export function isCutOffAt(replica: Replica): boolean {
   return replica.timers.lease === undefined && isLeaseExpired(replica)
 }

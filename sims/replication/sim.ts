@@ -33,7 +33,7 @@ const FAST_FAILOVER = {
   diskSyncUs: 200,
 }
 
-/** Chaos corner case: leases so long that the clock drift during one exceeds the duration of a failover. */
+/** Chaos corner case: leases so long that the clock drift over one lease period exceeds the duration of a failover. */
 const LONG_LEASES = { ...FAST_FAILOVER, leaseUs: 1_000_000, heartbeatUs: 20_000 }
 
 const { matchNotes } = noteReader<ReplicationSystem['notes']>(words)

@@ -1,4 +1,4 @@
-// SKELETON: the server's card on the stage. Show the state that decides what it does next.
+// SKELETON: the server's card on the stage. Show the state that determines what the server does next.
 
 import { counterPart, type PictureView } from '../../src/kit/index.ts'
 import type { System } from './system.ts'

@@ -1,4 +1,5 @@
-// SKELETON: what clients send, and what a reply means. The kit handles queueing, timeouts and retries.
+// SKELETON: defines the requests that clients send and how they interpret replies. The kit handles queueing, timeouts
+// and retries.
 
 import { retryingClient } from '../../src/kit/index.ts'
 import type { System, Task } from './system.ts'

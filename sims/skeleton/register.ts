@@ -33,7 +33,7 @@ function onWrite(disk: Readonly<Disk>, from: NodeId, m: Write, ctx: RegisterCtx)
 }
 
 function answer({ value, version }: Disk, to: NodeId, n: number, ctx: RegisterCtx): void {
-  // A message sent after `sync` leaves once all earlier writes are on disk.
+  // A message sent after `sync` is held until all earlier writes are on disk.
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
   ctx.send(to, { type: 'Answer', n, value, version })
   ctx.sync()

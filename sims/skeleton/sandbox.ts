@@ -1,4 +1,4 @@
-// SKELETON: what the sandbox offers besides the common faults.
+// SKELETON: the sandbox options that this system offers in addition to the common faults.
 
 import type { Sandbox } from '../../src/kit/index.ts'
 import type { System } from './system.ts'

@@ -1,4 +1,4 @@
-// SKELETON: what a user can configure. The type of `ctx.settings` is derived from this list.
+// SKELETON: the settings that a user can configure. The type of `ctx.settings` is derived from this list.
 
 import * as kit from '../../src/kit/index.ts'
 

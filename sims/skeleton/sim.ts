@@ -1,4 +1,4 @@
-// SKELETON: the system's appearance, and all its parts put together.
+// SKELETON: defines the system's appearance and assembles its parts.
 
 import * as kit from '../../src/kit/index.ts'
 import { drawRegister } from './card.ts'

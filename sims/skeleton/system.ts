@@ -5,7 +5,7 @@ import { CLIENT_NOTES, type Incidents, type RetryingMemory } from '../../src/kit
 import type { invariants, rules } from './guarantees.ts'
 import type { settings } from './settings.ts'
 
-/** `n` numbers a client's requests, and is the same in every retry. */
+/** `n` is the client's request number. It stays the same in every retry. */
 export type Write = { type: 'Write'; n: number; value: number }
 type Read = { type: 'Read'; n: number }
 type Answer = { type: 'Answer'; n: number; value: number; version: number }

@@ -196,7 +196,7 @@ function findWaitingClients(view: View): readonly Condition[] {
   )
   if (waiting.length === 0) return []
   const { server } = waiting[0]!
-  // Participants in doubt are more important, so report them instead.
+  // If a participant is in doubt because of this coordinator, that is more important and is reported instead.
   const tasks = nodesRunning(view.nodes, 'participant').flatMap(({ memory }) =>
     Object.values(memory?.tasks ?? {}),
   )

@@ -62,7 +62,7 @@ export const own: OwnCluster = {
       workloadReads: 0.2,
       workloadEveryUs: 1_500_000,
       clientRetries: 1,
-      // Few retries, so that a saga gives up on a crashed service and compensates while the user is still watching.
+      // Use few retries, so that a saga gives up on a crashed service and compensates while the user is still watching.
       stepRetries: 2,
     },
   },
@@ -76,8 +76,8 @@ function checkClientNames(nodes: readonly ClusterNode[]): ClusterProblem | null 
 }
 
 /**
- * A participant's initial rows, laid out as orders expect: the second holds the cards, the third the delivery slots,
- * and all others items. Accounts are assigned round robin.
+ * A participant's initial rows, laid out as orders expect: the second participant holds the cards, the third holds the
+ * delivery slots, and all others hold items. Accounts are assigned round robin.
  */
 function rowsOf(node: ClusterNode, nodes: readonly ClusterNode[]): Rows {
   const sites = ofKind(nodes, 'participant')

@@ -1,4 +1,4 @@
-// This system's names and types, and the kit's types bound to them.
+// The transactions system type, and the kit types specialized for it.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants } from './guarantees.ts'

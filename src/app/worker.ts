@@ -17,7 +17,7 @@ const serve = self.name.startsWith('futures')
     : serveLab
 serve(SYSTEMS, wire)
 
-// The browser releases this lock when the worker terminates for any reason.
+// Hold a lock for the worker's lifetime. The browser releases it when the worker terminates for any reason.
 navigator.locks
   ?.request(self.name, () => {
     wire.postMessage(ALIVE)

@@ -40,7 +40,7 @@ function firstBrokenRead(
   return null
 }
 
-/** True if a list read returned an item after another item that it causally precedes. */
+/** True if a list read returned its items in an order that contradicts causal order. */
 function isListOutOfCausalOrder({ isList, saw }: Event, past: Reach): boolean {
   return isList && saw.some((write, place) => saw.slice(0, place).some((before) => past.has(write, before)))
 }
@@ -63,8 +63,8 @@ function constraintsFromRead(read: Event, events: readonly Event[], past: Reach)
 }
 
 /**
- * Checks that each session's reads fit a single order of the causal past of its last completed operation. Returns the
- * first cycle found, or null.
+ * Checks that each session's reads are consistent with a single order of the events that causally precede the session's
+ * last completed operation. Returns the first cycle found, or null.
  */
 function firstBrokenSession(
   events: readonly Event[],

@@ -8,7 +8,6 @@ import type { Verdict, VerdictBase } from './verdict.ts'
 export interface CheckContext {
   readonly consistency: string
   readonly model: Model
-  /** The initial value of a key. */
   readonly initialOf: (key: string) => Value
   /** Step budget for reaching a verdict. The same budget applies again to finding the evidence. */
   readonly steps: number
@@ -18,8 +17,8 @@ export interface CheckContext {
    */
   readonly order: readonly number[]
   /**
-   * For convergence: the time at which the last fault ended, and the grace period after that time or after the last
-   * write.
+   * For the convergence check: `healedUs` is when the last fault ended, and `withinUs` is the grace period after that
+   * time or after the last write.
    */
   readonly healedUs: number
   readonly withinUs: number
@@ -32,7 +31,6 @@ export interface CheckContext {
 
 export type Checker = (history: History, setting: CheckContext) => Verdict
 
-/** A step budget. */
 export class Budget {
   readonly total: number
   used = 0

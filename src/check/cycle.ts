@@ -19,7 +19,10 @@ export function link(from: number, to: number, why: CheckMessageCode, ...because
   return { from, to, why, because }
 }
 
-/** Maximum number of start nodes tried. In a large graph, any cycle through one of them is good enough. */
+/**
+ * Maximum number of start nodes tried. In a large graph, a cycle through any of them is good enough, even if it is not
+ * the shortest.
+ */
 const MAX_STARTS = 50
 
 /**
@@ -40,7 +43,8 @@ export function shortestCycle<E extends Edge>(size: number, links: readonly E[])
     best = cycle
     most = cycle.length - 1
   }
-  // Every start may have been on a path between two cycles rather than on a cycle.
+  // If no start node was on a cycle, they all lay on paths between cycles. Retry with only the edges that lie on a
+  // cycle.
   return best ?? shortestCycle(size, cyclicEdges(size, tangle))
 }
 
@@ -70,8 +74,8 @@ function removeSources<E extends Edge>(
 }
 
 /**
- * The shortest path of at most `most` edges from `start` to `goal`, or null if there is none. If they are equal, the
- * path is a cycle.
+ * The shortest path of at most `most` edges from `start` to `goal`, or null if there is none. If `start` equals `goal`,
+ * the path is a cycle.
  */
 export function pathBetween<E extends Edge>(
   start: number,

@@ -48,7 +48,10 @@ export function isOpen({ outcome }: HistoryOperation): boolean {
   return outcome === 'unknown'
 }
 
-/** A copy of the operation with an unknown outcome, as if its reply had never arrived. This weakens its constraints. */
+/**
+ * A copy of the operation with an unknown outcome, as if its reply had never arrived. The copy imposes weaker
+ * constraints on the order.
+ */
 export function withUnknownOutcome(operation: HistoryOperation): HistoryOperation {
   return Object.assign(copyOf(operation), {
     output: null,

@@ -47,7 +47,10 @@ const REAL_TIME: readonly Consistency[] = [
   'staleness',
 ]
 
-/** Whether it matters that one operation completed before another started, in any process. */
+/**
+ * Whether the model requires real-time order: an operation that completed before another started must precede it, even
+ * across processes.
+ */
 export function usesRealTime(consistency: Consistency): boolean {
   return REAL_TIME.includes(consistency)
 }

@@ -25,7 +25,10 @@ export interface ObservedRead {
   readonly value: string
   /** The items of the list returned, or the single value returned. */
   readonly shows: ReadonlySet<string>
-  /** The latest completion of any write of this value: -1 for the initial value, or Infinity if it is unknown. */
+  /**
+   * The latest completion position among the writes of this value: -1 for the initial value, or Infinity if the
+   * completion is unknown.
+   */
   readonly writtenAt: number
 }
 
@@ -74,8 +77,8 @@ function changedTo({ f, input, output }: HistoryOperation): string | null {
 }
 
 /**
- * True if the read does not show the update and the update is certainly newer than the value read. For a list, being
- * absent is enough.
+ * True if the read does not show the update and the update is certainly newer than the value read. For a list, it is
+ * enough that the item is absent.
  */
 export function isNewer(
   { operation, value }: Change,

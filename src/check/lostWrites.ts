@@ -54,8 +54,8 @@ function unappliedWrites(history: History, { order }: CheckContext): Loss[] {
 }
 
 /**
- * Finds writes that reads show to be lost. The evidence is the latest read that misses the write, unless a concurrent
- * or later read returns that write or a newer one.
+ * Finds writes that reads show to be lost. The evidence is the latest read that misses the write. The write does not
+ * count as lost if a concurrent or later read returns it or a newer write.
  */
 function writesMissingFromReads(story: KeyTimeline): Loss[] {
   const { key, changes, sights } = story
@@ -85,7 +85,9 @@ function writesMissingFromReads(story: KeyTimeline): Loss[] {
   })
 }
 
-/** Successful compare-and-sets in excess of the number of times that their expected value was written. */
+/**
+ * Finds lost updates, where more compare-and-sets succeeded on an expected value than there were writes of that value.
+ */
 function replacedTooOften({ key, changes, initial }: KeyTimeline): Loss[] {
   const byExpected = new Map<string, HistoryOperation[]>()
   for (const { operation } of changes) {

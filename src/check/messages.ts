@@ -126,7 +126,7 @@ export function renderCheckMessage({ code, params }: CheckMessage, nameOf: (id: 
   return SENTENCES[code].replace(/\{(\d)(?::(\w+))?\}/g, (whole, index: string, format?: string) => {
     const value = params[Number(index)]
     if (value === undefined) return whole
-    // The only key of an unkeyed history has no name.
+    // An unkeyed history uses the empty string as its only key.
     if (value === '') return '(unnamed)'
     return format === undefined ? short(String(value)) : formatted(Number(value), format, nameOf)
   })

@@ -92,8 +92,8 @@ function brokenSet(
 }
 
 /**
- * Two candidate sets: the conflicting operations alone, and together with those that changed nothing but could have if
- * treated as open (such as a failed cas).
+ * Returns two candidate sets. The first holds only the conflicting operations. The second adds operations that changed
+ * nothing but could change the state if treated as open, such as a failed cas.
  */
 function candidateSets(
   seen: readonly HistoryOperation[] | null,

@@ -12,15 +12,15 @@ interface AttemptedWrite {
 }
 
 export interface InitialReads {
-  /** By key, the read that shows its initial value. */
+  /** Maps each key to the read that shows its initial value. */
   readonly accepted: ReadonlyMap<string, HistoryOperation>
-  /** Reads that precede every write, but return something that the history itself writes. */
+  /** Reads that precede every write, but return a value that an operation in the history writes. */
   readonly rejected: readonly HistoryOperation[]
 }
 
 /**
- * Infers initial values from reads that precede every write. A value that the history writes is never accepted, because
- * that would hide an aborted read or a read from the future.
+ * Infers initial values from reads that precede every write. A value that an operation in the history writes is never
+ * accepted as initial, because that would hide an aborted read or a read from the future.
  */
 export function findInitialReads(history: History): InitialReads {
   const accepted = new Map<string, HistoryOperation>()
@@ -41,7 +41,10 @@ export interface ImpossibleRead {
   readonly isAborted: boolean
 }
 
-/** A read among `suspects` whose value only comes from writes that failed or started too late. */
+/**
+ * Finds a read among `suspects` whose value was written only by operations that failed or that started after the read
+ * completed.
+ */
 export function findImpossibleRead(
   history: History,
   suspects: History,
@@ -71,7 +74,10 @@ function readsBeforeAnyWrite(history: History): HistoryOperation[] {
   return [...first.values()]
 }
 
-/** For a read's value and each of its list elements, the operations that tried to write it. Parts of `initial` are skipped. */
+/**
+ * Returns a lookup function that gives, for a read's value and each of its list elements, the operations that tried to
+ * write it. Values and elements contained in `initial` are skipped.
+ */
 function indexSources(
   history: History,
   reads: History,

@@ -23,7 +23,10 @@ export interface Report {
   readonly notes: readonly CheckMessage[]
 }
 
-/** Initial values come from the options if given, then from the history's declarations, then from its first reads. */
+/**
+ * Checks the history and builds the report. Initial values come from the options if given, or else from the history's
+ * declarations, or else from its first reads.
+ */
 export function buildReport(read: ReadHistory, options: ReportOptions): Report {
   const isInferred = options.initial === undefined && read.initialByKey.size === 0
   const initialReads = findInitialReads(isInferred ? read.history : [])
@@ -41,7 +44,7 @@ export function buildReport(read: ReadHistory, options: ReportOptions): Report {
   return { verdict, initialByKey, notes }
 }
 
-/** Elle and Maelstrom return nil for a list that has no elements yet. */
+/** Converts nil list reads to empty lists. Elle and Maelstrom return nil for a list that has no elements yet. */
 function replaceNilLists(history: History, initialOf: (key: string) => Value): History {
   return history.map((operation) => {
     const { f, key, outcome, output } = operation
@@ -51,8 +54,8 @@ function replaceNilLists(history: History, initialOf: (key: string) => Value): H
 }
 
 /**
- * Returns `undecided` if no operation succeeded. A system that was down for the whole test violates nothing, but it has
- * not passed.
+ * Returns `undecided` if no operation succeeded. A system that was down for the whole test violates nothing, but should
+ * not pass.
  */
 function requireSuccess(verdict: Verdict, history: History): Verdict {
   if (history.some(({ outcome }) => outcome === 'ok')) return verdict
@@ -64,7 +67,7 @@ function requireSuccess(verdict: Verdict, history: History): Verdict {
 
 /**
  * Identifies aborted reads and reads from the future in the evidence. The single-operation checkers ignore failed
- * writes, so their evidence cannot point to one.
+ * writes, so their evidence cannot cite a failed write.
  */
 function diagnose(
   verdict: Verdict,

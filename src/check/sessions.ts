@@ -1,5 +1,5 @@
-// The four session guarantees of Terry et al., as far as clients can observe them. A guarantee holds if the writes of
-// every key have an order in which each read returns the latest of the writes that it must see.
+// The four session guarantees of Terry et al., as far as clients can observe them. A guarantee holds if each key's
+// writes can be ordered so that every read returns the latest of the writes that it must see.
 // - Read your writes: a read must see the earlier writes of its session.
 // - Monotonic reads: a read must see the writes that its session saw earlier.
 // - Monotonic writes: once a session sees a write, it must see the earlier writes of the writer's session.
@@ -22,7 +22,6 @@ export const GUARANTEES = [
 ] as const
 export type Guarantee = (typeof GUARANTEES)[number]
 
-/** The requirement that `read` sees `write`. */
 interface VisibilityRequirement {
   readonly write: Event
   readonly read: Event

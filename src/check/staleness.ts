@@ -1,6 +1,6 @@
 // Measures the staleness of reads: how many newer versions had certainly been acknowledged before each read, and how
-// long ago the first of them was. Uses the order in which writes took effect if it is known. Otherwise it uses real
-// time alone, and the result is a lower bound.
+// long ago the earliest of them was acknowledged. Uses the order in which writes took effect if it is known. Otherwise
+// it uses real time alone, and the result is a lower bound.
 
 import { type CheckContext, commonVerdictFields } from './checkContext.ts'
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
@@ -21,7 +21,7 @@ interface Lag {
   /** The newer writes that were acknowledged before the read was invoked, in acknowledgement order. */
   readonly newer: readonly Change[]
   /**
-   * Time from the first of those acknowledgements to the read, or null if there is none or the history has no
+   * The time from the earliest acknowledgement in `newer` to the read. Null if `newer` is empty or the history has no
    * timestamps.
    */
   readonly us: number | null

@@ -1,5 +1,5 @@
 // Values in a history: JSON plus arbitrarily large integers, since many ids have 64 bits. Two values are equal if and
-// only if their `textOf` is equal, so that text serves as the key of states and tables.
+// only if their `textOf` results are equal, so that text is used as the lookup key for states and tables.
 
 import type { Scalar } from '../engine/json.ts'
 
@@ -19,7 +19,7 @@ export function isList(value: Value): value is readonly Value[] {
   return Array.isArray(value)
 }
 
-/** Histories write an absent list as either `nil` or `[]`. */
+/** Whether the value is an empty list, which histories write as either `nil` or `[]`. */
 export function isEmpty(value: Value): boolean {
   return value === null || (isList(value) && value.length === 0)
 }

@@ -37,9 +37,9 @@ export interface Broken extends VerdictBase {
 }
 
 export interface Anomaly {
-  /** For example "G2-item". */
+  /** The formal name, such as "G2-item". */
   readonly name: string
-  /** For example "write skew". */
+  /** The common name, such as "write skew". */
   readonly commonName: string
 }
 
@@ -67,7 +67,7 @@ export interface Evidence {
   readonly claim: CheckMessage
   /**
    * The operations that prove the violation, each with its role, in invocation order. They contradict each other
-   * regardless of what all other operations returned, and of when or whether those took effect.
+   * regardless of what the other operations returned, and of when or whether those operations took effect.
    */
   readonly operations: readonly CitedOperation[]
   /** Ids of supporting operations, such as the writes whose values the operations above returned. */

@@ -1,4 +1,5 @@
-// The error for invalid command-line input. Its message names the option and the value. It is caught in one place.
+// The error for invalid command-line input. Its message names the option and the value. It is caught by a single
+// top-level handler.
 
 import type { Result } from '../kit/util/result.ts'
 

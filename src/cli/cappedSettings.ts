@@ -1,5 +1,5 @@
-// Warns about settings that a system caps to fit its cluster. They are not errors, because released links contain such
-// values.
+// Warns about settings that a system caps to fit its cluster. Values above the cap are not errors, because released
+// links contain such values.
 
 import { type Place, type RunDocument, specOfRun } from '../document/document.ts'
 import { pluralize } from '../kit/system/words.ts'

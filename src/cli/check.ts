@@ -14,7 +14,6 @@ import { textFrom } from './files.ts'
 import { operationNames, printVerdict } from './printVerdict.ts'
 import { type ProgressLine, progressLine } from './progress.ts'
 
-/** The exit code of each verdict. */
 const STATUS = { holds: 0, broken: 1, undecided: 3 } as const
 
 export function check(file: string, options: CheckOptions): number {
@@ -34,14 +33,17 @@ export function check(file: string, options: CheckOptions): number {
   return STATUS[report.verdict.verdict]
 }
 
-/** Single-step transactions are checked as plain operations, provided that their real-time order is known. */
+/**
+ * The consistency model to check by default. Single-step transactions are checked as plain operations, provided that
+ * their real-time order is known.
+ */
 function defaultConsistency({ history, hasTransactions, realTimeGap }: ReadHistory): Consistency {
   const isTransactional = history.some(({ f }) => f === 'txn') || (hasTransactions && realTimeGap !== null)
   return isTransactional ? 'serializable' : 'linearizable'
 }
 
 /**
- * Throws if the consistency model needs an order that the file does not record. Guessing it could produce either
+ * Throws if the consistency model needs an order that the file does not record. Guessing the order could produce either
  * verdict.
  */
 function checkOrderIsKnown(file: string, consistency: Consistency, read: ReadHistory): void {
@@ -57,7 +59,10 @@ function checkOrderIsKnown(file: string, consistency: Consistency, read: ReadHis
     )
 }
 
-/** The kv model is always keyed. For other models, keys are detected from the values. */
+/**
+ * Reads the history file. Unless `isKeyed` is given, the kv model is treated as keyed, and for other models keys are
+ * detected from the values.
+ */
 function historyFrom(
   file: string,
   model: ModelName,

@@ -3,7 +3,10 @@
 import { getHeapStatistics } from 'node:v8'
 import { setStateCeiling } from '../engine/stateSize.ts'
 
-/** Leaves room for a second copy of the state, and for garbage. */
+/**
+ * The share of the heap that a run's state may use. The rest leaves room for a second copy of the state, and for
+ * garbage.
+ */
 const STATE_SHARE_OF_HEAP = 1 / 3
 
 export function allowLongRuns(): void {

@@ -38,7 +38,7 @@ export function progressLine(): ProgressLine {
 /** The exit code that shells report after Ctrl-C. */
 export const INTERRUPTED = 130
 
-/** Ctrl-C aborts the signal instead of ending the process, so that partial results can be printed. */
+/** Runs `work` with a signal that Ctrl-C aborts. The process keeps running, so that partial results can be printed. */
 export async function interruptibly<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController()
   const abort = () => controller.abort()

@@ -64,11 +64,11 @@ export function reportOf(sim: Sim, scenario: Scenario, seed: string, world: Worl
   }
 }
 
-/** Builds the "What happened" account that the page would show with its playhead at this world's position. */
+/** Builds the "What happened" account that the page would show with its playhead at this world's current position. */
 export async function accountOf(sim: Sim, scenario: Scenario, world: World): Promise<Account> {
   const { spec, row, nowUs } = world
   if (spec.interventions.length === 0) return { actions: [] }
-  // The timeline's checkpoints keep the builder's reruns short.
+  // Use a timeline, because its checkpoints keep the account builder's reruns short.
   const timeline = new Timeline(spec)
   timeline.extendTo(nowUs)
   const plannedIds = new Set(scenario.interventions.map(({ id }) => id))
@@ -87,7 +87,10 @@ export function printAccount(account: Account): void {
   for (const line of formatAccount(account)) console.log(line)
 }
 
-/** The outcome comes first and the guarantees second: a run can keep every guarantee and still lose data. */
+/**
+ * Prints the report. The outcome comes before the guarantees, because a run can satisfy every guarantee and still lose
+ * data.
+ */
 export function printReport(report: Report, measured: MeasuredOutcome): void {
   console.log(`${report.scenario}, seed ${report.seed}`)
   for (const line of outcomeLines(measured)) console.log(`  ${line}`)

@@ -8,7 +8,7 @@ import type { Wire } from '../lab/tools/wire.ts'
 import { BadInput } from './badInput.ts'
 import { startWorker } from './workers.ts'
 
-/** Most searches end within a second, before further workers would have started. */
+/** More workers would not help: most searches end within a second, before additional workers would have started. */
 const MAX_WORKERS = 8
 
 export async function withRunners<T>(work: (runners: readonly Runner[]) => Promise<T>): Promise<T> {

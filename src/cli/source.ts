@@ -46,7 +46,7 @@ export function isSystem(name: string): boolean {
   return SIMS.some(({ id }) => id === name)
 }
 
-/** With `--cluster`, a system name such as "raft" resolves to "raft/own". */
+/** Resolves the scenario name. With `--cluster`, a system name such as "raft" resolves to "raft/own". */
 export function nameFor(name: string, { cluster }: ChangeOptions): string {
   return cluster !== undefined && isSystem(name) ? `${name}/own` : name
 }
@@ -61,7 +61,10 @@ export async function documentFrom(source: string): Promise<RunDocument> {
   return document
 }
 
-/** Ignores all errors, because `statSync` also throws for a link that is too long to be a file name. */
+/**
+ * Whether a file with this name exists. All errors are ignored, because `statSync` also throws for a link that is too
+ * long to be a file name.
+ */
 function isFile(name: string): boolean {
   try {
     return statSync(name).isFile()
@@ -100,8 +103,8 @@ export function noticesOf(document: RunDocument): readonly Notice[] {
 }
 
 /**
- * Applies `--cluster` and `--grammar`. On its own, `--grammar` reparses the run's topology text, or else the
- * scenario's.
+ * Applies `--cluster` and `--grammar`. Without `--cluster`, `--grammar` reparses the run's topology text or, if the run
+ * has none, the scenario's.
  */
 function withText(
   document: RunDocument,

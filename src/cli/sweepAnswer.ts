@@ -33,14 +33,14 @@ export interface SweepAnswer {
   /** The guarantees that apply under any settings. Set only by the command line. */
   readonly guarantees?: readonly string[] | undefined
   readonly seeds: number
-  /** False if the sweep was interrupted. */
+  /** False if the sweep was interrupted before all seeds had run. */
   readonly whole: boolean
   readonly events: number
   /** Number of operations that received a reply. */
   readonly answered: number
   /** The harms that clients suffered, whether or not a guarantee covers them. */
   readonly harms: readonly SweepHarm[]
-  /** For each kind of harm, a link to the end of the first seed that showed it. */
+  /** For each kind of harm, a link to the end of the run with the lowest seed that showed that harm. */
   readonly harmLinks: Readonly<Record<string, string | null>>
   readonly violations: readonly SweepViolation[]
   /** Seeds in which no client received a reply after all faults were healed. */
@@ -51,7 +51,10 @@ export interface SweepAnswer {
   readonly stuckReproduce?: string | undefined
   /** Number of seeds that stopped early at the event limit. */
   readonly truncated: number
-  /** `sweep` is equal for all shards of the same sweep. */
+  /**
+   * Set if this is the result of one shard. The `sweep` field identifies the sweep, and is the same in all of its
+   * shards.
+   */
   readonly shard?: (Shard & { readonly sweep: string }) | undefined
 }
 
@@ -102,7 +105,10 @@ export function combineAnswers(parts: readonly SweepAnswer[]): SweepAnswer {
   }
 }
 
-/** Keeps the entry with the lowest seed for each key, and adds up the counts. Equal seeds keep their order. */
+/**
+ * Merges entries that have the same key: keeps the one with the lowest seed and adds up the counts. Entries with equal
+ * seeds keep their order.
+ */
 function mergeCounts<T extends { readonly seeds: number; readonly firstSeed: string }>(
   entries: T[],
   keyOf: (entry: T) => string,

@@ -40,7 +40,7 @@ export async function sweepSeeds(
 ): Promise<SweepAnswer> {
   const { sim } = scenarioOf(SIMS, job.document)
   const work = batches(range)
-  // A worker takes about a second of CPU time to start, so none is started without a batch.
+  // A worker takes about a second of CPU time to start, so never start more workers than there are batches.
   const workerCount = Math.min(availableParallelism(), Math.ceil(countSeeds(range) / BATCH_SIZE))
   const workers = Array.from({ length: workerCount }, () => startWorker('sweepWorker', job))
   let total = EMPTY_SWEEP

@@ -1,4 +1,5 @@
-// Splits a sweep across machines, and merges the results into exactly that of the whole sweep.
+// Splits a sweep into shards for several machines, and merges their results. The merged result is identical to that of
+// an unsharded sweep.
 
 import * as v from 'valibot'
 import { schemaErrorText } from '../document/schema.ts'

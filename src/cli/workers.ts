@@ -2,7 +2,10 @@
 
 import { Worker } from 'node:worker_threads'
 
-/** `name` is a file in this folder and an entry of the Node build, without its extension. */
+/**
+ * Starts the worker `name`, which is a file name without its extension. The file must be in this folder and be an entry
+ * point of the Node build.
+ */
 export function startWorker(name: string, workerData?: unknown): Worker {
   const isBuilt = !import.meta.url.endsWith('.ts')
   const file = `${name}.${isBuilt ? 'js' : 'ts'}`

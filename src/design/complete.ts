@@ -1,5 +1,6 @@
-// Adds the parts of a design that users usually leave implicit: the users, a consumer between a queue and a database,
-// the counter store role of a Redis next to a rate limiter, and a database for a lease or idempotency keys.
+// Adds the parts of a design that are usually left implicit: the users, a consumer between a queue and a database, and
+// a database for a lease or idempotency keys. Also treats a Redis next to a rate limiter as the limiter's counter
+// store.
 
 import { type Notice, note } from '../kit/topology/grammar.ts'
 import {

@@ -29,14 +29,20 @@ export type Replication =
 export interface Database {
   readonly shards: number
   readonly replication: Replication
-  /** The region of each node of one replicated shard, the primary first, or of each plain shard. Empty without regions. */
+  /**
+   * The region of each node in a replicated shard, primary first. For an unreplicated database, the region of each
+   * shard. Empty if there are no regions.
+   */
   readonly regions: readonly string[]
 }
 
 export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
 const DEFAULT_REPLICAS = 2
 const DEFAULT_NODES = 3
-/** Asynchronous replication needs a lag to lose anything, because messages that were already sent survive a crash. */
+/**
+ * The default replication lag. Without a lag, asynchronous replication could not lose writes, because messages that
+ * were already sent survive a crash.
+ */
 const DEFAULT_LAG_US = 50_000
 
 export function modeOf(options: Options): ReplicationMode {

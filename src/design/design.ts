@@ -6,7 +6,7 @@ import { groupSizeOf } from './database.ts'
 import type { Kind } from './kinds.ts'
 
 export type OptionValue = number | boolean | string
-/** By option key. An option that is left out has its default. */
+/** Option values by key. An omitted option has its default value. */
 export type Options = Readonly<Record<string, OptionValue>>
 
 export interface Placement {
@@ -33,7 +33,9 @@ export interface Component {
 export interface Connection {
   readonly from: string
   readonly to: string
-  /** A caller makes the calls of one step in parallel, and its steps in sequence. */
+  /**
+   * The call's position in the caller's sequence. Calls with the same step run in parallel, and the steps run in order.
+   */
   readonly step: number
   readonly options: Options
 }
@@ -43,14 +45,14 @@ export interface Design {
   readonly connections: readonly Connection[]
   /** Only the distances that were set explicitly. */
   readonly distances: readonly Distance[]
-  /** N of a 1:N slice; 1 simulates the whole design. */
+  /** The slice factor N: the run simulates 1/N of the design. 1 simulates all of it. */
   readonly slice: number
 }
 
 export const EMPTY_DESIGN: Design = { components: [], connections: [], distances: [], slice: 1 }
 /** The one-way latency between two regions, unless the design sets it. */
 export const REGION_DISTANCE_US = 40_000
-/** Maximum server count before slicing. The simulated design is limited to `MAX_NODES`. */
+/** The maximum server count before slicing. After slicing, the design is limited to `MAX_NODES`. */
 export const MAX_SERVERS = 1_000_000
 export const MAX_SLICE = 100_000
 

@@ -45,7 +45,6 @@ function checkName(name: string): string | null {
   return NAME.test(name) ? nameProblem(name) : `“${quoted(name)}” is not a name: begin with a letter`
 }
 
-/** Appends a component, so that it is the last one in the result. */
 export function addComponent(
   design: Design,
   kind: Kind,
@@ -113,7 +112,10 @@ export function disconnect(design: Design, from: string, to: string): DesignEdit
   return accept({ ...design, connections: design.connections.filter((call) => !isCall(from, to)(call)) })
 }
 
-/** Calls with the same step run in parallel. A fraction puts the call between two steps. */
+/**
+ * Sets a call's step. Calls with the same step run in parallel, and a fractional step puts the call between two
+ * existing steps.
+ */
 export function setStep(design: Design, from: string, to: string, step: number): DesignEditResult {
   return updateCall(design, from, to, (call) => ({ ...call, step }))
 }
@@ -194,7 +196,8 @@ export function setOption(
     value === null ? '' : (EXCLUSIVE_OPTIONS[key] ?? ''),
     null,
   )
-  // Turning replication on must not lose shards that were written as a count.
+  // Without replication, the count is the number of shards. Move it to the `shards` option when replication is turned
+  // on.
   const isSharded = key === 'replication' && groupSizeOf(component.options) === null && component.count > 1
   const all = isSharded ? { shards: component.count, ...changed } : changed
   const options = keepOptions(all, componentOptions({ ...component, options: all }))

@@ -1,4 +1,4 @@
-// The kinds of components, and the kind that a name implies.
+// Defines the kinds of component, and infers a component's kind from its name.
 
 import { editDistance } from '../kit/util/suggestions.ts'
 
@@ -120,7 +120,7 @@ export const GENERIC_WORD =
   /^(?:server|instance|node|host|machine|pod|container|cluster|tier|layer|pool|fleet)s?$/i
 export const REPLICA_WORD = /^(?:replica|standby|slave|secondary|secondarie|follower)s?$/i
 
-/** The lowercase words of a name, without its numbering: "UserDB-2" has "user" and "db". */
+/** Splits a name into lowercase words and drops any numbering: "UserDB-2" gives "user" and "db". */
 export function wordsOf(name: string): string[] {
   return name
     .split(/[-_ ]/)
@@ -137,7 +137,7 @@ function lookUp(word: string): Kind | undefined {
   return find(word) ?? (word === 'logs' ? undefined : find(word.replace(/s$/, '')))
 }
 
-/** Words matched with one typo allowed. No other English word is one edit away from them. */
+/** Words that are still recognized with one typo. No other English word is one edit away from any of them. */
 const OFTEN_MISSPELLED = [
   'cache',
   'database',
@@ -165,7 +165,7 @@ export function kindOfName(name: string): Kind | null {
   const joined = lookUp(words.slice(-2).join('')) ?? lookUp(name.toLowerCase().replace(/[-_ ]/g, ''))
   const head =
     joined ?? lookUp(last) ?? lookUp(/.(db|cache)$/.exec(last)?.[1] ?? '') ?? lookUpMisspelled(last)
-  // "kafka topic" is a log, and "redis primary" a cache.
+  // A product name can override the last word: "kafka topic" is a log, and "redis primary" is a cache.
   if (head === 'queue' && product === 'log') return 'log'
   if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product
   if (head !== undefined) return head
@@ -175,7 +175,9 @@ export function kindOfName(name: string): Kind | null {
   return product ?? (first === 'service' || /^(?:db|cache|lb|queue)$/.test(words[0] ?? '') ? first! : null)
 }
 
-/** A kind by its id, or by a name that consists only of known words: "database", "load balancer", "Postgres". */
+/**
+ * Parses a kind from its id, or from a name that consists only of known words: "database", "load balancer", "Postgres".
+ */
 export function parseKind(text: string): Kind | null {
   const words = wordsOf(text).filter(
     (word) =>

@@ -1,4 +1,4 @@
-// A design as an editor shows it: every kind, option and default, and what is wrong with it. Plain data, which the load
+// The editor's model of a design, with every kind, option and default, and any problems. It is plain data that the load
 // system fills in and `Lab.readDesign` returns.
 
 import type { Notice } from '../kit/topology/grammar.ts'
@@ -20,7 +20,7 @@ export interface OptionField {
   readonly min: number
   readonly max: number
   readonly choices: readonly Omit<Choice, 'spellings'>[]
-  /** The meaning of 0 if it turns the feature off, and null otherwise. */
+  /** If the value 0 turns the feature off, the word shown for it. Otherwise null. */
   readonly zero: 'none' | 'unlimited' | null
   /** The value in effect, before slicing. Null for an option that is unset and has no default. */
   readonly value: OptionValue | null
@@ -45,8 +45,9 @@ export interface ComponentModel {
 }
 
 /**
- * `balanced`: the caller picks one of these. `lookup`: a cache that the caller reads first. `miss`: called for writes and
- * cache misses. `fallback`: called only while a cache is down. `consume`: a queue delivers jobs.
+ * The role of a call. `balanced`: one of several targets, among which the caller picks. `lookup`: a cache that the
+ * caller reads first. `miss`: called for writes and cache misses. `fallback`: called only while a cache is down.
+ * `consume`: a queue delivers jobs.
  */
 export type ConnectionRole = 'call' | 'balanced' | 'lookup' | 'miss' | 'fallback' | 'consume'
 

@@ -8,13 +8,13 @@ export type LimiterKind = 'bucket' | 'gcra' | 'leaky' | 'fixed' | 'sliding' | 'l
 
 type CacheCall = {
   /**
-   * With `lookaside`, the caller reads the origin on a miss. With `inline`, the cache does, and the caller reads the
-   * origin only while the cache is down.
+   * With `lookaside`, the caller reads the origin on a miss. With `inline`, the cache reads the origin on a miss, and
+   * the caller does so only while the cache is down.
    */
   readonly mode: 'lookaside' | 'inline'
   /** The bit that identifies this cache among the caller's caches. */
   readonly bit: number
-  /** Set if callers with different origins share the cache. Each origin then has its own keys in it. */
+  /** Set if callers with different origins share the cache. Each origin then has a separate key space in the cache. */
   readonly keyspace?: readonly [index: number, count: number]
 }
 
@@ -30,20 +30,21 @@ export type GroupPlan = {
   readonly probeUs: number
 }
 
-/** The options of a call from one component to another. */
 export interface CallPlan {
   /** The callee's servers. */
   readonly to: readonly NodeId[]
-  /** The number of servers that are on at the start. Defaults to all. */
+  /** The number of servers that are running at the start. Defaults to all. */
   readonly on?: number
-  /** If the servers belong to several components: those that an autoscaler has not started yet. */
+  /** The servers that an autoscaler has not started yet. Used if the servers belong to several components. */
   readonly off?: readonly NodeId[]
   /** The servers in the caller's region. Others are called only when none of these is healthy. */
   readonly local?: readonly NodeId[]
   /** Each server's share of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
   readonly groups?: readonly GroupPlan[]
-  /** Set if the callee stores the caller's leader lease, in addition to its data or instead of it. */
+  /**
+   * Set if the callee stores the caller's leader lease: `also` if it stores data as well, and `only` if it does not.
+   */
   readonly lease?: 'also' | 'only'
   /** Restricts the call to reads or to writes. Omitted for both. */
   readonly only?: 'reads' | 'writes'
@@ -62,12 +63,14 @@ export interface CallPlan {
   /** If true, the callee is a shared counter that enforces one rate limit across all of the caller's servers. */
   readonly counts: boolean
   readonly choose: Choice
-  /** The servers store data (stores and logs), so routing by key cannot fail over between them. */
+  /**
+   * Set if each server owns its keys, as in stores and logs. Routing by key then cannot fail over to another server.
+   */
   readonly ownsKeys?: boolean
   readonly timeoutUs: number
   /** The maximum number of attempts, including the first. */
   readonly tries: number
-  /** The delay before the first retry, doubled for each further one. 0 retries immediately. */
+  /** The delay before the first retry, which doubles for each further retry. With 0, retries are immediate. */
   readonly backoffUs: number
   /** Randomizes the backoff, so that calls that failed together do not retry together. */
   readonly jitter: boolean
@@ -86,7 +89,7 @@ export interface CallPlan {
   readonly openUs: number
   /** The number of calls that a half-open breaker allows. */
   readonly probes: number
-  /** Uses one breaker per server instead of one for all. */
+  /** Uses one circuit breaker per server instead of one for the whole callee. */
   readonly breakEach: boolean
   /** The health check interval, or 0 for no health checks. */
   readonly checkUs: number
@@ -99,7 +102,9 @@ export interface CallPlan {
   /** The number of consecutive errors after which a server is temporarily ejected, or 0 for no outlier ejection. */
   readonly ejectAfter: number
   readonly ejectUs: number
-  /** The panic threshold: if a smaller share of servers is healthy, all of them get traffic. */
+  /**
+   * The panic threshold: if the share of healthy servers falls below it, traffic goes to all servers, healthy or not.
+   */
   readonly panic: number
 }
 
@@ -118,12 +123,11 @@ interface AdmissionPlan {
   readonly order: 'oldest' | 'newest'
 }
 
-/** Options for processing requests. */
 export interface WorkPlan {
   readonly workers: number
   readonly workUs: number
   readonly spread: 'exponential' | 'constant'
-  /** The share of requests whose service time is drawn afresh instead of being derived from the request. */
+  /** The share of requests whose service time is resampled on each attempt instead of being fixed per request. */
   readonly luck: number
   /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
   readonly threads: number
@@ -137,7 +141,7 @@ export interface WorkPlan {
 
 /** Options for a component whose servers an autoscaler starts and stops. */
 export interface ScaledPlan {
-  /** The servers that are on at the start. */
+  /** The servers that are running at the start. */
   readonly first: readonly NodeId[]
   /** The startup time of a server. */
   readonly startUs: number
@@ -160,15 +164,15 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly shard?: ShardPlan
   /** Which repeated writes a database ignores. If omitted, a plain store ignores redelivered jobs, as in grammar 1. */
   readonly dedupe?: 'requests' | 'none'
-  /** Only the server that holds the lease takes requests. */
+  /** Set if the component elects a leader. Only the server that holds the lease then accepts requests. */
   readonly election?: {
     readonly leaseUs: number
     readonly isFenced: boolean
     readonly members: readonly NodeId[]
   }
-  /** Added to every request, without keeping a worker busy. */
+  /** Extra latency that is added to every request without occupying a worker. */
   readonly latencyUs?: number
-  /** Omitted if all servers are always on. */
+  /** The autoscaling options. Omitted if all servers are always running. */
   readonly scaled?: ScaledPlan
   readonly calls: Readonly<Record<string, CallPlan>>
 }
@@ -185,7 +189,7 @@ export interface TakePlan {
 }
 
 export interface WorkerPlan extends BoxPlan {
-  /** Keyed by the name of the queue. */
+  /** The consumer options for each queue, by queue name. */
   readonly takes: Readonly<Record<string, TakePlan>>
 }
 
@@ -199,7 +203,7 @@ export interface QueuePlan {
   readonly partitions: number
   /** The session timeout: a group member that is silent for this long loses its partitions. */
   readonly sessionUs: number
-  /** If true, members give up only the partitions that move in a rebalance. */
+  /** Enables cooperative rebalancing, in which members give up only the partitions that move. */
   readonly isCooperative: boolean
   /** If true, jobs carry a `lineage`, because a downstream database uses idempotency keys. */
   readonly tagsJobs?: boolean
@@ -218,19 +222,22 @@ export interface CachePlan extends BoxPlan {
   readonly policy: 'aside' | 'through' | 'back'
   /** Request coalescing: concurrent misses for a key share one fetch. */
   readonly oneFill: boolean
-  /** Scales how early reads refresh a value before it expires. 0 disables early refresh. */
+  /**
+   * The beta of probabilistic early expiration: the higher it is, the earlier reads refresh a value before it expires.
+   * 0 disables early refresh.
+   */
   readonly beta: number
   /** The delay before a write-back cache flushes a write. */
   readonly saveUs: number
   /** Broadcasts an invalidation to the other cache servers on each write. */
   readonly tellsOthers: boolean
-  /** For a lookaside cache, which its callers fill: the nodes that they read on a miss. */
+  /** For a lookaside cache, the origin nodes that its callers read on a miss before they fill the cache. */
   readonly origins?: readonly NodeId[]
   /**
    * True if there is no database behind the cache. Responses then carry no version, and any successful one is cached.
    */
   readonly isUnversioned?: boolean
-  /** False if the cache stores a fill even after it has learned of a later write. */
+  /** False if the cache stores a value fetched from the origin even when it already knows of a newer write. */
   readonly versionCheck?: false
   /** An upper bound on the hit rate. */
   readonly hitRate?: number
@@ -244,7 +251,10 @@ export interface ScalerPlan {
   /** The target utilization, from 0 to 1. */
   readonly target: number
   readonly lookUs: number
-  /** The stabilization window: the autoscaler scales down only to the highest count recommended within this time. */
+  /**
+   * The stabilization window: the autoscaler never scales down below the highest server count that was recommended
+   * within this time.
+   */
   readonly windowUs: number
 }
 

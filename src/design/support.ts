@@ -7,7 +7,7 @@ import type { ComponentTotal, DesignModel } from './model.ts'
 
 export interface DesignSupport {
   readonly read: (text: string) => TextReading<DesignModel>
-  /** `truth` is the observer's state. */
+  /** Lists the request totals of each component. `truth` is the observer's state. */
   listComponents(scenario: Scenario, truth: unknown): readonly ComponentTotal[]
   /**
    * Lists the behavioral differences between the nodes built with grammar 1 (`before`) and with grammar 2 (`after`).
@@ -18,7 +18,7 @@ export interface DesignSupport {
   ) => readonly string[]
 }
 
-/** Undefined for a system without designs. */
+/** Returns a system's design support, or undefined if the system has no designs. */
 export function designsOf({ designs }: Pick<Sim, 'designs'>): DesignSupport | undefined {
   return designs as DesignSupport | undefined
 }

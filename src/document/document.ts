@@ -45,9 +45,9 @@ export interface RunDocument {
   readonly dice: DiceVersion
   /** Only the settings that differ from the scenario's. */
   readonly settings: Settings
-  /** All protocol rules that are disabled from the start. */
+  /** The ids of all protocol rules that are disabled from the start. */
   readonly broken: readonly string[]
-  /** Edits of the scenario's own interventions, by their ids. */
+  /** Edits of the scenario's own interventions, by intervention id. */
   readonly planned: Readonly<Record<string, PlannedEdit>>
   /** Interventions added by the user. */
   readonly added: readonly Intervention[]
@@ -144,7 +144,6 @@ export function findPlace(sims: readonly Sim[], name: string): Place | null {
   return null
 }
 
-/** Maximum number of suggestions for an unknown scenario name. */
 const MAX_SCENARIO_SUGGESTIONS = 5
 
 export function unknownScenario(sims: readonly Sim[], id: string): string {
@@ -264,8 +263,8 @@ function goodInterventions(place: Place, list: readonly unknown[], problems: str
 }
 
 /**
- * Drops unknown ids. They are reported only if there is no other problem, because they may refer to an intervention
- * that was already rejected.
+ * Drops unknown ids from the list of disabled interventions. They are reported only if there is no other problem,
+ * because they may refer to an intervention that was already rejected.
  */
 function goodDisabled(list: readonly Intervention[], ids: readonly string[], problems: string[]): string[] {
   const known = new Set(list.map(({ id }) => id))
@@ -290,12 +289,12 @@ function orderProblem(
   { sim, scenario }: Place,
   { node, order }: Extract<Command, { kind: 'tell' }>,
 ): string | null {
-  // A `__proto__` key could change an object's prototype.
+  // Reject a `__proto__` key, because it could change an object's prototype.
   if (JSON.stringify(order).includes('"__proto__"'))
     return 'the order names __proto__, which is not a valid key'
   const target = scenario.topology.find(({ id }) => id === node)
   if (target === undefined) return unknownNode(node, scenario)
-  // The kit handles this order for every client.
+  // This order is always valid for a client, because the kit handles it rather than the system.
   if (target.process === 'client' && order.name === START_WORKLOAD.name) return null
   return sim.orderProblem?.(target, order, scenario.topology) ?? null
 }
@@ -324,7 +323,6 @@ function errorOf(
   return result.ok ? null : result.error
 }
 
-/** Every node a command names. */
 export function nodesOf(command: Command): readonly NodeId[] {
   if ('node' in command) return [command.node]
   if ('nodes' in command) return command.nodes
@@ -339,7 +337,6 @@ export function interventionsOf(document: RunDocument, scenario: Scenario): Inte
   return listedInterventions(document, scenario).filter(({ id }) => !isOff(id))
 }
 
-/** Builds the world specification for the document's run. */
 export function specOfRun(
   { sim, scenario }: Place,
   document: RunDocument,

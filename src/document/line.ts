@@ -18,7 +18,10 @@ export interface LinePart {
 
 const releasedForms = new WeakMap<Scenario, Scenario>()
 
-/** The scenario's form under the given grammar version. The result is cached, so its identity is stable. */
+/**
+ * Returns the scenario as it is defined under the given grammar version. The result is cached, so its identity is
+ * stable.
+ */
 function inGrammar(scenario: Scenario, grammar: Grammar): Scenario {
   const { inGrammar1, ...rest } = scenario
   if (grammar === 2 || inGrammar1 === undefined) return scenario
@@ -39,7 +42,9 @@ export function linePart({ sim, scenario }: Place, line: string | undefined, gra
   return { ...(!isStock && { line }), ...(isVersioned && { grammar }) }
 }
 
-/** The grammar version to use for edits. An existing custom line keeps its version, and a new line uses the latest. */
+/**
+ * The grammar version to use for edits. Existing custom topology text keeps its version, and new text uses the latest.
+ */
 export function grammarForEdits({ line, grammar }: LinePart): Grammar {
   return line === undefined ? LATEST_GRAMMAR : (grammar ?? 1)
 }

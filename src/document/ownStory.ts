@@ -36,7 +36,7 @@ export interface OwnQuestion {
   /** Index of the option that the author marked as correct. The probe's result takes precedence if there is one. */
   readonly answer: number | null
   readonly probe: Probe | null
-  /** Time after `at` when the probe is evaluated. */
+  /** How long after `at` the probe is evaluated. */
   readonly probeAfterUs: number
 }
 

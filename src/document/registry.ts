@@ -33,7 +33,7 @@ const completed = new WeakMap<Sim, Sim>()
 
 /**
  * Returns the system with its lazily loaded scenarios added. The result is cached, so its identity is stable. The
- * custom scenario stays last.
+ * custom scenario stays last in the list.
  */
 async function complete(sim: Sim): Promise<Sim> {
   const { moreScenarios, ...rest } = sim

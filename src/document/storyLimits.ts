@@ -1,4 +1,5 @@
-// Size limits for custom stories. They are separate from the schema so that the page can use them without loading it.
+// Size limits for custom stories. They are in a separate module so that the page can use them without loading the
+// schema.
 
 /** Text limits are in characters, and list limits are in items. */
 export const STORY_LIMITS = {

@@ -1,6 +1,6 @@
-// Queue entries that reach the head of the queue but do not run as events: cancelled entries, timers that were reset,
-// messages whose partition has healed, and entries that must wait because their node is paused or slow or their link is
-// held.
+// Handles queue entries that reach the head of the queue but do not run as events yet, or at all. These are cancelled
+// entries, timers that were reset, messages whose partition has healed, and entries that must wait for a paused node, a
+// slow node or a held link.
 
 import { DELIVER, ORDER, SYNCED, TIMER, VOID, WALL } from './eventQueue.ts'
 import { countMessage, countTimer, faultOn } from './faultImpact.ts'
@@ -11,8 +11,10 @@ import { linkBetween } from './transport.ts'
 import type { World } from './world.ts'
 
 /**
- * Slot flag bits. SERVED: the node's service time has been applied. HELD: the user holds this message. FREED: the user
- * forced its delivery, so it bypasses every hold.
+ * Flag bits of a queue slot:
+ * - SERVED: the node's service time has been applied.
+ * - HELD: the user is holding this message back.
+ * - FREED: the user forced the message's delivery, so it bypasses every hold.
  */
 export const SERVED = 1
 export const HELD = 2

@@ -115,7 +115,10 @@ export function saveDisk(disk: DiskState): DiskState {
   return { ...disk, journal: disk.journal.map((entry) => clone(entry)) }
 }
 
-/** Copies a scenario's or a freshly formatted disk into a record that the node may mutate. Log items are frozen. */
+/**
+ * Copies an initial disk, from a scenario or freshly formatted, into a record that the node may mutate. Log items are
+ * frozen.
+ */
 export function copyDiskRecord(record: Json): Record_ {
   const own = clone(record) as Record_
   for (const key in own) {

@@ -7,7 +7,8 @@ export interface Located {
 }
 
 /**
- * One-way delay within a region. Every distance includes it, and the network's base latency already accounts for it.
+ * The one-way delay within a region. Every distance between regions includes this delay, and so does the network's base
+ * latency.
  */
 export const INTRA_REGION_US = 1_000
 

@@ -9,7 +9,7 @@ export type Distribution =
   /** `minUs` plus an exponential tail, so that the mean is `meanUs`. */
   | { readonly kind: 'exponential'; readonly minUs: number; readonly meanUs: number }
   | { readonly kind: 'lognormal'; readonly medianUs: number; readonly sigma: number }
-  /** `slowShare` of samples take `slowUs`, the others `fastUs`; each ±10 %. */
+  /** A fraction `slowShare` of the samples take `slowUs`, and the rest take `fastUs`. Both values vary by ±10 %. */
   | { readonly kind: 'bimodal'; readonly fastUs: number; readonly slowUs: number; readonly slowShare: number }
   /**
    * Heavy-tailed, with minimum `minUs` and P(sample > t) = (minUs / t) ^ shape. `plusUs` is then added to every sample.
@@ -26,7 +26,7 @@ export type Distribution =
 /** Samples are capped at one hour, because the far tail of a wide lognormal exceeds the integer range. */
 export const MAX_SAMPLE_US = 3_600_000_000
 
-/** Cap on the argument of `exp`. The result exceeds MAX_SAMPLE_US but is still finite. */
+/** The cap on the argument of `exp`. At the cap, the result exceeds MAX_SAMPLE_US but is still finite. */
 const MAX_EXPONENT = 600
 
 /** Maps a uniform draw `u` in [0, 1) to whole microseconds, clamped to [0, MAX_SAMPLE_US]. */

@@ -36,7 +36,7 @@ export class EventQueue {
   node = new Uint16Array(FIRST_CAPACITY)
   /** The sender of a message. */
   peer = new Uint16Array(FIRST_CAPACITY)
-  /** Timer index, or the node's epoch for a sync. */
+  /** For a timer event, the timer's index. For a disk sync, the node's epoch. */
   ref = new Int32Array(FIRST_CAPACITY)
   /** Trace row of the event that caused this one, or -1 if there is none. */
   cause = new Int32Array(FIRST_CAPACITY)
@@ -111,7 +111,7 @@ export class EventQueue {
     if (size > 0) this.sink(atUs, slots[size]!)
   }
 
-  /** Puts an event at the end of the heap and moves it up to its place. */
+  /** Puts an event at the end of the heap and sifts it up. */
   private rise(atUs: number, seq: number, slot: number): void {
     // Keep at least one Infinity sentinel after the last element.
     if (this.size >= this.times.length) this.growHeap()
@@ -129,7 +129,7 @@ export class EventQueue {
     slots[i] = slot
   }
 
-  /** Puts an event at the root and moves it down to its place. */
+  /** Puts an event at the root and sifts it down. */
   private sink(atUs: number, slot: number): void {
     const { times, slots, seq: seqs, size } = this
     const seq = seqs[slot]!

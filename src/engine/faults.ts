@@ -125,7 +125,7 @@ function lift(world: World, command: Command): void {
   if (command.kind === 'pause') resume(world, node)
 }
 
-// Nodes.
+// Node faults.
 
 /**
  * Simulates power loss. Memory, timers, unsent messages and unsynced writes are lost; durable writes survive unless
@@ -202,7 +202,10 @@ function refreshPlan(world: World, node: Node): void {
   notifyOfPlan(world, node)
 }
 
-/** A running node adapts at once, a paused one when it resumes, and a crashed one boots with the new plan. */
+/**
+ * Tells a node that its options have changed. A running node is notified at once, and a paused node when it resumes. A
+ * crashed node boots with the new options.
+ */
 function notifyOfPlan(world: World, node: Node): void {
   node.hasPlanChanged = node.paused
   if (!node.up || node.paused || node.code.onPlan === undefined) return
@@ -212,7 +215,7 @@ function notifyOfPlan(world: World, node: Node): void {
 
 function setServiceTime(node: Node, serviceUs: number): void {
   node.serviceUs = serviceUs
-  // Clear the backlog if only the slow-node fault could have caused it.
+  // If the process has no service time of its own, any backlog came from the slow-node fault, so clear it.
   if (node.code.serviceUs === undefined) node.busyUntilUs = 0
   node.refreshPlain()
 }
@@ -266,7 +269,7 @@ function reseedStreams(world: World, { salt }: Of<'dice'>): void {
   for (const node of world.nodes) node.draws = []
 }
 
-// Messages in flight.
+// Faults on messages in flight.
 
 /** Schedules a WALL event for each message that has not yet passed the midpoint of a link that is now cut. */
 function interceptOnCutLinks(world: World): void {

@@ -1,5 +1,5 @@
-// Computes the active faults after an intervention from those before it. The engine uses this during a run, and other
-// code uses it to derive from a list of interventions when each fault started and what ended it.
+// Computes how an intervention changes the set of active faults. The engine uses this during a run. Other code applies
+// it to a list of interventions to find when each fault started and what ended it.
 
 import { type ActiveFault, type Command, type Intervention, PERSISTENT } from './intervention.ts'
 import { isSameFaultTarget } from './network.ts'
@@ -7,7 +7,7 @@ import type { NodeId } from './process.ts'
 
 type Faults = readonly ActiveFault[]
 
-/** Returns the same array if no fault starts or ends. */
+/** Returns the active faults after the intervention. Returns the same array if no fault starts or ends. */
 export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervention): Faults {
   switch (command.kind) {
     case 'heal':

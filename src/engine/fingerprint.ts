@@ -14,8 +14,8 @@ const recentHashes = new Int32Array(TEXT_CACHE_SIZE).fill(hashText(''))
 
 /**
  * A message field that is excluded from the hash, so that an existing message type can carry more data without changing
- * the fingerprints of saved runs. Its content must be determined by earlier events. Those are hashed, as is everything
- * that the receiver then does.
+ * the fingerprints of saved runs. The field's content must be determined by earlier events. Those events are hashed,
+ * and so is everything that the receiver does afterwards.
  */
 export const UNHASHED_FIELD = '$meta'
 
@@ -101,7 +101,7 @@ export class Fingerprint {
     this.b = b
   }
 
-  /** Sixteen hexadecimal digits. */
+  /** Formats the hash as sixteen hexadecimal digits. */
   toString(): string {
     return hex(this.a) + hex(this.b)
   }

@@ -25,7 +25,7 @@ export type Command =
   /** The node takes `serviceUs` to handle each event, and other events queue behind it. */
   | { readonly kind: 'slow'; readonly node: NodeId; readonly serviceUs: number }
   | { readonly kind: 'slowDisk'; readonly node: NodeId; readonly syncUs: number }
-  /** Syncs report success at once and make nothing durable. */
+  /** The disk reports every sync as successful immediately, but makes nothing durable. */
   | { readonly kind: 'lyingDisk'; readonly node: NodeId }
   /**
    * Offsets the wall clock by `offsetUs`. The wall and monotonic clocks both run fast by `driftPpm` parts per million.
@@ -48,7 +48,7 @@ export type Command =
   | { readonly kind: 'message'; readonly act: MessageAct; readonly message: MessageRef }
   /** Passes an order to the node's process, such as a client write or read, or an early timeout. */
   | { readonly kind: 'tell'; readonly node: NodeId; readonly order: Order }
-  /** The named timer of these nodes fires at the same moment, `inUs` from now. */
+  /** Makes the named timer fire on all of these nodes at the same moment, `inUs` from now. */
   | {
       readonly kind: 'align'
       readonly timer: string

@@ -1,7 +1,7 @@
 // Natural logarithm and exponential using only IEEE + - * /. Math.log and Math.exp differ between engines (even between
 // two builds of V8) by one ulp for up to 10% of inputs, and a single ulp is enough to make a run diverge.
 
-/** ln 2 in two parts, so that whole multiples of the first are exact. */
+/** ln 2 is split into a high and a low part, so that integer multiples of the high part are exact. */
 const LN2_HIGH = 0.6931471803691238
 const LN2_LOW = 1.9082149292705877e-10
 const LN2 = 0.6931471805599453

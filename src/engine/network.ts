@@ -1,6 +1,7 @@
 // Links between nodes: latency, loss, duplication, reordering and the faults applied to each link. The nth message on a
-// link always uses the nth draw of each of the link's four random streams, so a fault or a latency change shifts no
-// other draw. A stream is not advanced while its probability is zero, and catches up when it is next needed.
+// link always uses the nth draw of each of the link's four random streams, so a fault or a latency change does not
+// affect any other draw. A stream is not advanced while the probability of its anomaly is zero, and catches up when it
+// is next needed.
 
 import type { Distribution } from './distribution.ts'
 import type { ActiveFault, Command, Link, Links } from './intervention.ts'
@@ -16,8 +17,8 @@ export interface NetworkOptions {
 }
 
 /**
- * Network settings and active faults, shared by all links. The object is replaced on every change, so a link can detect
- * on its next use that it is stale.
+ * Network settings and active faults, shared by all links. The object is replaced on every change, so that a link can
+ * detect on its next use that its cached parameters are stale.
  */
 export interface Conditions {
   readonly network: NetworkOptions
@@ -115,14 +116,20 @@ function covers(links: Links, link: LinkState): boolean {
   return links === 'all' || links.some((ends) => ends[0] === link.from && ends[1] === link.to)
 }
 
-/** The random draw that decides loss, duplication or reordering for the message whose latency was drawn last. */
+/**
+ * Returns the random number that decides loss, duplication or reordering for the link's latest message. That message's
+ * latency must already have been drawn.
+ */
 export function drawFor(mishap: LinkAnomaly, link: LinkState, streams: Streams): number {
   link.mishapStreams ??= {}
   link.mishapStreams[mishap] ??= streams.place(`${mishap} ${link.from}→${link.to}`)
   return streams.inStepWith(link.latencyStream, link.mishapStreams[mishap])
 }
 
-/** Extra reordering delay for the message whose latency was drawn last, or 0 if it is not reordered. */
+/**
+ * Returns the extra reordering delay for the link's latest message, or 0 if it is not reordered. That message's latency
+ * must already have been drawn.
+ */
 export function drawExtraUs(link: LinkState, streams: Streams): number {
   const u = drawFor('reorder', link, streams)
   return u < link.reorder ? 1 + Math.floor((u / link.reorder) * link.reorderExtraUs) : 0

@@ -34,7 +34,10 @@ export interface OutboxEntry {
   readonly cause: number
 }
 
-/** Monotonic time runs `driftPpm` fast since `sinceUs`; the wall clock is `offsetUs` ahead of it. */
+/**
+ * A node's clocks. Since `sinceUs`, the monotonic clock has run fast by `driftPpm` parts per million. The wall clock is
+ * `offsetUs` ahead of the monotonic clock.
+ */
 export interface ClockState {
   baseUs: number
   sinceUs: number
@@ -70,9 +73,9 @@ export class Node {
   clock: ClockState = { baseUs: 0, sinceUs: 0, driftPpm: 0, offsetUs: 0 }
   up = false
   paused = false
-  /** True if the plan changed during the current pause. */
+  /** True if the node's options changed while it was paused, and it has not been notified yet. */
   hasPlanChanged = false
-  /** Counts crashes, so that a sync begun before one never completes after it. */
+  /** Incremented on each crash, so that a sync that began before a crash never completes afterwards. */
   epoch = 0
   /** Service time that a slow-node fault adds to each event, or 0 for a healthy node. */
   serviceUs = 0
@@ -141,7 +144,6 @@ export class Node {
     return this.timers.length - 1
   }
 
-  /** Replaces the current timers with saved ones. */
   setTimers(timers: readonly Timer[]): void {
     this.timers = timers.map((timer) => ({ ...timer, slot: -1, isQueued: false }))
     this.timerIndices = new Map(timers.map(({ name }, index) => [name, index]))
@@ -150,7 +152,7 @@ export class Node {
 
 /** A message in flight. */
 export interface Flight {
-  /** Number of the message in its run. */
+  /** The message's id, which is unique within the run. */
   readonly id: number
   readonly ref: MessageRef
   readonly from: NodeId
@@ -160,13 +162,13 @@ export interface Flight {
   readonly arrivesUs: number
   readonly isHeld: boolean
   /**
-   * When and why the message will be dropped halfway along its link unless conditions change, or null if it will not
-   * be. Nodes cannot see this.
+   * Set if the message will be dropped halfway along its link unless conditions change: the time and the reason.
+   * Otherwise null. Nodes cannot see this field.
    */
   readonly doom: { readonly atUs: number; readonly why: 'cut' | 'loss' } | null
 }
 
-/** Monotonic time of a node at a simulated moment. */
+/** Returns the reading of a node's monotonic clock at the simulated time `nowUs`. */
 export function monotonicUs(clock: ClockState, nowUs: number): number {
   const passed = nowUs - clock.sinceUs
   return clock.driftPpm === 0
@@ -174,7 +176,7 @@ export function monotonicUs(clock: ClockState, nowUs: number): number {
     : clock.baseUs + Math.floor((passed * (1_000_000 + clock.driftPpm)) / 1_000_000)
 }
 
-/** Simulated time that passes while the node's clock counts `delayUs`. */
+/** Converts a delay on the node's clock to simulated time, allowing for drift. */
 export function simulatedDelayUs(clock: ClockState, delayUs: number): number {
   const whole = Math.max(0, Math.floor(delayUs))
   return clock.driftPpm === 0 ? whole : Math.ceil((whole * 1_000_000) / (1_000_000 + clock.driftPpm))

@@ -91,11 +91,17 @@ export interface Report<S extends SystemTypes = AnySystem> {
 }
 
 export interface Observer<State = Json, S extends SystemTypes = AnySystem> {
-  /** Fresh observer state: JSON, checkpointed with the world. */
+  /** Returns the initial observer state. The state must be JSON, and is checkpointed with the world. */
   start(nodes: readonly NodeOf<S>[]): State
-  /** Called after each event that ran a handler of `node`, or crashed or restarted it (index into `world.nodes`). */
+  /**
+   * Called after each event that ran one of a node's handlers, or crashed or restarted the node. `node` is an index
+   * into `world.nodes`.
+   */
   after(state: State, world: WorldView<S>, node: number, report: Report<S>): void
-  /** Memory needed to compute the outcome, where that can far exceed the state. It counts toward the size limit. */
+  /**
+   * Estimates the memory needed to compute the outcome, for systems where it can far exceed the size of the state. The
+   * estimate counts toward the size limit.
+   */
   outcomeBytes?(truth: State, nodes: readonly NodeOf<S>[]): number
 }
 

@@ -8,7 +8,7 @@ export const IN_PAGE = PAGE_ROWS - 1
 
 export class Pages<Page extends object> {
   private readonly pages: Page[] = []
-  /** By page index: true if the page may be shared with another table. */
+  /** For each page, true if it may be shared with another table. */
   private readonly shared: boolean[] = []
   private isShared = false
   private readonly make: () => Page
@@ -88,7 +88,7 @@ export class Pages<Page extends object> {
 export abstract class Column<Values extends Int32Array | Uint8Array> {
   length = 0
   protected pages: Pages<{ readonly values: Values }>
-  /** The page that receives the next value. Not valid when that value starts a new page. */
+  /** The page that receives the next value. It is stale if the next value starts a new page. */
   protected tail: Values
 
   constructor(Values: new (length: number) => Values) {
@@ -121,7 +121,6 @@ export abstract class Column<Values extends Int32Array | Uint8Array> {
   }
 }
 
-/** A column of 32-bit integers. */
 export class Int32Column extends Column<Int32Array> {
   constructor() {
     super(Int32Array)

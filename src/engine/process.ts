@@ -37,8 +37,8 @@ export interface Order {
 }
 
 /**
- * A node's state. `disk` survives a crash as far as it was synced and is changed only through
- * `ctx.write/put/append/truncate/discard`; `memory` is destroyed by a crash and may be mutated freely.
+ * A node's state. `disk` is changed only through `ctx.write/put/append/truncate/discard`, and its synced writes survive
+ * a crash. `memory` may be mutated freely, and is lost in a crash.
  */
 export interface NodeState<Disk, Memory> {
   readonly disk: Readonly<Disk>
@@ -49,7 +49,7 @@ export type Outcome = 'ok' | 'fail' | 'unknown'
 
 /** A client request, as recorded in the history. */
 export interface Request {
-  /** 'read', 'write', 'cas', 'append' … */
+  /** The operation type, such as 'read', 'write', 'cas' or 'append'. */
   readonly f: string
   readonly key: string
   readonly value: Json
@@ -93,7 +93,7 @@ export interface Ctx<
 
   /** This node's monotonic clock in µs. It is affected by drift but not by clock jumps. */
   now(): number
-  /** This node's wall clock, µs: offset and jumps included. */
+  /** This node's wall clock in µs, including any offset and clock jumps. */
   wallNow(): number
   /** Returns a number in [0, 1) from this node's random stream for `purpose`. */
   random(purpose: string): number
@@ -125,7 +125,7 @@ export interface Ctx<
   truncate(key: LogKey<Disk>, length: number): void
   /** Removes the first `count` items of a log on disk. */
   discard(key: LogKey<Disk>, count: number): void
-  /** Starts making all writes so far durable. Later calls to `send` are held until the sync completes. */
+  /** Starts an fsync of all writes so far. Messages passed to `send` afterwards are held until the sync completes. */
   sync(): void
 
   /** True if the disk has reported all writes so far as durable. */
@@ -162,7 +162,6 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
   onMessage(state: NodeState<Disk, Memory>, from: NodeId, message: M, ctx: Ctx<Disk, M, S>): void
   onTimer(state: NodeState<Disk, Memory>, timer: TimerName<S>, ctx: Ctx<Disk, M, S>): void
   onOrder?(state: NodeState<Disk, Memory>, order: Order, ctx: Ctx<Disk, M, S>): void
-  /** Called when `ctx.plan` has changed. */
   onPlan?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk, M, S>): void
   /** Called when a sync completes. All writes made before the sync was requested are now durable. */
   onSynced?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk, M, S>): void

@@ -75,7 +75,8 @@ export class Streams {
   }
 
   /**
-   * Returns the nth number of stream `at`, where n is the draw count of stream `ahead`. Earlier numbers are skipped.
+   * Returns the nth number of stream `at`, where n is the number of draws made from stream `ahead`. Any earlier numbers
+   * that `at` has not drawn yet are skipped.
    */
   inStepWith(ahead: number, at: number): number {
     const { table } = this

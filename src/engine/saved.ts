@@ -16,7 +16,8 @@ interface Chunk {
 }
 
 /**
- * Cache of the latest chunk starting with a given item. Hits are verified before use, so the cache cannot affect a run.
+ * Maps an item to the latest chunk that starts with it. Cache hits are verified before use, so the cache cannot affect
+ * a run.
  */
 const chunkFrom = new WeakMap<object, Chunk>()
 

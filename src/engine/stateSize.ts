@@ -6,41 +6,47 @@ import type { World } from './world.ts'
 
 export interface StateSize {
   readonly bytes: number
-  /** The part that a snapshot has to copy. */
+  /** The size of the mutable state, which a snapshot has to copy. */
   readonly mutableBytes: number
 }
 
 const MB = 1_000_000
-/** Two worlds of this size fit in a 512 MB heap. */
+/** The limit is chosen so that two worlds of this size fit in a 512 MB heap. */
 const MAX_STATE_BYTES = 200 * MB
-/** A trace lives outside the heap, but takes gigabytes at this length. */
+/** A trace is stored outside the JavaScript heap, but takes gigabytes at this length. */
 export const MAX_TRACE_ROWS = 50_000_000
 
 export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the queue sizes.'
 
 /**
- * Minimum number of events between size checks. Each item appended or sent in a batch also counts, because one event
- * can create 100,000 items.
+ * The minimum number of events between size checks. Items that are appended to a log or sent in a batch also count
+ * toward this interval, because one event can create 100,000 items.
  */
 export const MIN_CHECK_INTERVAL = 30_000
 const MAX_CHECK_INTERVAL = 200_000
 /** An appended log item counts as this many events, because every reader of the log may track it. */
 export const EVENTS_PER_APPEND = 8
 const EVENTS_PER_VISIT = 16
-/** Short lists, such as the partitions of a log, can be too uneven to sample. */
+/**
+ * Lists up to this length are measured in full, because their items, such as the partitions of a log, can vary too much
+ * in size for sampling.
+ */
 const MAX_UNSAMPLED_ITEMS = 1024
 const SAMPLES_PER_LIST = 128
 const WORD_BYTES = 8
 const HEADER_BYTES = 24
 const MESSAGE_BYTES = 200
 const BATCHED_ITEM_BYTES = 80
-/** Records with many keys are hash tables, which cost more per key. */
+/** Records with more keys than this are stored as hash tables, which cost more memory per key. */
 const MAX_INLINE_FIELDS = 64
 const TABLE_ENTRY_BYTES = 64
 
 const LIMIT_CODE = 'NETSPLIT_RUN_TOO_LARGE'
 
-/** Tests a code, because an error loses its class on the way out of a worker thread. */
+/**
+ * Checks the error's code rather than its class, because an error loses its class when it is passed out of a worker
+ * thread.
+ */
 export function isRunTooLarge(error: unknown): error is Error {
   return (error as { readonly code?: unknown } | null)?.code === LIMIT_CODE
 }
@@ -49,7 +55,10 @@ export function isRunTooLarge(error: unknown): error is Error {
 const STEADY_BYTES_PER_EVENT = 400
 let ceilingBytes = MAX_STATE_BYTES
 
-/** A host with a large heap may let steadily growing runs pass `MAX_STATE_BYTES`. */
+/**
+ * Sets the highest limit that a steadily growing run can reach. A host with a large heap can use this to let such runs
+ * exceed `MAX_STATE_BYTES`.
+ */
 export function setStateCeiling(bytes: number): void {
   ceilingBytes = bytes
 }
@@ -62,7 +71,7 @@ export function stateLimitBytes(events: number, ceiling = ceilingBytes): number 
 export function checkStateSize(world: World): void {
   const estimator = new SizeEstimator()
   const parts = partsOf(world, estimator)
-  // Halved, because the limits allow for two copies of the state and the outcome needs only one.
+  // Halve the estimate, because the limits allow for two copies of the state, whereas the outcome is held only once.
   const outcomeBytes = (world.spec.observer?.outcomeBytes?.(world.truth, world.nodes) ?? 0) / 2
   const bytes = parts.reduce((sum, part) => sum + part.bytes, outcomeBytes)
   const limitBytes = stateLimitBytes(world.rows)

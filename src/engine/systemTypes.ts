@@ -5,14 +5,14 @@ import type { Settings } from './process.ts'
 
 export interface SystemTypes {
   readonly message: { readonly type: string }
-  /** By note code. */
+  /** The signature of each note, by note code. */
   readonly notes: Readonly<Record<string, Signature>>
-  /** By guarantee id: what a violation reports. */
+  /** The signature of each guarantee's violations, by guarantee id. */
   readonly guarantees: Readonly<Record<string, Signature>>
   readonly rule: string
   readonly timer: string
   readonly settings: Settings
-  /** By process name. */
+  /** The disk and memory types of each process, by process name. */
   readonly nodes: Readonly<Record<string, { readonly disk: unknown; readonly memory: unknown }>>
   /** The observer's state. */
   readonly truth: unknown
@@ -28,7 +28,7 @@ interface Signature {
 // biome-ignore lint/suspicious/noExplicitAny: only `any` is compatible with every system in both directions
 export type AnySystem = any
 
-/** `Typed` for a particular system, `Untyped` for `AnySystem`. */
+/** Resolves to `Typed` for a specific system, and to `Untyped` for `AnySystem`. */
 export type IfTyped<S, Typed, Untyped> = unknown extends S ? Untyped : Typed
 
 export type NoteCode<S extends SystemTypes> = keyof S['notes'] & string

@@ -43,8 +43,8 @@ function enqueue(world: World, node: Node, index: number, timer: Timer): void {
 }
 
 /**
- * Handles a popped entry whose timer was cleared or postponed. Returns false if the timer is due and is deferred for
- * another reason.
+ * Handles a popped queue entry whose timer was cleared or postponed. Returns false if the timer is actually due, which
+ * means that the entry was deferred for another reason.
  */
 export function settleEarly(world: World, timer: Timer, slot: number, atUs: number): boolean {
   if (!timer.isArmed) {

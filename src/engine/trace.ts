@@ -32,7 +32,7 @@ export interface TraceMessage {
   readonly sentRow: number
   readonly sentUs: number
   readonly arrivesUs: number
-  /** Row in which it was delivered or lost; -1 while in flight. */
+  /** The row in which the message was delivered or lost, or -1 while it is in flight. */
   readonly endRow: number
   readonly fate: 'flying' | 'delivered' | 'lost'
   readonly reason: LossReason | null
@@ -52,7 +52,7 @@ export const ROW_INTERVENTION = 5
 const FLYING = 0
 const DELIVERED = 1
 const LOST = 2
-/** Notes of the observer belong to no node. */
+/** The node index stored for the observer's notes, which belong to no node. */
 const NO_NODE = 0xffff
 
 export class Trace {
@@ -150,7 +150,7 @@ export class Trace {
     this.reschedules.set(id, [...(this.reschedules.get(id) ?? []), { row: this.rows - 1, dueUs }])
   }
 
-  // Reading.
+  // Methods for reading the trace.
 
   atUs(row: number): number {
     return this.rowPages.of(row).atUs[row & IN_PAGE]!
@@ -175,7 +175,9 @@ export class Trace {
     return isMessageRow(kind[row & IN_PAGE]!) ? what[row & IN_PAGE]! : -1
   }
 
-  /** Type of the message delivered, timer name, intervention id or loss reason. */
+  /**
+   * Returns the row's label: the type of the delivered message, the timer name, the intervention id or the loss reason.
+   */
   label(row: number): string {
     const id = this.message(row)
     if (id < 0) return this.texts.textOf(this.rowPages.of(row).what[row & IN_PAGE]!)
@@ -199,7 +201,7 @@ export class Trace {
     return { node: node === NO_NODE ? '' : this.nodeIds[node]!, code: this.noteCodeAt(i), params }
   }
 
-  /** Code of a note without unpacking the rest, for scans. */
+  /** Returns a note's code without unpacking the rest of the note, which makes scans faster. */
   noteCodeAt(i: number): string {
     return this.texts.textOf(this.notePages.of(i).code[i & IN_PAGE]!)
   }
@@ -285,7 +287,7 @@ export class Trace {
     return firstWhere(this.messages, (id) => this.sentRow(id) >= row)
   }
 
-  /** Last row at or before the time; -1 before the first. */
+  /** Returns the last row at or before time `us`, or -1 if there is none. */
   rowAt(us: number): number {
     return firstWhere(this.rows, (row) => this.atUs(row) > us) - 1
   }
@@ -330,7 +332,10 @@ export class Trace {
     return tables.reduce((sum, table) => sum + table.bytes(seen), 0)
   }
 
-  /** Offset of a note's first parameter. For the index past the last note, the end of all parameters. */
+  /**
+   * Returns the offset of a note's first parameter. For the index after the last note, returns the end of all
+   * parameters.
+   */
   private paramsFrom(note: number): number {
     return note < this.noteCount ? this.notePages.of(note).params[note & IN_PAGE]! : this.noteParams.length
   }

@@ -124,8 +124,9 @@ function openBetween(world: World, from: number, to: number): LinkState {
     farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
   )
   if (sent === 0) {
-    // On a heal, node handlers run just before the links are refreshed, so a link that they are the first to use must
-    // start out healed. Refreshing all links first would be simpler, but would change the fingerprints of saved runs.
+    // During a heal, node handlers run just before the links are refreshed. If a handler is the first to use a link,
+    // that link must therefore start out healed. Refreshing all links first would be simpler, but would change the
+    // fingerprints of saved runs.
     configureLink(link, { network: world.network, faults: world.faults })
     link.conditions = world.conditions
   }

@@ -1,5 +1,5 @@
-// The deterministic world: pops the next event, hands it to the node's process, and folds it into the fingerprint.
-// Synchronous and single-threaded; it knows no protocol. A run is a pure function of its specification.
+// The deterministic world. It pops the next event, passes it to the node's process, and adds it to the fingerprint. It
+// is synchronous, single-threaded and protocol-independent. A run is a pure function of its specification.
 
 import { assert, fail } from './assert.ts'
 import { NodeContext } from './context.ts'

@@ -38,7 +38,7 @@ function onEnded(
   } else if (offset > 0) onAcknowledged(truth, world, offset, memo, report)
 }
 
-/** Records that a reader has seen `upTo` events. The node that served them must not lose them. */
+/** Records that a reader has seen `upTo` events. The node that served the read must not lose those events. */
 function onReadServed(
   truth: Truth,
   world: WorldView,
@@ -71,8 +71,8 @@ function onAcknowledged(
 }
 
 /**
- * Classifies a read. It is wrong if its value is not the fold of the events it covers, and stale if it misses
- * acknowledged events.
+ * Classifies a read. A read is wrong if replaying the events that it reflects gives a different value, and stale if it
+ * misses acknowledged events.
  */
 function judgeRead(
   truth: Truth,

@@ -17,7 +17,10 @@ export interface Ledger {
   readonly dropped: StampedEvent[]
   /** The client's request number, by operation id. */
   readonly requestNumbers: number[]
-  /** When a read model first skipped an event (or, below, repeated one). Null while no current model has. */
+  /**
+   * When a read model first skipped an event (`skippedSince`) or applied one twice (`repeatedSince`). Null while no
+   * current model has done so.
+   */
   skippedSince: EventRef | null
   repeatedSince: EventRef | null
 }

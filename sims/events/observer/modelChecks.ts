@@ -1,5 +1,5 @@
-// Checks each read model against the log, for missing events, events applied twice, and balances that are not the fold
-// of its events.
+// Checks each read model against the log, for missing events, events applied twice, and balances that differ from a
+// replay of the applied events.
 
 import {
   areBalancesEqual,
@@ -62,8 +62,8 @@ function watchRebuild(memo: ModelMemo, { nowUs }: WorldView, { isRebuilding, mod
 }
 
 /**
- * Records which unsafe settings were in effect since the model was started. A guarantee that they suspend stays
- * suspended until the next rebuild.
+ * Records which unsafe settings have been in effect since the model was started. A guarantee that such a setting
+ * suspends stays suspended until the next rebuild.
  */
 function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }: ReadModel): void {
   const { commit, looksAtNumber } = settings
@@ -73,7 +73,7 @@ function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }:
   memo.sawBlind = before.sawBlind || !looksAtNumber
 }
 
-// Balances.
+// Checks that the model's balances equal the result of replaying the events that it applied.
 
 function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadModel, report: Report): void {
   const { made, generation, balances, upTo } = model
@@ -112,7 +112,7 @@ export function checkNoneAhead({ models }: Truth, world: WorldView, length: numb
   }
 }
 
-// Missing and duplicate events.
+// Checks for missing and duplicate events.
 
 function checkFlaws(
   memo: ModelMemo,
@@ -134,7 +134,10 @@ function checkFlaws(
   memo.twice = flaws.twice
 }
 
-/** Events of the current batch count as neither applied nor skipped. */
+/**
+ * Counts the skipped and duplicated events in a read model. Events of the batch in progress count as neither applied
+ * nor skipped.
+ */
 export function flawsNow({ model, offset }: ProjectorDisk, memory: ProjectorMemory | null) {
   const first = memory?.pending[0]
   const isUnderWay = first !== undefined && memory?.step !== 'storing'

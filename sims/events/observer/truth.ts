@@ -9,7 +9,7 @@ import type { Ledger } from './ledger.ts'
 export interface ModelMemo {
   generation: number
   made: readonly EventRange[]
-  /** The fold of the events that the model applied, which its balances must equal. */
+  /** The result of replaying the events that the model applied. The model's balances must equal this. */
   expected: Balances
   offset: number
   step: string
@@ -17,8 +17,8 @@ export interface ModelMemo {
   lost: number
   twice: number
   /**
-   * Whether these settings were in effect since the model was started: offset committed first, offset committed last,
-   * no deduplication.
+   * Whether each unsafe setting has been in effect since the model was started: committing the offset first
+   * (`sawBefore`), committing it last (`sawAfter`), and disabling deduplication (`sawBlind`).
    */
   sawBefore: boolean
   sawAfter: boolean
@@ -40,8 +40,8 @@ export interface ClientMemo {
   operation: number
   finished: number
   /**
-   * The last event acknowledged to this client since it booted: now (`own`), and when its current operation began
-   * (`floor`).
+   * `own` is the last event acknowledged to this client since it booted. `floor` is the value of `own` when the current
+   * operation began.
    */
   own: number
   floor: number
@@ -53,11 +53,17 @@ interface BadRead extends WrongAnswer {
 
 export interface Truth {
   readonly ledger: Ledger
-  /** The log's length, the balances it folds to, and the event number of each command, keyed like "c1.5". */
+  /**
+   * The log's length, the balances that result from replaying it, and each command's event number, under a key such as
+   * "c1.5".
+   */
   length: number
   balances: Balances
   commands: Record<string, number>
-  /** By zero-based log position: when the event was acknowledged to its client, or -1 if it was not. */
+  /**
+   * The time at which each event was acknowledged to its client, or -1 if it was not. Indexed by zero-based log
+   * position.
+   */
   told: number[]
   /** Acknowledged events that the writer's disk lost. */
   lostAfterAck: number

@@ -20,7 +20,7 @@ import type { Decided, Shown } from './messages.ts'
 export interface Task {
   readonly f: 'deposit' | 'withdraw' | 'read'
   readonly key: string
-  /** 0 for reads. */
+  /** The amount to deposit or withdraw, or 0 for a read. */
   readonly amount: number
   /** The consistency level of a read, or null to use the setting. */
   readonly level: Level | null
@@ -156,7 +156,7 @@ function onShown(memory: ClientMemory, from: NodeId, m: Shown, ctx: ClientCtx): 
   return { outcome: 'ok', result: m.value }
 }
 
-/** Always makes the same draws, whatever their results. */
+/** Generates a random operation. The number of random draws is the same for every kind of operation. */
 function drawTask(_state: State, ctx: ClientCtx): Task {
   const { key, isRead } = drawOperation(ctx)
   const isDeposit = ctx.random('workload deposit') < 0.6

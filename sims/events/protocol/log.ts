@@ -22,7 +22,6 @@ export type Balances = Readonly<Record<string, number>>
 
 export const EMPTY_BALANCES: Balances = Object.freeze({})
 
-/** The amount by which an event changes its account's balance. */
 export function effectOf({ kind, amount }: Event): number {
   return kind === 'refused' ? 0 : kind === 'deposited' ? amount : -amount
 }
@@ -31,7 +30,6 @@ export function balanceIn(balances: Balances, key: string): number {
   return balances[key] ?? 0
 }
 
-/** The balances after applying `events` in order to `from`. */
 export function foldEvents(events: readonly Event[], from: Balances = EMPTY_BALANCES): Balances {
   const balances: Record<string, number> = { ...from }
   for (const event of events) balances[event.key] = balanceIn(balances, event.key) + effectOf(event)
@@ -59,7 +57,7 @@ export function shortText(event: Event): string {
   return event.kind === 'refused' ? `no ${eventText({ ...event, kind: 'withdrawn' })}` : eventText(event)
 }
 
-/** "x+50", "x−20", "x−20 refused" */
+/** Formats an event, such as "x+50", "x−20" or "x−20 refused". */
 export function eventText({ kind, key, amount }: Event): string {
   const sign = kind === 'deposited' ? '+' : '\u2212'
   return `${key}${sign}${amount}${kind === 'refused' ? ' refused' : ''}`

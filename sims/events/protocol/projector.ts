@@ -130,7 +130,7 @@ function beginApplying({ memory }: State, ctx: ProjectorCtx): void {
   ctx.setTimer('apply', memory.pending.length * ctx.settings.applyUs)
 }
 
-/** The note text that says when the offset is committed, by commit mode. */
+/** Maps each commit mode to the text that says, in a note, when the offset is committed. */
 const OFFSET = {
   before: 'offsetBefore',
   after: 'offsetAfter',

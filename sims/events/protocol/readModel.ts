@@ -36,7 +36,6 @@ function withRange(made: readonly EventRange[], next: EventRange): readonly Even
   return [...made.slice(0, -1), [last[0], next[1]]]
 }
 
-/** How many times event `n` was applied to the model. */
 export function countApplications({ made }: Pick<ReadModel, 'made'>, n: number): number {
   return made.filter(([from, to]) => from <= n && n <= to).length
 }

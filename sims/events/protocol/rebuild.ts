@@ -23,7 +23,7 @@ export function rebuild(state: State, stopAt: number | null, ctx: ProjectorCtx):
   Object.assign(memory, { pending: [], step: 'dropping', isAsking: false, isFirst: true, goal: -1 })
 }
 
-/** Whether the rebuild has reached the log's length as of its start, or its stop offset. */
+/** Whether the rebuild has reached its stop offset, or the length that the log had when the rebuild started. */
 export function isRebuilt({ disk, memory }: State): boolean {
   if (!disk.isRebuilding) return false
   return isAtStop(disk) || (memory.goal >= 0 && disk.offset >= memory.goal)

@@ -55,7 +55,6 @@ export function servedModelOf({ model, old }: ProjectorDisk): ReadModel {
   return old ?? model
 }
 
-/** Whether the projector has a stop offset and has reached it. */
 export function isAtStop({ stopAt, offset }: ProjectorDisk): boolean {
   return stopAt !== null && offset >= stopAt
 }

@@ -86,7 +86,7 @@ export function withEvent(model: WriteModel, event: Event): WriteModel {
   }
 }
 
-// Commands.
+// Handling client commands.
 
 function onCommand(state: State, from: NodeId, m: Command, ctx: WriterCtx): void {
   const known = ctx.broken.noRequestKey === true ? undefined : state.memory.model.last[from]
@@ -142,7 +142,7 @@ function onRead({ memory }: State, from: NodeId, { n, key }: Read, ctx: WriterCt
   ctx.send(from, { type: 'Shown', n, key, value, upTo })
 }
 
-// Projectors.
+// Serving fetch requests from projectors.
 
 function onFetch(state: State, from: NodeId, m: Fetch, ctx: WriterCtx): void {
   if (m.isFirst || m.from <= state.disk.log.length) return ship(state, from, m, ctx)

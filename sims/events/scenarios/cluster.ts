@@ -84,7 +84,7 @@ export function drop(id: string, atMs: number, from: string, to: string, nth: nu
 /** Syncs are slow enough for a crash to fall between two of them. */
 export const SLOW_DISK = { ...STEADY_LATENCY, diskSyncUs: 20 * MS, applyUs: 10 * MS } as const
 
-// Story queries.
+// Helpers that query a recorded run.
 
 export function logOf(story: Story): readonly Event[] {
   return nodeNamed(story, 'w', 'writer').disk.log
@@ -100,7 +100,10 @@ export function balanceInLog(story: Story, row: Row): number {
   return foldEvents(story.node('w', row, 'writer').disk.log).x ?? 0
 }
 
-/** A read model's disk state at an intervention: its committed offset, and the last event applied to its balances. */
+/**
+ * A read model's state on disk at the time of an intervention: the committed offset, and the last event applied to the
+ * balances.
+ */
 export function progressAt(story: Story, intervention: string, model: string) {
   const row = story.intervention(intervention)
   if (row === null) return null
@@ -109,7 +112,8 @@ export function progressAt(story: Story, intervention: string, model: string) {
 }
 
 /**
- * The note of the client request that an intervention triggered, or null if the request did not start on the same row.
+ * Returns the note for the client request that an intervention triggered, or null if the request did not start on the
+ * intervention's trace row.
  */
 export function requestNoteOf(
   story: Story,

@@ -27,7 +27,10 @@ import { balances, occurrences } from './tradeoffs.ts'
 /** At this time the first of the two writes is on disk, and the second is not. */
 const CRASH_MS = 180
 
-/** At this time an atomic record is not on disk yet, but an offset that is committed first is. */
+/**
+ * A crash time that is too early for an atomic record to reach disk, but late enough for an offset that is committed
+ * first.
+ */
 const EARLY_MS = 165
 
 function interventions(crashMs: number) {
@@ -56,7 +59,10 @@ const first: Beat = {
   say: '{node} deposits {amount}. This will be event 1 of the log.',
 }
 
-/** Finds the row of r1's crash, provided that its disk then has this offset and this last applied event. */
+/**
+ * Returns a query for the trace row of r1's crash. The query matches only if r1's disk then has this offset and this
+ * last applied event.
+ */
 function crashWith(offset: number, upTo: number) {
   return (story: Story) => {
     const disk = progressAt(story, 'crash', 'r1')

@@ -19,8 +19,8 @@ import {
 import { occurrences, staleReads } from './tradeoffs.ts'
 
 /**
- * c1's withdrawal request, provided that it exceeds the stale balance c1 read and c2's deposit covers it. Otherwise
- * null.
+ * Returns c1's withdrawal request if the amount exceeds the stale balance that c1 read, but is covered by c2's deposit.
+ * Otherwise returns null.
  */
 function findWithdrawalAboveStaleRead(story: Story): StoryNote | null {
   const withdrawal = requestNoteOf(story, 'take')

@@ -53,7 +53,7 @@ interface Asked {
 
 const LEVELS: Readonly<Record<string, string>> = { own: ' (own writes)', writer: ' at the writer' }
 
-/** "x+50", "x−20", "read x (own writes)" */
+/** Formats an operation, such as "x+50", "x−20" or "read x (own writes)". */
 export function label({ f, key, value, level = '' }: Asked): string {
   if (f === 'read') return `read ${key}${LEVELS[level] ?? ''}`
   return `${key}${f === 'deposit' ? '+' : '\u2212'}${value}`

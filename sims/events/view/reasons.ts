@@ -1,4 +1,5 @@
-// Explains why a read model is stale or wrong, or why the writer lacks events, while the condition lasts.
+// Explains why a read model is stale or wrong, or why the writer lacks events. An explanation is shown for as long as
+// the condition lasts.
 
 import { canTalk, pluralize, unavailabilityReason } from '../../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'

@@ -11,7 +11,10 @@ export interface RoleTransition {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** Null for a valid transition that is not drawn, because arrows from every state would only add clutter. */
+  /**
+   * The arrow's label, or null for a valid transition that is not drawn because an arrow from every state would clutter
+   * the chart.
+   */
   readonly label: string | null
 }
 

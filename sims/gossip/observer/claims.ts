@@ -1,4 +1,5 @@
-// Traces each "suspect" or "dead" entry to the failed probe that started it. Gossip does not carry this, so the observer does.
+// Traces each "suspect" or "dead" entry back to the failed probe that caused it. Gossip messages do not carry this
+// information, so the observer tracks it.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../system.ts'
@@ -12,13 +13,16 @@ export interface Claim extends Entry {
 
 export interface Source {
   readonly claim: Claim
-  /** False if the holder's own probe failed. */
+  /** Whether the member learned of the claim from another member, rather than from its own failed probe. */
   readonly isHeard: boolean
 }
 
 const MAX_CLAIMS_PER_MEMBER = 8
 
-/** Call it before the holder's previous entry is replaced in `truth`. */
+/**
+ * Records the origin of an accusation in `holder`'s list. Must be called before the holder's previous entry is replaced
+ * in `truth`.
+ */
 export function traceEntry(
   truth: Truth,
   holder: NodeId,
@@ -33,7 +37,8 @@ export function traceEntry(
   if (holdsIt(seen)) return
   const claims = truth.claims[member] ?? []
   let claim = claims.find((each) => each.incarnation === incarnation)
-  // Restarts reset incarnations, so a claim that nobody holds any more can be made again.
+  // A restart resets the incarnation number, so the same accusation can recur. It counts as a new claim if no member
+  // still holds the old one.
   if (isProbed && (claim === undefined || !Object.values(truth.members).some(holdsIt))) {
     const others = claims.filter((each) => each.incarnation !== incarnation)
     claim = Object.freeze({ ...entry, by: holder, atUs: nowUs })

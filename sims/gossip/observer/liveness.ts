@@ -6,7 +6,10 @@ import type { Report, World } from '../system.ts'
 import type { Truth } from './observer.ts'
 
 const CHECK_EVERY_US = 100_000
-/** Random probing has no hard bound. A member misses one target for this many passes with probability e^-20. */
+/**
+ * Random probing has no hard bound, but the probability that a member never probes a given target in this many passes
+ * is e^-20.
+ */
 const RANDOM_PASSES = 20
 /** In shuffled round robin, a target can come first in one pass and last in the next (§4.3). */
 const ROUND_ROBIN_PASSES = 2

@@ -12,7 +12,7 @@ interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodC
   entries: Record<kit.NodeId, Entry>
   changedUs: Record<kit.NodeId, number>
   orderedUs: number
-  /** By accused member: the source of this member's latest accusation of it. */
+  /** Maps each accused member to the source of this member's latest accusation against it. */
   sources: Record<kit.NodeId, Source>
 }
 
@@ -32,9 +32,9 @@ export interface Truth {
   members: Record<kit.NodeId, Seen>
   clients: Record<kit.NodeId, Pick<ClientMemory, 'requestCount' | 'lookupCount'>>
   latestCrash: Crash | null
-  /** By member: the highest incarnation that has been declared dead, so that each death counts once. */
+  /** Maps each member to its highest incarnation that has been declared dead, so that each death is counted once. */
   declared: Record<kit.NodeId, number>
-  /** By accused member: the latest claims, at most one for each incarnation. */
+  /** Maps each accused member to the latest claims against it, at most one per incarnation. */
   claims: Record<kit.NodeId, readonly Claim[]>
   falsePositives: kit.Incidents
   misrouted: kit.Incidents
@@ -102,7 +102,8 @@ function observeMember(
     periodCount: 0,
   }
   const seen = truth.members[id]
-  // A period ends in its own event, so a list change in that same event must come from a failed probe.
+  // The end of a protocol period is a separate simulation event, so a list change during that event must come from a
+  // failed probe.
   const isProbed = memory.periodCount !== seen.periodCount
   truth.messages += memory.sentCount - seen.sentCount
   truth.periods += memory.periodCount - seen.periodCount

@@ -41,7 +41,10 @@ export function merge(memory: MemberMemory, from: NodeId, update: Entry, ctx: Ct
   store(memory, update, ctx)
 }
 
-/** After a restart, the accusation also tells the member which incarnation number it had reached. */
+/**
+ * Refutes an accusation against this member by raising its incarnation number. A restarted member also learns its
+ * previous incarnation number from the accusation.
+ */
 function refute(memory: MemberMemory, { status, incarnation }: Entry, ctx: Ctx): void {
   const next = status === 'alive' || ctx.broken.keepsIncarnation === true ? incarnation : incarnation + 1
   if (status !== 'alive') ctx.note('refutes', status, next)
@@ -87,7 +90,8 @@ export function takeUpdates(
 }
 
 /**
- * Syncs with the peers round robin, including dead ones: after a partition, nothing else would reconnect the two sides.
+ * Starts a full sync with the next peer in round-robin order. Dead peers are included, because nothing else would
+ * reconnect the two sides after a partition.
  */
 export function startSync(memory: MemberMemory, ctx: Ctx): void {
   const peers = ctx.broken.neverContactsDead === true ? livePeers(memory, ctx) : ctx.peers
@@ -97,7 +101,10 @@ export function startSync(memory: MemberMemory, ctx: Ctx): void {
   sendList(memory, peer, 'Sync', ctx)
 }
 
-/** The sender may have been cut off itself, so a member that it lists as dead is only suspected. */
+/**
+ * Merges a peer's full list. The sender may itself have been partitioned away, so a member that it lists as dead is
+ * only marked as suspect.
+ */
 export function onSync(memory: MemberMemory, from: NodeId, { type, entries }: Sync, ctx: Ctx): void {
   for (const entry of entries) {
     const { member, status, incarnation } = entry

@@ -30,8 +30,8 @@ const knownBy = (story: Story, count: number) =>
   detected(story) && findNote(story, 'spreads', { count, total: SIZE - 1 })
 
 /**
- * The note in which the `count`-th member learns of the crash. Null unless it learned by gossip rather than from its
- * own probe.
+ * The moment at which the `count`-th member learns of the crash through gossip. Null if that member found out from its
+ * own probe instead, or never found out.
  */
 function gossipedTo(story: Story, count: number): kit.NarratedMoment | null {
   const spread = isSwim(story) ? knownBy(story, count) : null

@@ -1,4 +1,5 @@
-// Service discovery lags twice: until the members detect a crash, and until the client's cached list expires.
+// Service discovery has two sources of delay: the members must detect a crash, and then the client's cached list must
+// expire.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// A node's local view: its own card, without the marks that depend on other nodes' state.
+// Draws what a single node knows: its own card, without the annotations that depend on other nodes' state.
 
 import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'

@@ -24,7 +24,7 @@ interface Rumor {
   readonly holders: readonly (Source & { readonly id: kit.NodeId; readonly entry: Entry })[]
 }
 
-/** The newest accusation of a member among these peers. */
+/** Finds the newest accusation against `member` in these peers' lists. */
 function findRumor(member: kit.NodeId, peers: readonly Running[], { truth }: PictureView): Rumor | null {
   const all = peers.flatMap(({ id, memory }) => {
     const [entry, source] = [memory.members[member]!, truth.members[id]?.sources[member]]

@@ -1,4 +1,4 @@
-// Keys that no store has on disk any more.
+// Finds the keys that are no longer on any storage node's disk.
 
 import { keysOf, type Layout } from '../protocol/layout.ts'
 import type { NodeView } from '../system.ts'

@@ -87,9 +87,9 @@ function isStore({ nodes }: Truth): boolean {
 // Views.
 
 /**
- * Records the settings that each layout was planned with, so that it is checked against those. Reassigning a partition
- * manually, finishing a rebalancing and recovering a view all reuse an earlier plan. The directory applies newer
- * settings at its next tick.
+ * Records the settings that each layout was planned with, so that the layout is checked against those rather than the
+ * current settings. A manual partition reassignment, the end of a rebalancing and the recovery of a view all reuse an
+ * earlier plan. The directory applies newer settings only at its next tick.
  */
 function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'directory'>): void {
   const { view } = disk
@@ -146,7 +146,9 @@ function watchDepartures({ departures }: Truth, world: WorldView, map: View | nu
   }
 }
 
-/** Records when a member finds that it was removed without having left, at which point it asks to rejoin. */
+/**
+ * Records the time at which a node discovers that it was removed without asking to leave. The node then asks to rejoin.
+ */
 function watchMembership(truth: Truth, nowUs: number, { id, disk }: NodeView<'store'>, memo: NodeMemo): void {
   const isIn = disk.view !== null && isMember(disk.view.now, id)
   if (memo.isMember && !isIn && disk.view !== null && !disk.hasLeft) truth.rejoinUs[id] = nowUs
@@ -183,7 +185,8 @@ function printOf(view: View): number {
 // Replies to clients.
 
 /**
- * The order of writes. Deliberately reimplemented here, so that a bug in the store's own comparison cannot hide itself.
+ * Whether write `a` is newer than write `b`. The comparison is deliberately reimplemented here, so that a bug in the
+ * store's version cannot go undetected.
  */
 function isLater(a: Rec | null, b: Rec | null): boolean {
   if (a === null || b === null) return a !== null
@@ -206,7 +209,8 @@ function holdersOf({ nodes }: WorldView, key: string, rec: Rec): number {
 }
 
 /**
- * Records a lost write. It is not a violation if as many disks were lost as held the write when it was acknowledged.
+ * Records a lost write. The loss is not a violation if the number of disks lost is at least the number that held the
+ * write when it was acknowledged.
  */
 function recordLostWrite(truth: Truth, world: WorldView, key: string, acked: Acked, report: Report): void {
   const { operation, rec, holders, wipes } = acked
@@ -240,8 +244,7 @@ function watchClient(
 }
 
 /**
- * Records the oldest write that a read may return. A salted name can lack writes that were made before it came into
- * use.
+ * Records the oldest write that a read may return. A salted key can lack writes that were made before it came into use.
  */
 function setFloor(
   { acked }: Truth,
@@ -312,8 +315,8 @@ function markStale(truth: Truth, world: WorldView, { id, result }: Operation, ex
 }
 
 /**
- * Whether this read is guaranteed to see the write: every layout since had overlapping quorums, no disk was lost, and
- * no setting weakens freshness.
+ * Whether this read is guaranteed to see the write `floor`. That requires overlapping quorums in every layout since the
+ * write, no lost disk, and no setting that weakens freshness.
  */
 function isFreshnessGuaranteed(
   truth: Truth,

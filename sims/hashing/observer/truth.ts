@@ -43,7 +43,7 @@ export interface ClientMemo {
   finished: number
   /** The last write acknowledged before the current read began, or null. */
   floor: Acked | null
-  /** Whether `floor` was written under a different salted name, so that the name being read need not have it. */
+  /** Whether `floor` was written to a different salted key, in which case this read may miss it. */
   isOtherName: boolean
 }
 
@@ -51,14 +51,17 @@ export interface ClientMemo {
 export type PlacementSettings = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsilon' | 'isSpread' | 'apart'>
 
 export interface Truth {
-  /** By node index. Null for nodes of another kind. */
+  /**
+   * The observer's record of each storage node and each client, indexed by node. The entry is null for a node of
+   * another kind.
+   */
   nodes: (NodeMemo | null)[]
   clients: (ClientMemo | null)[]
   /** Each node's counters since its last boot. `past` sums the counters from before all crashes. */
   tallies: Tally[]
   past: Tally
   acked: Record<string, Acked>
-  /** The number of disks lost so far, and of announced layouts whose quorums do not overlap. */
+  /** `wipes` counts the disks lost so far. `loose` counts the announced layouts whose quorums do not overlap. */
   wipes: number
   loose: number
   /** The hash of each epoch's view, keyed by "e" plus the epoch. */
@@ -79,7 +82,8 @@ export interface Truth {
   /** The layout before the latest change; null if there has been none. */
   before: Layout | null
   /**
-   * For the latest layout change: the keys whose primary changed, all keys, and the minimum fraction that had to move.
+   * Statistics for the latest layout change: the number of keys whose primary changed, the total number of keys, and
+   * the minimum fraction that had to move.
    */
   moved: number
   keys: number
@@ -93,7 +97,10 @@ export interface Truth {
   everMember: Record<string, true>
   /** When each node last asked to rejoin after being removed. */
   rejoinUs: Record<string, number>
-  /** Nodes that the directory has taken out of the map: when, and whether they had asked to leave. */
+  /**
+   * For each node that the directory has removed from the cluster map: the time of removal, and whether the node had
+   * asked to leave.
+   */
   departures: Record<string, { readonly atUs: number; readonly hasAsked: boolean }>
   wrong: WrongOperation[]
 }

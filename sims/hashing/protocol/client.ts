@@ -126,7 +126,10 @@ function taskOf(order: Order, ctx: ClientCtx): Task | null {
   return keyTask(name, String(key), Number(value), ctx)
 }
 
-/** For a salted key, a read goes to one random salted name, and a write goes to all of them. */
+/**
+ * Builds a single-key task. If the key is salted, a read goes to one of the salted keys at random, and a write goes to
+ * all of them.
+ */
 function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx): Task {
   const { salts, readFrom } = ctx.settings
   const length = Math.min(salts, MAX_SALTS)
@@ -253,8 +256,8 @@ function onGot(state: State, from: NodeId, m: Got, ctx: ClientCtx): void {
 }
 
 /**
- * Collects the version of each salted name. The new version must exceed all of them, because the set of names can
- * change.
+ * Collects the current version of each salted key. The new version must exceed all of them, because the set of salted
+ * keys can change.
  */
 function onVersion(task: Task, from: NodeId, m: Got, memory: ClientMemory, ctx: ClientCtx): void {
   task.heard[m.key] = m.version

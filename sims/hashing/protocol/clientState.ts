@@ -9,7 +9,7 @@ export interface Task {
   /** A post, a pair of posts such as "post:010+post:011", or a query subject such as "recent" or "user:07". */
   readonly key: string
   readonly value: number
-  /** The names to read or write: the key itself, or its salted names. */
+  /** The keys to read or write: `key` itself, or its salted variants. */
   names: readonly string[]
   /** In a two-key write, the second key while the first is being written. Otherwise null. */
   next: string | null
@@ -17,7 +17,10 @@ export interface Task {
   step: 'get' | 'put' | 'scan'
   /** The version being written. */
   version: number
-  /** The replies so far: a version or an acknowledgement by name, or a count by node for a query. */
+  /**
+   * The replies received so far. For a read or write, maps each key to a version or an acknowledgement. For a query,
+   * maps each node to its count.
+   */
   heard: Record<string, number>
   /** The nodes that a query is sent to, or null until they are chosen. */
   nodes: readonly NodeId[] | null
@@ -27,7 +30,7 @@ export interface Task {
   operation: number
 }
 
-/** The most recently finished operation: its id in the history, and the names and version that it read or wrote. */
+/** The most recently finished operation: its id in the history, and the keys and version that it read or wrote. */
 export interface Finished {
   readonly operation: number
   readonly names: readonly string[]

@@ -164,7 +164,10 @@ function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): voi
 
 // Layout changes.
 
-/** Announces a new layout. If a rebalancing is in progress, its source layout stays and only the target changes. */
+/**
+ * Announces a new layout. If a rebalancing is in progress, the layout that keys move from is kept, and only the target
+ * layout changes.
+ */
 function change(state: State, now: Layout, ctx: DirectoryCtx): void {
   const { view } = state.disk
   if (view === null) return
@@ -215,7 +218,8 @@ function inOrder(members: readonly Member[], seats: readonly KnownNode[]): reado
 }
 
 /**
- * Records that a member has received all its keys. Once all members have, announces a view without the previous layout.
+ * Records that a member has received all its keys. Once every member has reported, announces a view without the
+ * previous layout.
  */
 function onReady(state: State, from: NodeId, { epoch }: Ready, ctx: DirectoryCtx): void {
   const { memory, disk } = state
@@ -254,7 +258,8 @@ function tick(state: State, ctx: DirectoryCtx): void {
 }
 
 /**
- * Whether two layouts have different settings. The partition assignment is derived from those, so it is not compared.
+ * Whether two layouts have different settings. The partition assignment is derived from the settings, so it is not
+ * compared.
  */
 function hasDifferentSettings(a: Layout, b: Layout): boolean {
   return (

@@ -11,19 +11,19 @@ export type QueryBy = 'user' | 'recent'
 
 const POSTS_PER_USER = 5
 const DAYS = 10
-/** The maximum number of salted names for the hot key. */
+/** The maximum number of salted keys that the hot key can be split into. */
 export const MAX_SALTS = 8
 
 export function postName(index: number): string {
   return `post:${String(index).padStart(3, '0')}`
 }
 
-/** The number of a post. A salted name has the number of its original post. */
+/** Extracts the post number from a key. A salted key has the same number as the original post. */
 function postIndex(key: string): number {
   return Number(key.slice(5, 8))
 }
 
-/** A salted name such as "post:033~2", which may hash to a different node. Salt 0 gives the original key. */
+/** Builds a salted key such as "post:033~2", which may hash to a different node. Salt 0 gives the original key. */
 export function saltedName(key: string, salt: number): string {
   return salt === 0 ? key : `${key}~${salt}`
 }
@@ -42,7 +42,7 @@ export function celebrityKeyOf(posts: number): string {
   return postName(Math.floor(posts / 3))
 }
 
-/** All keys that exist at the start: the posts, and the salted names of the hot key. */
+/** All keys that exist at the start: the posts, and the salted variants of the hot key. */
 export function allKeys(posts: number): readonly string[] {
   const names = Array.from({ length: posts }, (_, i) => postName(i))
   const others = Array.from({ length: MAX_SALTS - 1 }, (_, i) => saltedName(celebrityKeyOf(posts), i + 1))
@@ -51,11 +51,14 @@ export function allKeys(posts: number): readonly string[] {
 
 export const NAMED_KEYS_PLAN = {
   keys: 'cherry mango kiwi clove kale banana mint wheat grape leek oat cumin'.split(' '),
-  /** Chosen so that, on nodes A to D, labels do not overlap and a join moves the expected share of the keys. */
+  /**
+   * This seed was chosen so that, with nodes A to D, the labels do not overlap and a join moves the expected share of
+   * the keys.
+   */
   hashSeed: 569_834,
 }
 
-/** The keys that a scenario stores instead of numbered posts, if it names any. */
+/** The keys that a scenario lists explicitly in place of numbered posts, or undefined if it lists none. */
 export function namedKeys(plan: Plan | undefined): readonly string[] | undefined {
   return plan?.keys as readonly string[] | undefined
 }
@@ -93,14 +96,15 @@ export function firstRecent(posts: number): number {
   return posts - Math.max(1, Math.floor(posts / DAYS))
 }
 
-/** Whether a query matches this key. Salted names never match, so that each post counts once. */
+/** Whether a query matches this key. Salted keys never match, so that each post is counted once. */
 export function matchesQuery(key: string, query: QueryBy, of: string, posts: number): boolean {
   if (key.includes('~')) return false
   return query === 'user' ? userOf(key) === of : postIndex(key) >= firstRecent(posts)
 }
 
 /**
- * The start keys of up to `ranges` equally sized initial ranges. Fewer if there are not enough distinct partition keys.
+ * Returns the start keys of `ranges` equally sized initial ranges, or of fewer ranges if there are not enough distinct
+ * partition keys.
  */
 export function evenStarts(
   posts: number,

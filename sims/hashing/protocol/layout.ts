@@ -46,7 +46,7 @@ export interface Layout {
   readonly reads: Policy
   readonly partitionBy: PartitionBy
   readonly posts: number
-  /** Named keys, stored instead of the numbered posts. */
+  /** Explicitly listed keys, which are stored instead of the numbered posts. */
   readonly keys?: readonly string[]
 }
 
@@ -103,7 +103,8 @@ function placedOwners(layout: Layout, key: string): readonly NodeId[] {
 }
 
 /**
- * The partition key that determines where `key` is placed. Named keys and salted names are placed by their own text.
+ * The partition key that determines where `key` is placed. An explicitly listed key or a salted key is its own
+ * partition key.
  */
 export function placedText({ partitionBy, posts, keys }: Layout, key: string): string {
   return keys !== undefined || key.includes('~') ? key : partitionText(key, partitionBy, posts)
@@ -160,9 +161,9 @@ export function hasOverlappingQuorums(layout: Layout): boolean {
 }
 
 /**
- * How many of a key's previous replicas a new replica must hear from in the new epoch. Those nodes reject requests from
- * the old epoch, so they include every acknowledged write, and no read or write quorum can form in the old epoch any
- * more.
+ * The fencing quorum: how many of a key's previous replicas a new replica must hear from in the new epoch. Any set of
+ * this size intersects every old read and write quorum. Its members therefore hold every acknowledged write between
+ * them and, because they reject requests from the old epoch, no quorum can form in that epoch any more.
  */
 export function fencingQuorumOf(was: Layout): number {
   const copies = copiesIn(was)

@@ -84,7 +84,7 @@ function adopt(state: State, view: View, ctx: StoreCtx): void {
   else if (isIn === state.disk.hasLeft) ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
 
-/** Loads the node's share of the initial data. A disk that is lost later stays empty. */
+/** Loads the node's share of the initial data. The data is not loaded again after a disk loss. */
 function load(state: State, { origin }: View, ctx: StoreCtx): void {
   ctx.write('born', ctx.now() + 1)
   const mine = keysOf(origin).filter((key) => ownersOf(origin, key).includes(ctx.id))
@@ -98,8 +98,9 @@ function load(state: State, { origin }: View, ctx: StoreCtx): void {
 }
 
 /**
- * A node pulls keys only if it takes over one of the initial keys. A key that a client added may therefore belong to a
- * node that never pulled. Such keys are retained and delivered as hints. Returns those keys.
+ * Stores hints for client-added keys that rebalancing would otherwise drop, and returns those keys so that they are
+ * retained. A node pulls keys only if it takes over one of the initial keys, so the new owner of a client-added key may
+ * never have pulled it.
  */
 function hintUnclaimed(
   { disk }: State,
@@ -139,9 +140,9 @@ function drop({ disk }: State, view: View, unclaimed: readonly string[], ctx: St
 }
 
 /**
- * Whether a message from another node, or a query, has this node's epoch. A message from a later epoch is held while
- * the node requests that view. One from an earlier epoch is rejected, and the sender gets the current view. A quorum
- * therefore never spans two epochs.
+ * Whether a query or a message from another node carries this node's epoch. A message from a later epoch is held while
+ * the node requests that view. A message from an earlier epoch is rejected, and the sender gets the current view. A
+ * quorum therefore never spans two epochs.
  */
 export function isOfEpoch(
   state: State,

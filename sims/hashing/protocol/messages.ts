@@ -52,7 +52,7 @@ export interface Located {
   readonly epoch: number
 }
 
-// Between clients and nodes. A forwarded request retains the client's id and counts its hops.
+// Messages between clients and nodes. A forwarded request retains the client's id and counts its hops.
 
 export interface Get {
   readonly type: 'Get'
@@ -112,7 +112,7 @@ export interface Scanned {
   readonly epoch?: number
 }
 
-// Between the replicas of a key.
+// Messages between the replicas of a key.
 
 export interface Read {
   readonly type: 'Read'

@@ -11,7 +11,7 @@ export function listPartialWrites(
   history: readonly Operation[],
 ): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
-  // An acknowledged pair was fully written, even if one of its keys has been overwritten since.
+  // An acknowledged two-key write was applied to both keys, even if one of them has since been overwritten.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'
   return history.filter((operation) => {
     if (!isGivenUp(operation)) return false

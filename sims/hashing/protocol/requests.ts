@@ -22,7 +22,7 @@ import {
   storeNewerRecords,
 } from './state.ts'
 
-/** Limits forwarding, so that nodes with different views cannot bounce a request forever. */
+/** The limit on forwarding hops, so that nodes with different views cannot bounce a request between them forever. */
 const MAX_HOPS = 3
 /**
  * After this long, plus a round trip, the coordinator stops waiting for replicas and stores hints for those that missed
@@ -91,7 +91,7 @@ function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx)
   if (owners.includes(ctx.id)) serveLocalReplica(state, op, ctx)
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
-  // One timer covers all pending operations, so only the first one sets it.
+  // One timer covers all pending operations, so it is set only for the first pending operation.
   if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US + 2 * ctx.farthestUs)
 }
 

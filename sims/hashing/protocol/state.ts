@@ -28,7 +28,7 @@ export interface Disk {
   readonly view: View | null
   readonly data: Readonly<Record<string, Rec>>
   readonly hints: readonly Hint[]
-  /** The node was told to leave, so it must not ask to rejoin. */
+  /** Whether the node was told to leave, in which case it must not ask to rejoin. */
   readonly hasLeft: boolean
 }
 
@@ -40,7 +40,8 @@ export interface Op {
   /** For a read, the newest record seen so far. For a write, the record being written. */
   best: Rec | null
   /**
-   * Each replica's reply: its record, or null if it has none. For a write, only the replicas that have acknowledged.
+   * Each replica's reply: its record, or null if it has none. For a write, an entry means that the replica has
+   * acknowledged.
    */
   heard: Record<NodeId, Rec | null>
   isAnswered: boolean
@@ -64,7 +65,7 @@ export interface Pull {
   isReady: boolean
 }
 
-/** A held message: one from a later epoch that waits for its view, or a request that waits for its key. */
+/** A message that is held until its epoch's view arrives, or a request that is held until its key arrives. */
 interface ParkedMessage<M = StoreMessage> {
   readonly from: NodeId
   readonly message: M

@@ -44,7 +44,10 @@ import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant } from './trans
 export const store: Process<Disk, Memory> = {
   name: 'store',
 
-  /** Requests take time, and so does each transferred key, on both nodes. Membership messages take none. */
+  /**
+   * Handling a request takes time, and transferring a key takes time on both the sender and the receiver. Membership
+   * messages take no time.
+   */
   serviceUs(message, settings) {
     const { serviceUs, recordBytes, bytesPerSecond } = settings
     if (message.type === 'Want' || message.type === 'Data')

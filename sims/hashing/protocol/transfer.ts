@@ -29,8 +29,8 @@ import {
 } from './state.ts'
 
 /**
- * The base retry timeout. It is extended by the round trip and the batch transfer time, and backs off after each
- * timeout.
+ * The base retry timeout. The round-trip time and the batch transfer time are added to it, and it backs off
+ * exponentially.
  */
 const PULL_RETRY_US = 200_000
 /** The timeout doubles on each retry, up to this factor. */
@@ -52,8 +52,8 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
 }
 
 /**
- * Sets the retry timer. It allows for transfer time, because requesting a batch that is still in flight would only
- * delay it.
+ * Sets the retry timer. The timeout includes the transfer time, because requesting a batch that is still in flight
+ * would only delay that batch.
  */
 function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
@@ -188,7 +188,7 @@ function checkReady(state: State, view: View, ctx: StoreCtx): void {
   ctx.send(directoryOf(ctx), { type: 'Ready', epoch: view.epoch })
 }
 
-/** How many previous members may fail to reply while every key still has a fencing quorum among the rest. */
+/** The number of previous members that may fail to reply without leaving any key short of a fencing quorum. */
 export function maxSilentSources(was: Layout): number {
   return copiesIn(was) - fencingQuorumOf(was)
 }

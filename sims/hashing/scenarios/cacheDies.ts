@@ -1,5 +1,5 @@
-// One of six caches fails and is removed. With hash mod N, nearly every key maps to a different cache and misses. With
-// a ring, only the failed cache's keys do. The misses all go to the database.
+// One of six caches fails and is removed. With hash mod N, nearly every key then maps to a different cache and misses.
+// With a ring, only the failed cache's keys miss. All misses go to the database.
 
 import { crash, guaranteesHold, isWaiting, MS, percent, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'

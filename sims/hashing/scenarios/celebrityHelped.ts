@@ -16,7 +16,10 @@ function during(story: Story, remedy: number): number {
   return busiestShare(story, at(remedy) + 260, at(remedy + 1))
 }
 
-/** The row of the `next` intervention, with the busiest node's share under the mitigation that it ends. */
+/**
+ * Returns the trace row of the `next` intervention, which ends mitigation number `remedy`, and the busiest node's share
+ * of requests during that mitigation.
+ */
 function afterRemedy(story: Story, remedy: number, next: string): NarratedMoment | null {
   const row = story.intervention(next)
   const share = during(story, remedy)

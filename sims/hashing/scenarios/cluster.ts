@@ -102,7 +102,7 @@ export function orderDirectory(
   return tell(id, atMs, 'dir', { name, ...more })
 }
 
-// Story queries.
+// Helpers that query a recorded run.
 
 export function viewOf(story: Story): View {
   const { view } = nodeNamed(story, 'dir', 'directory').disk

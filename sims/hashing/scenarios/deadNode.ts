@@ -151,8 +151,8 @@ export const nodeFails: Scenario = {
 const { predict: _, ...unanswered } = failureOf('n3')
 
 /**
- * Retired, and retained only for existing links. With this seed n3 is the primary of no key, so there is nothing to
- * take over.
+ * This scenario is retired, and is kept only so that existing links work. With its seed, n3 is not the primary of any
+ * key, so there is nothing to take over.
  */
 export const deadNode: Scenario = {
   ...unanswered,

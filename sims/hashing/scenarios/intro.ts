@@ -91,7 +91,10 @@ function movedByLeave(story: Story): number | null {
   return story.first('changesHands', undefined, LEAVE_MS * MS)?.fields.moved ?? null
 }
 
-/** Twelve keys are too few to judge balance, so the final layout places a larger sample. */
+/**
+ * The largest share of keys that one node owns in the final layout. It is measured on a larger sample, because twelve
+ * keys are too few to judge balance.
+ */
 function largestShare(story: Story): number {
   const { now } = viewOf(story)
   const counts = now.members.map(() => 0)

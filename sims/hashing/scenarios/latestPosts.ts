@@ -16,7 +16,7 @@ function found(story: Story): unknown {
   return story.history.find(({ f }) => f === 'query')?.result
 }
 
-/** Schemes that place a key by a hash of its name. */
+/** The schemes that place a key by its hash. */
 const HASHED: ReadonlySet<string> = new Set([
   'ring',
   'modulo',

@@ -1,5 +1,5 @@
-// Three shard keys, tried in sequence in one run. For queries by user, region is too coarse, post is too fine, and user
-// fits. A different query would need a different key.
+// Three shard keys, tried in sequence in one run. For queries by user, sharding by region is too coarse, sharding by
+// post is too fine, and sharding by user fits. A different query would need a different shard key.
 
 import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'

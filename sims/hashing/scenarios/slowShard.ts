@@ -1,4 +1,4 @@
-// One of six nodes is slow. A point read hits it one time in six, but a scatter-gather query hits it every time.
+// One of six nodes is slow. A point read hits that node one time in six, but a scatter-gather query hits it every time.
 
 import type { Operation } from '../../../src/kit/index.ts'
 import { guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
@@ -9,7 +9,10 @@ import { HASH_SHARDING, latestOnOneShard, RANGE_SHARDING, shardsPerQuery } from 
 const SLOW_MS = 300
 const END_MS = 1_000
 
-/** The fraction of matching operations that took over 35 ms while n2 was slow. Only n2 is that slow. */
+/**
+ * The fraction of matching operations that took over 35 ms while n2 was slow. Only operations that involve n2 take that
+ * long.
+ */
 function slowShare(story: Story, isMeant: (operation: Operation) => boolean): number {
   const times = latencies(story, SLOW_MS, END_MS, isMeant)
   return times.filter((us) => us > 35 * MS).length / times.length

@@ -1,5 +1,5 @@
-// Two posts of one user should change together. On two nodes, one write can succeed while the other fails. On one node
-// that is either up or down, both succeed or both fail.
+// Two posts by one user should change together. If they are on different nodes, one write can succeed while the other
+// fails. If they are on the same node, and that node is either up or down throughout, both succeed or both fail.
 
 import type { Intervention } from '../../../src/kit/index.ts'
 import { count, crash, guaranteesHold, MS } from '../../../src/kit/index.ts'
@@ -13,8 +13,8 @@ const PAIRS = 24
 const CLIENTS = 4
 
 /**
- * One two-key write per user, on that user's first two posts. The writes are spread over the clients, and each client
- * runs its own in sequence.
+ * One two-key write per user, to that user's first two posts. The writes are spread over the clients, and each client
+ * runs its share sequentially.
  */
 const pairs = Array.from(
   { length: PAIRS },

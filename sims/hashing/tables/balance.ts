@@ -8,7 +8,10 @@ import { modulo } from '../protocol/placement/modulo.ts'
 import { DEFAULT_OPTIONS, type Member, type Scheme } from '../protocol/placement/placement.ts'
 import { placeOnRing, type Ring, ringShares } from '../protocol/placement/ring.ts'
 
-/** The expected max/mean share, by tokens per node. For one token it is 1 + 1/2 + … + 1/10. */
+/**
+ * The expected ratio of the largest ring share to the mean share, for each number of tokens per node. With one token it
+ * is 1 + 1/2 + … + 1/10.
+ */
 const FULLEST = { 1: 2.929, 10: 1.53, 100: 1.16 } as const
 const POINTS = [1, 10, 100] as const
 const NODES = 10
@@ -24,7 +27,7 @@ export const balance: Table = {
     return [
       ...POINTS.flatMap((points) => ringRows(points, rings)),
       row('busiest heir of a dead node, 1 point', sampleTakeoverShare(1, rings), 1, 0),
-      // Published as "about a fifth", measured as 0.19.
+      // The published figure is "about a fifth". The reference value here, 0.19, is a measurement.
       row('busiest heir of a dead node, 100 points', sampleTakeoverShare(100, rings), 0.19, 0.015),
       moveRow('moved by modulo, 10 to 11 nodes', keys, modulo, 10 / 11),
       moveRow('moved by jump hash, 10 to 11 nodes', keys, jump, 1 / 11),

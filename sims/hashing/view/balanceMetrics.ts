@@ -61,7 +61,7 @@ function takeoverMetrics({ before, now }: Change): readonly Metric[] {
   ]
 }
 
-/** The standard deviation over the mean of the members' primary key counts, measured and expected. */
+/** The measured and the expected coefficient of variation (stddev/mean) of the number of primary keys per member. */
 export function spreadMetrics(layout: Layout): readonly Metric[] {
   const expected = expectedSpread(layout, keysOf(layout).length)
   return [
@@ -79,8 +79,9 @@ const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set([
 ])
 
 /**
- * The expected stddev/mean of key counts. Beta(v, (n-1)v) ring shares contribute (n-1)/(nv+1) to its square, and
- * sampling K keys adds (n-1)/K. Null if shares are assigned rather than random, or are uneven by design.
+ * The expected coefficient of variation (stddev/mean) of key counts. Its square is the sum of (n-1)/(nv+1), from the
+ * Beta(v, (n-1)v) distribution of ring shares, and (n-1)/K, from sampling K keys. Null if shares are assigned rather
+ * than random, or are uneven by design.
  */
 function expectedSpread(
   { scheme, members, tokens, partitionBy }: Pick<Layout, 'scheme' | 'members' | 'tokens' | 'partitionBy'>,

@@ -5,7 +5,10 @@ import { keysOf, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import { type Disk, isNewer, type Rec } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
-/** Ordered by how much each needs attention. A `leftover` is on a disk whose map assigns it to other nodes. */
+/**
+ * The states of a key's copy, most urgent first. A `leftover` is a copy that is still on a node's disk although that
+ * node's map assigns the key to other nodes.
+ */
 export const COPY_STATES = [
   'lost',
   'missing',
@@ -42,7 +45,8 @@ export function verdictsOf({ nodes, truth }: PictureView): Verdicts {
   return {
     mapForWiped: truth.wipes > 0 ? latestMap(nodes) : null,
     acked: truth.acked,
-    // While the initial keys are being loaded, they are on no disk either.
+    // A key counts as lost only if it has been acknowledged or the observer has recorded a key loss, because the
+    // initial keys are also on no disk until they are loaded.
     isLost: (key) =>
       (truth.firstKeyLoss !== null || Object.hasOwn(truth.acked, key)) &&
       disks.length > 0 &&
@@ -82,7 +86,7 @@ function describeHeld(id: NodeId, key: string, rec: Rec, { now, was }: View, { a
 function describeAbsent(id: NodeId, key: string, { was }: View, verdicts: Verdicts): Copy {
   if (verdicts.isLost(key)) return { key, state: 'lost' }
   if (was === null || ownersOf(was, key).includes(id)) return { key, state: 'missing' }
-  // Any of several former owners may send the key.
+  // If the key had several previous owners, any of them may send it, so no source is named.
   const [from, ...others] = ownersOf(was, key)
   return { key, state: 'incoming', ...(others.length === 0 && { from: from! }) }
 }

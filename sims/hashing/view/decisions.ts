@@ -1,4 +1,4 @@
-// The notes that the stage shows beside a card, the most important first.
+// The notes that can be displayed beside a node's card, most important first.
 
 import type { CodeOf } from '../../../src/kit/index.ts'
 import type { notes } from './words.ts'

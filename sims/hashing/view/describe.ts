@@ -13,7 +13,7 @@ const writeCaption = ({ key, value }: { key: string; value: number }) => `write 
 const valueCaption = ({ key, value }: { key: string; value: number | null }) =>
   value === null ? `${key} not found` : `${key}=${value}`
 
-/** "mango", "mango, 2 more" */
+/** Summarizes a list of keys, such as "mango" or "mango, 2 more". */
 function nameKeys(keys: readonly string[]): string {
   return keys.length > 1 ? `${keys[0]}, ${keys.length - 1} more` : (keys[0] ?? 'no keys')
 }
@@ -23,7 +23,7 @@ function storeCaption({ op, key, value }: Store): string {
   return `${op > 0 ? 'replicate' : op === 0 ? 'repair' : 'hint'} ${key}=${value}`
 }
 
-/** "post:033=7 version=2 view=1", with the parts that the message has. */
+/** Formats the fields that the message has, such as "post:033=7 version=2 view=1". */
 function details(m: StoreMessage): string {
   const record = ['key' in m && m.key, 'value' in m && String(m.value ?? 'nothing')].filter(Boolean).join('=')
   return [record, 'version' in m && `version=${m.version}`, 'epoch' in m && `view=${m.epoch}`]

@@ -1,4 +1,4 @@
-// "See as one node": a node's own card, from its own state and without the observer's verdicts.
+// Draws the "See as one node" view: a node's own card, based only on its own state and not on what the observer knows.
 
 import { hueOf, type KnownNode, PLAIN_NODE } from '../../../src/kit/index.ts'
 import type { Knowing, OwnPast } from '../system.ts'

@@ -43,7 +43,7 @@ function describeModuloReplicas(layout: Layout): string {
   return replicas === null ? '' : `\nReplicas: ${replicas} in order`
 }
 
-/** Which nodes hold a key besides its primary; null if none does. */
+/** Describes which nodes hold a key besides its primary. Returns null if keys are not replicated. */
 function describeReplicas(layout: Layout, noun: string): string | null {
   const { members, isSpread, apart = 'host' } = layout
   const count = copiesIn(layout) - 1
@@ -55,7 +55,10 @@ function describeReplicas(layout: Layout, noun: string): string | null {
     : next
 }
 
-/** Only for named keys: under a generated workload, lookups change too fast to read. */
+/**
+ * Describes the lookup for the pending request, but only if the scenario lists its keys explicitly. Under a generated
+ * workload, lookups change too fast to read.
+ */
 export function describeLookup(
   { history }: PictureView,
   layout: Layout,

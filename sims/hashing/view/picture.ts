@@ -54,8 +54,8 @@ export function isDataNode<N extends { readonly process: string }>(
 }
 
 /**
- * The number of card lines for key names. Only named keys are few and short enough to list. With replicas, one node may
- * hold all of them.
+ * The number of card lines reserved for listing keys. Keys are listed only if the scenario names them explicitly,
+ * because other keys are too many and too long. With replication, one node may hold all the keys.
  */
 export function countKeyLines(names: readonly string[] | undefined, settings: StoreSettings): number {
   if (names === undefined) return 0
@@ -155,7 +155,7 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView, latestEpo
   return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer), detail }
 }
 
-/** "post:033=7", "read post:033", "count recent" */
+/** Formats an operation, such as "post:033=7", "read post:033" or "count recent". */
 export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
   if (f === 'write') return `${key}=${String(value)}`
   if (f === 'both') return `${key.replace('+', ' and ')}=${String(value)}`

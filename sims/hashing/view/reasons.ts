@@ -16,7 +16,7 @@ import { quorumOf } from './availability.ts'
 import { type CopyState, latestMap, listCopies, type Verdicts } from './copies.ts'
 import { listSilentSources } from './status.ts'
 
-/** How long a departure or a rejoin stays explained. */
+/** How long the explanation is shown after a node leaves or rejoins. */
 const CHANGE_SHOWN_US = 10_000_000
 const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold', 'loss']
 
@@ -81,7 +81,7 @@ function explainDirectory(
   return [view && describeDeparture(view, all), rule].filter(Boolean).join('. ') || undefined
 }
 
-/** The latest departure, while its keys are moving or it is recent. */
+/** Describes the latest departure of a node, as long as the departure is recent or the node's keys are still moving. */
 function describeDeparture({ now, was }: View, view: PictureView): string | undefined {
   const latest = Object.entries(view.truth.departures).findLast(
     ([id, { atUs }]) =>

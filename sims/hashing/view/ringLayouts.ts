@@ -47,7 +47,7 @@ const LAYOUT_PARTS_CACHE = new WeakMap<
   { readonly before: Layout | null; readonly laid: RingLayoutParts }
 >()
 
-/** `ids` lists the nodes in the order in which the picture shows them. */
+/** `ids` lists the nodes in display order. */
 export function ringLayoutPartsOf(
   before: Layout | null,
   now: Layout,

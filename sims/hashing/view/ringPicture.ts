@@ -63,8 +63,8 @@ function locateKeys(
 }
 
 /**
- * The layout before the latest change. A cache tier's map has no previous layout, so the observer's latest layout is
- * used until the observer has seen this map.
+ * The layout before the latest change. A cache tier's map does not include the previous layout, so it comes from the
+ * observer: the observer's current layout if it has not seen this map yet, otherwise its previous one.
  */
 export function previousLayoutOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was

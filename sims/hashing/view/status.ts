@@ -129,11 +129,15 @@ export function describeClientStatus(memory: ClientMemory, latestEpoch: number):
   const { epoch } = memory.view
   const problems = [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean)
   if (problems.length > 0) return problems.join(', ')
-  // A write first reads the version. Without this note, its caption would contradict the "read" arrows.
+  // A write first reads the version. Without this status line, the write's caption would seem to contradict the "read"
+  // arrows.
   return memory.task?.f === 'write' && memory.task.step === 'get' ? 'reads version first' : null
 }
 
-/** Names the target of a delayed request. Null otherwise, because the arrows already show it. */
+/**
+ * Names the node that a delayed request is waiting for. Returns null for other requests, because the message arrows
+ * already show their target.
+ */
 function describeTarget(memory: ClientMemory): string | null {
   const { task } = memory
   if (task === null) return null

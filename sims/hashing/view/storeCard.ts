@@ -1,4 +1,4 @@
-// A store's card: the keys on its disk and those that it lacks, by name or as counts.
+// A storage node's card, which lists or counts the keys on its disk and the keys that it lacks.
 
 import {
   counterPart,
@@ -19,7 +19,7 @@ import { describeStoreStatus, type Surroundings } from './status.ts'
 
 export interface StoreContext extends Surroundings {
   readonly hue: Hue
-  /** Lines for the names of keys; 0 where keys are only counted. */
+  /** The number of card lines for listing keys, or 0 if keys are only counted. */
   readonly keyLines: number
 }
 
@@ -54,7 +54,7 @@ export function drawStore(node: NodeView<'store'>, context: StoreContext): Drawn
   }
 }
 
-/** At most eight characters fit on a tiny card. */
+/** Formats a key count in at most eight characters, which is all that fits on a tiny card. */
 export function shortKeyCount(keys: number): string {
   return keys < 1_000 ? pluralize(keys, 'key') : String(keys)
 }
@@ -65,7 +65,8 @@ function drawKeys(
   held: number,
   { keyLines, hue }: StoreContext,
 ): Pick<DrawnNode, 'headline' | 'parts'> {
-  // While keys also leave, the total would be more than the node will ever own.
+  // Omit the total while the node is also handing off keys, because it would exceed the number that the node will ever
+  // own.
   const isShort = held < copies.length && !isGivingUpKeys(id, disk)
   const onDisk = counterPart('on disk', isShort ? `${held} of ${copies.length}` : held)
   if (keyLines === 0) {
@@ -105,10 +106,11 @@ function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string
   const { domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
   const [widest, , host] = domain.split('/')
-  // Failure domains matter only to replicas. A full path is "zone/rack/host", with a bare name for the zone.
+  // Show the failure domain only if keys are replicated. A full path has the form "zone/rack/host", in which the zone's
+  // name lacks the word "zone".
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
-  // A share from an outdated map would not add up with the others.
+  // Omit the ring share if the node's map is outdated, because the shares on all cards would not add up to 100%.
   return isRing(placement) && !isOutdated
     ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring`
     : 'shard'

@@ -24,7 +24,7 @@ import { isDataNode, viewIn } from './picture.ts'
 type Answer = WhyNotQuestion['answer']
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** In order of importance: waiting clients, unfinished rebalancing, and nodes without keys. */
+/** Lists the questions in order of importance: waiting clients, unfinished rebalancing, and nodes without keys. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...answerQuestions(view), ...moveQuestions(view), ...memberQuestions(view)]
 }
@@ -54,7 +54,10 @@ function one(say: string, holds: boolean, rule: string | null): Answer {
   return { say, facts: [{ holds, text: say }], rule }
 }
 
-/** One fact for each node whose reply the operation needs, saying what blocks it, if anything. */
+/**
+ * Returns one fact for each node that must reply to the operation. The fact states what, if anything, is blocking that
+ * reply.
+ */
 function nodeFacts(view: PictureView, { view: known }: ClientMemory, task: Task): readonly Fact[] {
   if (task.step === 'scan') {
     const silent = (task.nodes ?? []).filter((id) => task.heard[id] === undefined)

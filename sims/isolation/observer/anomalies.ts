@@ -1,13 +1,14 @@
-// Finds the anomaly that a commit completes: a cycle through it in the dependency graph (Adya 1999). It works on a window
-// of recent commits, so it can run at every commit. The tests compare it with the whole-history checker in src/check.
+// Detects whether a commit completes an anomaly, that is, closes a cycle in the dependency graph (Adya 1999). Only a
+// window of recent commits is searched, so that the check can run at every commit. The tests compare it with the
+// whole-history checker in src/check.
 
 import { covers, type Level, type Range, type Row } from '../protocol/sql.ts'
 
 export type AnomalyKind = 'lost update' | 'non-repeatable read' | 'phantom read' | 'read skew' | 'write skew'
 
 /**
- * A read that saw the first `asOf` commits that wrote anything. `rows` is the result of a SELECT, or null for a write,
- * which implicitly reads its key.
+ * A read that saw the first `asOf` commits, not counting read-only ones. `rows` is the result of a SELECT, or null for
+ * a write, which implicitly reads its key.
  */
 export type Read = Range & {
   readonly asOf: number
@@ -26,8 +27,8 @@ export interface CommittedTransaction {
   readonly reads: readonly Read[]
   readonly writes: readonly Write[]
   /**
-   * The position of the earliest commit that this transaction missed, or its own position if there is none. No
-   * read-write dependency leads to an earlier commit.
+   * The position of the earliest commit that this transaction missed, or its own position if it missed none. This
+   * transaction has no read-write dependency on any earlier commit.
    */
   readonly firstMissed: number
 }
@@ -44,7 +45,7 @@ interface ChangedRead {
   readonly key: string
   readonly first: Read
   readonly second: Read
-  /** Undefined if the SELECT did not return the row. */
+  /** The row's value in the first and in the second read. Undefined if that SELECT did not return the row. */
   readonly before: number | undefined
   readonly after: number | undefined
 }
@@ -85,8 +86,8 @@ export function findChangedRead(
 }
 
 /**
- * Classifies a cycle with one read-write dependency. A phantom is a row that appears, or that leaves a range. A row
- * that is read by its key and then changes is a non-repeatable read.
+ * Classifies a cycle with one read-write dependency. It is a phantom read if a row appears, or disappears from a range
+ * query. It is a non-repeatable read if a row changes between two reads.
  */
 function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
   if (changed === null) return 'read skew'
@@ -95,7 +96,10 @@ function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
   return isPhantom ? 'phantom read' : 'non-repeatable read'
 }
 
-/** A cycle with one read-write dependency (G-single) is read skew or a special case of it. With more, it is write skew (G2). */
+/**
+ * Finds and classifies a dependency cycle through `last`. A cycle with one read-write dependency (G-single) is read
+ * skew or a special case of it. A cycle with more is write skew (G2).
+ */
 export function findAnomaly(
   last: CommittedTransaction,
   missed: readonly CommittedTransaction[],

@@ -52,7 +52,7 @@ function describeDependency(earlier: CommittedTransaction, later: CommittedTrans
   return `T${later.xid} ${findWrite(later, key) ? 'overwrote' : 'saw'} T${earlier.xid}’s write to ${key}`
 }
 
-/** The trace rows of the reads, writes and commits that make the anomaly, apart from the last commit. */
+/** The trace rows of the reads, writes and commits that make up the anomaly, except for the last commit. */
 export function listEvents(last: CommittedTransaction, { kind, others, key }: Anomaly): number[] {
   const other = others[0]!
   const commits = others.map(({ event }) => event)

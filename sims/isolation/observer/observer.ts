@@ -303,8 +303,8 @@ function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, rep
 }
 
 /**
- * Records an anomaly. It harms clients at every level, but is a violation only if the weakest level on the cycle
- * forbids it.
+ * Records an anomaly. An anomaly harms clients at any isolation level, but is a violation only if it is forbidden by
+ * the weakest level among the transactions on the cycle.
  */
 function onAnomaly(
   truth: Truth,

@@ -65,7 +65,7 @@ function describeConflict(reader: number, writer: number, { read, key }: Conflic
   return `T${reader} read ${nameRange(read)} without T${writer}’s write to ${key}`
 }
 
-/** Null if the read missed no commit. */
+/** Explains why a snapshot read returned old data. Returns null if the read missed no commit. */
 export function explainSnapshotRead(reader: Party, range: Range, committed: readonly Party[]): string | null {
   const missed = committed.find((other) => findConflict([range], other.writes) !== undefined)
   return missed

@@ -23,10 +23,10 @@ const COMMIT: Task = { statement: statement('commit') }
 const ROLLBACK = statement('rollback')
 
 interface OpenTransaction {
-  /** Both are 0 until BEGIN has been answered. */
+  /** `xid` and `bootUs` are 0 until the server has replied to BEGIN. */
   xid: number
   bootUs: number
-  /** Everything since BEGIN, for a retry. */
+  /** The statements since BEGIN, kept so that the transaction can be retried. */
   readonly tasks: Task[]
   readonly rowsRead: Row[]
   wasLastReadEmpty: boolean

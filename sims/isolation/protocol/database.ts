@@ -41,7 +41,7 @@ export interface DatabaseMemory {
   isWalWriterArmed: boolean
   isSweepArmed: boolean
   checkpointAtLength: number
-  /** Counts handled events, so that the observer reads `store.effects` once. */
+  /** Counts handled events, so that the observer processes each event's `store.effects` only once. */
   step: number
 }
 
@@ -91,7 +91,7 @@ function recover(disk: Readonly<Disk>, ctx: DatabaseCtx): DatabaseMemory {
   }
 }
 
-/** Runs one event against the store, then writes the log records and sends the replies for its effects. */
+/** Runs one event against the store, then writes the log records and sends the replies that result from it. */
 function handle(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseCtx, run: () => void): void {
   const { store } = memory
   memory.step++

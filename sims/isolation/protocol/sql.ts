@@ -6,7 +6,7 @@ export type Row = readonly [key: string, value: number]
 /** `lock` is SELECT FOR UPDATE. `set` and `add` are UPDATE with a constant, and with `value + n`. */
 export type Verb = 'begin' | 'select' | 'lock' | 'set' | 'add' | 'insert' | 'delete' | 'commit' | 'rollback'
 
-/** Inclusive at both ends. Only `select` takes more than one key. */
+/** A key range, inclusive at both ends. Only a `select` can span more than one key. */
 export type Range = { readonly key: string; readonly lastKey: string }
 export type Statement = Range & { readonly verb: Verb; readonly value: number }
 

@@ -22,7 +22,7 @@ const PROGRAMS: readonly ((keys: Keys) => readonly Task[])[] = [
   // A transfer (deadlock), and a report (read skew).
   ({ first, second }) => [run('add', first, -10), run('add', second, 10)],
   ({ first, second }) => [run('select', first), run('select', second)],
-  // A booking if there is none (write skew), and its cancellation.
+  // Booking a slot if none is booked (prone to write skew), and cancelling the booking.
   ({ spare, spares }) => [
     { statement: { verb: 'select', key: spares[0]!, lastKey: spares.at(-1)!, value: 0 } },
     { statement: statement('insert', spare, 1), logic: 'ifEmpty' },
@@ -30,7 +30,10 @@ const PROGRAMS: readonly ((keys: Keys) => readonly Task[])[] = [
   ({ spares }) => spares.map((key) => run('delete', key)),
 ]
 
-/** The statements between BEGIN and COMMIT. Takes the same number of draws for every kind. */
+/**
+ * Generates the statements of a random transaction, without BEGIN and COMMIT. The number of random draws is the same
+ * for every kind of transaction.
+ */
 export function drawTransaction(ctx: Ctx<object>): readonly Task[] {
   const { keys, spareKeys: spares } = schemaOf(ctx)
   const pick = <T>(purpose: string, list: readonly T[]) =>

@@ -42,7 +42,7 @@ export function topologyWith(rows: readonly Row[], table: Omit<Schema, 'keys'>):
   ]
 }
 
-/** In each turn, one client sends some statements. */
+/** Builds a script from a list of turns. In each turn, one client sends some statements. */
 export function takeTurns(...turns: readonly (readonly [Client, ...Order[]])[]): Intervention[] {
   return turns.flatMap(([client, ...orders], turn) =>
     orders.map((order, i) =>
@@ -69,8 +69,8 @@ function listStatements(story: Story, client: Client): Operation[] {
 }
 
 /**
- * The step after `previous` at which the client's nth statement, not counting BEGIN, has the expected result:
- * "SELECT likes: 10".
+ * Finds the step at which the client's nth statement, not counting BEGIN, completes. It must not come before
+ * `previous`, and its result must match `expected`, such as "SELECT likes: 10".
  */
 export function after(previous: Finder, client: Client, nth: number, expected: string): Finder {
   return (story) => {

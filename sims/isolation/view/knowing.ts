@@ -1,4 +1,5 @@
-// "See as one node": the database's own card, or a session's. All other views draw the database figure instead.
+// Draws the "See as one node" view: the card of the database or of one session. All other views draw the database
+// figure instead.
 
 import {
   CLIENT,

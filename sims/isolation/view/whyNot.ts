@@ -1,4 +1,4 @@
-// Why a statement has no reply yet: a row lock, the fsync of a commit, or a fault.
+// Explains why a statement has no reply yet: it is blocked by a row lock, a commit's fsync, or a fault.
 
 import {
   haltText,

@@ -10,7 +10,8 @@ export function watchFile(truth: Truth, world: WorldView, node: NodeView<'storag
   const { log } = disk
   if (log.length < truth.toldVersion) {
     report.violate('noLostWrite', node.id, log.length, truth.toldVersion)
-    // A worker's last acknowledgement can be for a version from before an earlier loss.
+    // Cap the count at the previous log length, because a worker's last acknowledgement may be for a version that an
+    // earlier disk loss already removed.
     truth.lostByDisk += Math.max(0, Math.min(truth.toldVersion, truth.written) - log.length)
     truth.toldVersion = log.length
   }

@@ -20,7 +20,7 @@ export interface Ledger {
   length: number
   /** The client's job number, by operation id. */
   readonly jobNumbers: number[]
-  /** There was a fault or packet loss, so a long wait is no longer just contention. */
+  /** Whether a fault or packet loss has occurred, in which case a long wait may have causes other than contention. */
   isDisrupted: boolean
 }
 

@@ -38,7 +38,10 @@ function onServerAction(
   }
 }
 
-/** No earlier lease stays valid for more than one TTL after a restart, whatever the clock showed before. */
+/**
+ * Handles a restart of the lock server. Leases from before the restart stay valid for at most one more TTL, even if the
+ * clock has changed.
+ */
 function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: ServerAction): void {
   truth.expiredToken = 0
   for (const lease of truth.inForce) {
@@ -78,7 +81,7 @@ function onGrant(
   openSpan(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
 }
 
-/** After a restart, the newest lease can be restored even if it had expired. */
+/** Records a lease renewal. After a restart, a renewal can restore the newest lease even if that lease had expired. */
 function onRenewal(
   truth: Truth,
   world: WorldView,

@@ -1,5 +1,5 @@
-// The observer's global state: which leases are valid, which workers believe they hold the lock, how long two believed
-// so at once, and the resulting damage.
+// The observer's global state: which leases are valid, which workers believe they hold the lock, how long two workers
+// held that belief at once, and the resulting damage.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/storage.ts'
@@ -61,19 +61,22 @@ interface Wrong {
 
 export interface Truth {
   readonly ledger: Ledger
-  /** By node index. Null for nodes that are not workers. */
+  /** The observer's record of each worker, indexed by node. The entry is null for other nodes. */
   workers: (WorkerMemo | null)[]
   /** Whether any clock has jumped or drifted. From then on, clocks are not expected to agree. */
   areClocksApart: boolean
   inForce: ValidLease[]
-  /** By worker: the token of a lease that the server restarted without waiting out. */
+  /** Maps a worker to the token of its lease, if the server restarted and did not wait for that lease to expire. */
   forgotten: Record<NodeId, number>
   /** How many of the lock server's actions have been checked, or -1 while it is down. */
   heard: number
   newestToken: number
   /** The latest token that was granted a second time; 0 for none. */
   reissuedToken: number
-  /** The latest token that expired since the server started. Its grant may still be waiting for the disk. */
+  /**
+   * The token of the latest lease that expired since the server started. The reply that grants it may still be waiting
+   * for a disk sync.
+   */
   expiredToken: number
   /** When the lock was last granted. */
   grantedUs: number
@@ -81,8 +84,8 @@ export interface Truth {
   open: Span[]
   past: Span[]
   /**
-   * Periods with several self-declared holders: their count, their total duration, and the start of the current one (-1
-   * for none).
+   * Periods in which several workers believed that they held the lock: the number of periods, their total duration, and
+   * the start of the current one (-1 for none).
    */
   overlap: { count: number; us: number; sinceUs: number }
   /**
@@ -93,7 +96,7 @@ export interface Truth {
   /** The durations of the latest completed waits for the lock. */
   waits: number[]
   refused: number
-  /** The latest request that the storage rejected for its token. */
+  /** The latest request that the storage rejected because of a stale fencing token. */
   lastFenced: {
     readonly worker: NodeId
     readonly token: number
@@ -102,7 +105,7 @@ export interface Truth {
   } | null
   /** Overwritten writes, whether or not their job was acknowledged. */
   lost: number
-  /** The latest write that overwrote newer ones, and how many. */
+  /** The latest write that overwrote newer writes. `count` is the number that it overwrote. */
   lastOverwrite: (Pick<Entry, 'worker' | 'token' | 'value'> & { readonly count: number }) | null
   /** Acknowledged writes that the storage's disk lost. */
   lostByDisk: number
@@ -127,7 +130,6 @@ export function openSpan(truth: Truth, span: Omit<Span, 'untilUs'>): void {
   truth.open.push({ ...span, untilUs: -1 })
 }
 
-/** Closes all open spans that match. */
 export function closeSpans(truth: Truth, nowUs: number, isMeant: (span: Span) => boolean): void {
   const over = truth.open.filter(isMeant)
   if (over.length === 0) return

@@ -1,5 +1,5 @@
-// Tracks which workers believe they hold the lock, since when, and whether two do at once. A worker believes so until
-// it notices that its lease has expired, and a paused worker notices nothing.
+// Tracks which workers believe they hold the lock, since when, and whether two believe it at once. A worker keeps that
+// belief until it notices that its lease has expired, which it cannot do while paused.
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -53,8 +53,8 @@ function watchHolding(truth: Truth, nowUs: number, node: string, memo: WorkerMem
 }
 
 /**
- * Records whether the worker released a valid lease. It sends a Release both when it finishes and when the storage
- * refuses its token.
+ * Records whether the worker released a valid lease. A worker sends a Release both when it finishes and when the
+ * storage rejects its token.
  */
 function recordRelease(truth: Truth, token: number, memory: WorkerMemory | null): void {
   const grant = grantOf(truth, token)

@@ -55,7 +55,7 @@ export interface LockMemory {
   said: ServerAction[]
   /** The total number of entries added to `said` since boot. */
   saidCount: number
-  /** Grants whose replies are held until their tokens are on disk. */
+  /** Grants whose replies are delayed until the token is on disk. */
   pending: Lease[]
 }
 
@@ -206,8 +206,8 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
 }
 
 /**
- * Restores a lease that was lost in a crash, or returns null. A worker that presents the newest token was the last
- * holder, and the lock has not been granted during the wait after the restart.
+ * Restores a lease that was lost in a crash, or returns null. This is safe because a worker that presents the newest
+ * token was the last holder, and the server grants no lease during its waiting period after a restart.
  */
 function restoreLease(
   { disk, memory }: LockState,
@@ -223,7 +223,7 @@ function restoreLease(
   return { worker, n: 0, token, ttlUs: disk.ttlUs, untilUs }
 }
 
-/** Only the holder can release the lock. It is identified by its token, not its id. */
+/** Only the holder can release the lock. The holder is identified by its token, not by its node id. */
 function onRelease(state: LockState, from: NodeId, { token }: Release, ctx: LockCtx): void {
   const { memory } = state
   const lease = memory.lease ?? restoreLease(state, from, token, ctx)

@@ -96,13 +96,13 @@ export interface Written {
   readonly version: number
 }
 
-/** The storage has seen a newer token, or the file has changed since it was read. */
+/** A rejection, sent because the storage has seen a newer token or because the file has changed since it was read. */
 export interface Refused {
   readonly type: 'Refused'
   readonly what: 'read' | 'write'
   readonly why: 'token' | 'version'
   readonly token: number
-  /** The newest token, or the present version. */
+  /** The newest token or the file's current version, depending on `why`. */
   readonly newest: number
 }
 

@@ -57,7 +57,6 @@ export const storage: Process<StorageDisk, StorageMemory> = {
   onTimer() {},
 }
 
-/** The current value of the file. */
 export function fileValueOf({ log }: Pick<StorageDisk, 'log'>): number {
   return log.at(-1)?.value ?? 0
 }
@@ -110,8 +109,8 @@ function recordToken({ memory }: State, token: number, ctx: StorageCtx): void {
 }
 
 /**
- * Acknowledges a write once it is on disk. The reply carries the current value and version, because newer writes may
- * have followed the original of a duplicate.
+ * Acknowledges a write once it is on disk. The reply carries the current value and version because, if the write is a
+ * duplicate, newer writes may have been applied since the original.
  */
 function acknowledgeWrite({ disk }: State, to: NodeId, { token, k }: Write, ctx: StorageCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()

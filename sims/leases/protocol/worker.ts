@@ -109,7 +109,8 @@ function onJob({ memory }: State, job: Job, ctx: WorkerCtx): void {
   const underWay = memory.job === null ? memory.queue : [memory.job, ...memory.queue]
   if (underWay.some(({ client, n }) => client === job.client && n === job.n))
     return ctx.note('jobKnown', job.client, job.n)
-  // A client waits for one job at a time, so it has abandoned its earlier jobs or lost them in a crash.
+  // A client waits for one job at a time, so any earlier job from this client was abandoned or forgotten in a crash,
+  // and can be dropped.
   memory.queue = [...memory.queue.filter(({ client }) => client !== job.client), job]
   if (memory.phase === 'idle') ctx.setTimer('next', 0)
   ctx.note('takesJob', job.client, job.count)
@@ -124,7 +125,7 @@ function next(state: State, ctx: WorkerCtx): void {
   startAcquiring(state, ctx)
 }
 
-// The lock.
+// Acquiring, renewing and releasing the lock.
 
 function startAcquiring(state: State, ctx: WorkerCtx): void {
   state.memory.phase = 'asks'
@@ -175,7 +176,7 @@ function onRenewed({ memory }: State, m: Renewed, ctx: WorkerCtx): void {
   extendLease(memory, memory.held, m, ctx)
 }
 
-/** Never shortens the lease, because replies can arrive out of order. */
+/** Extends the held lease. The expiry never moves backwards, even if replies arrive out of order. */
 function extendLease(
   memory: WorkerMemory,
   { token, untilUs }: HeldLease,
@@ -210,7 +211,7 @@ function releaseLock({ memory }: State, ctx: WorkerCtx): void {
   if (memory.held !== null) toLock(ctx, { type: 'Release', token: memory.held.token })
 }
 
-// The file.
+// Reading and writing the file.
 
 function readFile({ held }: WorkerMemory, ctx: WorkerCtx): void {
   toStorage(ctx, { type: 'Read', token: held?.token ?? 0 })

@@ -49,7 +49,7 @@ export function enforceRule(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
 
-// Story queries.
+// Helpers that query a recorded run.
 
 export function finalFileValue(story: Story): number {
   return fileValueOf(nodeNamed(story, 'file', 'storage').disk)
@@ -82,7 +82,7 @@ export const incrementRequestBeat: Beat = {
   say: '{node} asks worker {worker} to add {count} to a counter in a shared file. {worker} needs the lock first.',
 }
 
-/** The first note with this code that the node emitted or that names it as `worker`. */
+/** The first note with this code that the node `who` emitted, or that has `who` in its `worker` field. */
 export function noteAbout<Code extends NoteCode>(
   story: Story,
   code: Code,

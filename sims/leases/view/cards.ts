@@ -19,7 +19,10 @@ import type { PictureView } from '../system.ts'
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
 type Server = Node<'lock' | 'worker' | 'storage'>
 
-/** Without `truth`, as when a node looks at itself, no value is marked as stale. */
+/**
+ * The inputs for drawing a card. `truth` is absent in a single node's local view, in which case no value is marked as
+ * stale.
+ */
 interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
   readonly truth?: Pick<Truth, 'inForce' | 'written' | 'lost'>
 }
@@ -33,7 +36,10 @@ export function drawServer(node: Server, scene: Scene): DrawnNode {
   return node.process === 'worker' ? drawWorker(node, scene) : drawStorage(node, scene)
 }
 
-/** `untilUs` is on the node's own clock. No engine timer matches it: a renewal moves the deadline without setting one. */
+/**
+ * Draws a countdown to `untilUs`, which is on the node's own clock. An engine timer cannot be used for this, because a
+ * renewal moves the deadline without setting a timer.
+ */
 function drawDeadline(
   title: string,
   node: Server,
@@ -83,7 +89,8 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
     held !== null &&
     truth?.inForce.some(({ worker, token }) => worker === id && token === held.token) === false
   const copy = held !== null && memory?.phase !== 'reads' ? memory : null
-  // Once the worker's write is in flight, the newer version may be its own.
+  // While the worker's write is in flight, a newer version in the storage may be that same write, so it does not make
+  // the worker's copy outdated.
   const isOutdated =
     copy !== null && copy.version < (truth?.written ?? 0) && (isStale || copy.phase !== 'writes')
   return {
@@ -179,8 +186,8 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart
       .slice(0, i)
       .some((earlier, j) => entry.base < log.length - latest.length + j + 1 && !isSameWrite(entry, earlier)),
   )
-  // If a valid write has followed, show the overwriting write. Showing the overwritten one would make the valid write
-  // look responsible.
+  // If a valid write has followed the lost update, show the write that did the overwriting. Showing the overwritten
+  // write instead would make the valid write look responsible.
   const culprit = overwrite < rows.length - 1 ? rows[overwrite] : undefined
   const [newest, ...older] = rows.reverse()
   const second = culprit ?? older.find(({ state }) => state === 'lost') ?? older[0]

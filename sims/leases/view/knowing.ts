@@ -1,4 +1,4 @@
-// A node's view of itself: its own card, without the marks that depend on the state of other nodes.
+// Draws what a single node knows: its own card, without the annotations that depend on other nodes' state.
 
 import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { LeasesSystem } from '../system.ts'

@@ -46,7 +46,10 @@ function explainCounter({ id, disk }: Node<'lock'>, view: PictureView): string |
   return `${id} lost its token counter and issued tokens up to ${reissuedToken} twice, which is unsafe. ${effect}`
 }
 
-/** Under delays, the lock can be granted again and again while no job makes progress. */
+/**
+ * Explains leases that ended without a write. When messages are delayed, the lock can be granted repeatedly while no
+ * job makes progress.
+ */
 function explainUnusedLeases(view: PictureView): string | null {
   const { ttlUs, checksClock, renews } = view.settings
   if (!checksClock || view.broken.countsFromAnswer === true || view.broken.noTtl === true) return null

@@ -12,7 +12,10 @@ export interface Move {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** Null for a transition that is not drawn, because an arrow from every state would add no information. */
+  /**
+   * The arrow's label, or null for a transition that is not drawn because an arrow from every state would add no
+   * information.
+   */
   readonly label: string | null
 }
 

@@ -21,7 +21,10 @@ const CLEAR_GROWTH = 0.05
 const SLIGHT_GROWTH = 0.005
 const MIN_GROWTH_ITEMS = 10
 const SATURATED = 0.98
-/** An optional dependency can make its caller time out, but a busy required one is the likelier cause. */
+/**
+ * Optional dependencies rank lower by this factor. They can make a caller time out, but a busy required dependency is
+ * the likelier cause.
+ */
 const OPTIONAL_WEIGHT = 0.6
 
 export function growingBacklog(measured: Measurement, usage: readonly Usage[]): LoadPoint['backlog'] {
@@ -43,7 +46,7 @@ export function growingBacklog(measured: Measurement, usage: readonly Usage[]): 
   return growing.sort((a, b) => b.share - a.share)[0] ?? null
 }
 
-/** One entry per component, with its tightest resource. */
+/** Ranks the components as bottleneck candidates. Each appears once, with its most constrained resource. */
 export function rankComponents(
   { nodes }: Measurement,
   usage: readonly Usage[],

@@ -3,7 +3,7 @@
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import type { NodeView } from '../system.ts'
 
-/** The given components and all that they reach through calls that `follows` accepts. */
+/** Returns the given components and every component reachable from them through calls that `follows` accepts. */
 export function downstreamOf(
   nodes: readonly NodeView[],
   from: readonly string[],

@@ -12,7 +12,10 @@ import type { Usage } from './resources.ts'
 const UNEVEN_SHARE = 0.75
 const HOT_SHARE = 0.9
 
-/** `usage` must describe one resource of one component. */
+/**
+ * Checks whether load is uneven across a component's servers. All entries of `usage` must describe the same resource of
+ * the same component.
+ */
 export function findImbalance(
   nodes: readonly NodeView[],
   usage: readonly Usage[],

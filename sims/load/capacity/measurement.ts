@@ -41,7 +41,7 @@ export interface Measurement {
   readonly occupancy: readonly Occupancy[]
 }
 
-/** A prime, so that sampling does not synchronize with evenly spaced requests. */
+/** The number of samples per window. It is prime, so that sampling does not synchronize with evenly spaced requests. */
 const SAMPLES = 2003
 
 export function measureWindow(run: LoadRun, windowUs: number): Measurement {
@@ -115,7 +115,8 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
 }
 
 /**
- * A worker idles for a round trip between two jobs. While jobs are waiting, that time does not count as spare capacity.
+ * Measures a consumer's utilization. A worker idles for one round trip between two jobs, but while jobs are waiting
+ * that time does not count as spare capacity.
  */
 function consumerSlotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   const { box, workers: size, threads } = boxPlan(node)

@@ -51,7 +51,10 @@ export function scaleOut(nodes: Nodes): Nodes {
     })
 }
 
-/** The warm-up fills pipelines and caches. Slow work and low rates need a longer window. */
+/**
+ * Chooses the length of the warm-up, which fills pipelines and caches, and of the measurement window. Long service
+ * times and low request rates need a longer window.
+ */
 export function timingOf(
   nodes: Nodes,
   perS: number,
@@ -61,7 +64,7 @@ export function timingOf(
   const requests = Math.max(MIN_WINDOW_REQUESTS, Math.min(WINDOW_REQUESTS, MAX_WINDOW_JOBS / largest('jobs')))
   const windowUs = longest(MIN_WINDOW_US, (requests * S) / perS, 10 * largest('workUs'))
   const cacheFillUs = Math.min(largest('ttlUs'), (MAX_CACHE_WARM_UP_REQUESTS * S) / perS)
-  // A full token bucket hides an excess over the limit until it has drained.
+  // A token bucket starts full, so traffic above the rate limit is not rejected until the bucket has drained.
   const drainUs = (10 * largest('burst') * S) / perS
   return { warmUpUs: longest(MIN_WARM_UP_US, 5 * largest('workUs'), cacheFillUs, drainUs), windowUs }
 }

@@ -1,4 +1,5 @@
-// The news feed: fan-out on write pays per post and follower, fan-out on read pays per view.
+// The news feed: the cost of fan-out on write grows with posts and followers, and the cost of fan-out on read grows
+// with views.
 
 import type { Challenge, Route } from '../grade/challenge.ts'
 import { SERVER_CRASH } from './drills.ts'

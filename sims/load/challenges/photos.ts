@@ -1,4 +1,4 @@
-// Photo sharing: blobs apart from metadata, cached views, and thumbnails in the background.
+// Photo sharing: blobs stored separately from metadata, cached views, and thumbnails generated in the background.
 
 import type { Challenge } from '../grade/challenge.ts'
 

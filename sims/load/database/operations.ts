@@ -1,4 +1,5 @@
-// Turns a request that a worker has processed into operations of the protocol, and their replies into the response.
+// Translates a request that a worker has processed into operations of the replication protocol, and translates the
+// protocol's replies into the response.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { NodeState } from '../../../src/kit/index.ts'
@@ -68,7 +69,7 @@ function submit({ memory, state, scope }: Host, operation: Operation): void {
 }
 
 /**
- * Checks the request's fencing token. The highest token is stored as an ordinary key. Its log entry precedes the write,
+ * Checks the request's fencing token. The highest token is stored as an ordinary key, and is logged before the write,
  * so a failover cannot retain the write without the token.
  */
 function checkFence(host: Host, job: Job): boolean {
@@ -159,8 +160,8 @@ function succeed(host: Host, operation: Operation, found: number): void {
 }
 
 /**
- * The version to report to the caller. A leader's read reports a version above those of all earlier terms. Otherwise a
- * cache would keep serving a lost write.
+ * The version to report to the caller. A read at the leader reports a version higher than any from an earlier term,
+ * because otherwise a cache would keep serving a write that a failover lost.
  */
 function versionOf(
   { memory, state, scope }: Host,

@@ -1,5 +1,6 @@
-// The protocols that can run behind a database. This is the only file that imports other systems. Their note codes,
-// reasons and timers clash with each other and with this system's, so each gets its protocol's id as a prefix.
+// The protocols that can run behind a database. This is the only file that imports other systems. The protocols' note
+// codes, reasons and timer names would collide with each other and with this system's, so they are prefixed with the
+// protocol's id.
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
 import type { HostedProtocol, Sim, Words } from '../../../src/kit/index.ts'

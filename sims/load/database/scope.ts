@@ -23,7 +23,10 @@ interface NoteSpec {
   readonly reasons: readonly number[]
 }
 
-/** Notes about a client are left out: the host's own notes name the request instead. */
+/**
+ * Lists the protocol's notes, except those that mention a client. The host emits its own notes for those events, which
+ * name the request instead.
+ */
 function listNotes(protocol: Protocol): ReadonlyMap<string, NoteSpec> {
   const { notes, fields = {} } = protocol.words
   const shown = Object.entries(notes).filter(([code]) => !fields[code]?.includes('client'))

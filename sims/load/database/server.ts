@@ -1,5 +1,5 @@
 // A node of a replicated database. To callers it is an ordinary server, with a queue, workers and a service time.
-// Behind that it runs the unmodified process of a replication protocol, which owns the disk.
+// Internally it runs the unmodified process of a replication protocol, which owns the disk.
 
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
 import { answerProbe, type Leadership, noLeadership, redirectCaller, setTerm } from '../parts/leadership.ts'

@@ -57,7 +57,10 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
   return leader?.id ?? null
 }
 
-/** The part of the failover manager's state that pictures read. A hosted protocol's state is not among this system's types. */
+/**
+ * The part of the failover manager's state that the views read. It is declared here because this system's types do not
+ * include a hosted protocol's state.
+ */
 interface ManagerState {
   readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }
   readonly memory: {

@@ -1,5 +1,6 @@
-// The value that a write stores in a log is its version: its term and index as one number. Versions therefore keep
-// growing across a failover, even if the new primary's log is shorter.
+// Version numbers for replicated logs. A write stores its version as its value, and the version encodes the entry's
+// term and index in one number. Versions therefore keep growing across a failover, even if the new primary's log is
+// shorter.
 
 /** No run reaches this many entries. */
 const ENTRIES_PER_TERM = 10_000_000

@@ -37,7 +37,10 @@ function wire(design: Design): Wired {
   return { design, wires: wireDesign(design) }
 }
 
-/** Fails only if the text cannot be parsed. A design that cannot run has its problem in `nodes`. */
+/**
+ * Compiles a design. The result is a failure only if the text cannot be parsed. If the design parses but cannot run,
+ * the problem is reported in `nodes`.
+ */
 export function compile(text: string): TextReading<Compiled> {
   const reading = parseDesign(text)
   if (!reading.ok) return reading

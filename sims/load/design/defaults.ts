@@ -123,9 +123,12 @@ const BY_KIND: Partial<Record<Kind, Options>> = {
 }
 export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
 const CHECK_US = S
-/** Expiry must not keep a cache from reaching its stated hit rate. */
+/** The default TTL for a cache with a stated hit rate. It is long enough that expiry does not lower that rate. */
 const LONG_TTL_US = 3_600 * S
-/** Short enough that requests in flight can still reach the origin within the default timeout. */
+/**
+ * Health checks for an inline cache. They detect a failure fast enough that requests in flight can still reach the
+ * origin within the default timeout.
+ */
 const INLINE_CACHE_CHECKS = { healthCheckUs: 200_000, unhealthyThreshold: 2 }
 const LOOKUP_TIMEOUT_US = 50_000
 /** A panic threshold so low that unhealthy servers get traffic only when none is healthy. */
@@ -166,7 +169,10 @@ export function isAutoscaled({ options }: Component): boolean {
   return Object.keys(options).some((key) => (PLAN_FIELDS[key] ?? key) in SCALING_DEFAULTS)
 }
 
-/** Caches, shards and replicas need requests that have keys. */
+/**
+ * The default workload for a group of users. Requests get keys if the design has caches, shards or replicas, which need
+ * them.
+ */
 function workloadDefaults(users: Component, { wires }: Wired): Options {
   const { options } = users
   const reached = downstreamOf(wires, [users])
@@ -221,7 +227,7 @@ export function distanceUs(design: Design, a: string, b: string): number {
   if (a === b) return 0
   const stated = distanceBetween(design.distances, a, b)
   if (stated !== undefined) return stated.us
-  // A Multi-AZ database beside services in one region is in that region.
+  // If all services are in one region, a Multi-AZ database is assumed to be in that region too.
   const isNearby =
     [a, b].some(isUnnamedZone) && regionsOf(design).filter((region) => !isUnnamedZone(region)).length === 1
   return isNearby ? BETWEEN_ZONES_US : defaultDistanceUs(a, b, REGION_DISTANCE_US)
@@ -240,7 +246,10 @@ export function regionCountOf({ targets }: Wire): number {
   return new Set(targets.flatMap(({ placement }) => placement.map(({ region }) => region))).size
 }
 
-/** Health checks are on wherever there is something to fail over to: another server, another region, or the origin. */
+/**
+ * The default routing options of a call. Health checks are enabled wherever there is something to fail over to: another
+ * server, another region, or the origin.
+ */
 export function routingDefaults(wire: Wire, design: Design): Options {
   const { from, targets, cache, role } = wire
   const hasKeys = targets.every(({ kind }) => kind === 'store' || isCacheKind(kind))
@@ -258,7 +267,8 @@ export function routingDefaults(wire: Wire, design: Design): Options {
   const isShards = role !== 'balanced' && (kind === 'store' || kind === 'log')
   if (isShards || !(isSpread || (count > 1 && (isRouterKind(from.kind) || isRouterKind(kind)))))
     return routing
-  // With an explicit interval and one plain target, the design means what it meant in grammar 1.
+  // With an explicit health check interval and a single plain target, omit the panic threshold so that the design
+  // behaves as it did in grammar 1.
   const isExplicit = 'healthCheckUs' in from.options && !isSpread
   return {
     ...routing,

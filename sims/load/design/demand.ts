@@ -200,7 +200,7 @@ export class Estimates {
     if (role === 'fallback' || connections[0]!.options.leaseOnly) return NO_DEMAND
     const outflow = this.outflowOf(from)
     const servers = (all: readonly Component[]) => all.reduce((sum, { count }) => sum + count, 0)
-    // The consumers of a queue compete for its jobs. Those of a log each get all records.
+    // The consumers of a queue compete for its jobs, whereas each consumer of a log gets all records.
     if (role === 'consume') {
       const capacities = wiresFrom(wires, from).map((each) => this.capacityOf(each.targets[0]!) ?? 0)
       return scale(

@@ -5,7 +5,7 @@ import { type Design, formatThousands } from '../../../src/design/index.ts'
 export interface Problem {
   readonly error: string
   readonly component?: string
-  /** A design without this problem. */
+  /** A corrected design that does not have this problem. */
   readonly fix?: Design | undefined
 }
 

@@ -150,7 +150,9 @@ function findElectionProblem(component: Component, { design, wires }: Wired): Pr
 
 const SUGGESTED_RATE = 2_000
 
-/** `sliced` is the design that would run after slicing. */
+/**
+ * Checks the design against the simulator's size limits. `sliced` is the scaled-down design that would actually run.
+ */
 export function findSizeProblem({ design }: Wired, sliced: Design, estimates: Estimates): Problem | null {
   const nodes = sliced.components.reduce((sum, each) => sum + countNodes(each), 0)
   const loadOf = (component: Component) => totalOf(estimates.demandOf(component))

@@ -1,5 +1,6 @@
-// A 1:N slice runs a large design at a fraction of its size. Traffic, servers, shards, keys and shared limits are divided
-// by N. Times and the capacity of one server never are, so latency and utilization carry over.
+// A 1:N slice runs a large design at a fraction of its size. Traffic, servers, shards, keys and shared limits are
+// divided by N. Durations and per-server capacity are not scaled, so latency and utilization match those of the full
+// design.
 
 import {
   type Component,
@@ -57,7 +58,9 @@ function findFactors(slice: number): number[] {
 
 const SUGGESTED_UTILIZATION = 0.7
 
-/** The design with enough servers for its load, in multiples of the factor. */
+/**
+ * Returns the design with enough servers for its load. Server counts are rounded up to multiples of the slice factor.
+ */
 export function resize(design: Design, slice: number, estimates: Estimates): Design {
   const components = design.components.map((component) => {
     if (!doesWork(component) || isElected(component)) return component

@@ -116,7 +116,7 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
           ]
     })
 
-/** Timeouts in a smaller share of requests are negligible next to other errors. */
+/** Timeouts that affect a smaller share of requests than this are negligible compared with other errors. */
 const MIN_TAIL = 0.001
 
 /**

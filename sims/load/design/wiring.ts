@@ -63,8 +63,8 @@ export function carriesRequests({ connections: [call] }: Wire): boolean {
 }
 
 /**
- * The wire to the database that holds a service's leader lease: the one marked "lease only", or else its first
- * database.
+ * The wire to the database that holds a service's leader lease: the wire marked "lease only", or else the wire to the
+ * service's first database.
  */
 export function findLeaseWire(component: Component, wires: readonly Wire[]): Wire | undefined {
   const stores = isElected(component)
@@ -85,8 +85,8 @@ function callsOf({ connections }: Design, name: string): Connection[] {
 }
 
 /**
- * The origin of a lookaside cache: the caller's next database, or else its previous one. Without a database, the origin
- * is a service.
+ * Finds the origin of a lookaside cache: the next database that the caller calls after the lookup, or else the last one
+ * before it. If the caller calls no database, the origin is a service.
  */
 function findOrigin(lookup: Connection, design: Design): Connection | undefined {
   const kindOf = (name: string) => findComponent(design, name)!.kind
@@ -124,7 +124,7 @@ function wireComponent(from: Component, design: Design): Wire[] {
   const wires = callsOf(design, from.name).map((call) => toWire(from, call, role, design))
   if (role === 'consume') return wires
   if (isRouterKind(from.kind)) return addFallbacks(pool(wires, design), design)
-  // Users that call several balancers in parallel reach just one of them, as with DNS.
+  // If users call several balancers in parallel, each request goes to just one of them, as with DNS load balancing.
   const isFronted =
     from.kind === 'users' && wires.every(({ targets, step }) => step === 0 && targets[0]!.kind === 'balancer')
   return addFallbacks(isFronted ? pool(wires, design) : addLookups(wires, design), design)

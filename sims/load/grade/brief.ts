@@ -37,7 +37,9 @@ export function describeLimit(limit: Limit): Figure {
   return { value, text: parts.filter(Boolean).join(' ') }
 }
 
-/** A value that misses its limit must not look equal to it after rounding. */
+/**
+ * Formats a measured value with enough precision that a value which misses its limit does not look equal to the limit.
+ */
 export function formatMeasured(limit: Limit, value: number): string {
   const { format } = METRICS[limit.metric]
   const [bound, isMissed] = 'max' in limit ? [limit.max, value > limit.max] : [limit.min, value < limit.min]

@@ -8,9 +8,9 @@ export interface Challenge {
   readonly workload: string
   /** If set, all groups of users make the same calls as the first, so a design cannot tell them apart by its wiring. */
   readonly sharesEntry?: true
-  /** The region of every component that names none. Needed only if the workload has regions. */
+  /** The default region for components that do not specify one. Needed only if the workload has regions. */
   readonly homeRegion?: string
-  /** The real system is this many times larger. */
+  /** The scale factor: the real system is this many times larger than the simulated one. */
   readonly slice?: number
   /** The options that every server of a kind gets, as design text. Omitted kinds use the defaults. */
   readonly servers?: Readonly<Partial<Record<'service' | 'store' | 'cache', string>>>
@@ -18,7 +18,7 @@ export interface Challenge {
   /** The system's functional requirement. It is checked against the wiring before anything runs. */
   readonly job: {
     readonly text: string
-    /** All routes of one alternative must hold. */
+    /** Alternative sets of routes. The design must satisfy every route in at least one set. */
     readonly anyOf: readonly (readonly Route[])[]
   }
   readonly requirements: readonly Requirement[]
@@ -38,15 +38,15 @@ export interface Given {
   readonly declaration: string
   readonly text: string
   /**
-   * Set if a third party runs the component: it is free, no role selects it, and its count and options are fixed,
-   * except for idempotency keys.
+   * Set if a third party runs the component. It then costs nothing, matches no role selector, and has a fixed count and
+   * fixed options, except that idempotency keys can be enabled.
    */
   readonly isExternal?: true
 }
 
 /**
- * `service` includes consumers, `cache` includes CDNs, and `queue` includes logs. A `limiter` has a rate limit, and a
- * `counter` holds the state of a shared one.
+ * `service` includes consumers, `cache` includes CDNs, and `queue` includes logs. A `limiter` is a component with a
+ * rate limit, and a `counter` stores the state of a shared rate limit.
  */
 export type Role = 'service' | 'consumer' | 'database' | 'cache' | 'queue' | 'log' | 'limiter' | 'counter'
 export type Selector = Role | { readonly name: string }
@@ -61,7 +61,7 @@ interface Requests {
 /** Every matching request must pass through these components in order, unless a cache on the way serves it. */
 export interface Route extends Requests {
   readonly through: readonly Selector[]
-  /** Allows a queue on the route, so that the user does not wait for the rest. */
+  /** Allows a queue on the route, so that the user does not wait for the components after the queue. */
   readonly mayQueue?: true
   /** Allows a write-back cache on the route, although it holds writes only in memory. */
   readonly mayBuffer?: true
@@ -83,7 +83,10 @@ export interface Requirement {
 /** A drill begins after the warm-up. Its times are relative to that point, in multiples of 0.5 s. */
 export interface Drill {
   readonly text: string
-  /** Default: 2 s. A design with an event log gets 6 s more, for its consumer groups to form. 0 is a cold start. */
+  /**
+   * The length of the warm-up, 2 s by default, or 0 for a cold start. A design with an event log gets 6 s more, so that
+   * its consumer groups can form.
+   */
   readonly warmupS?: number
   readonly seconds: number
   readonly faults: readonly Fault[]
@@ -98,7 +101,10 @@ type FaultEffect =
   | { readonly kind: 'poison' }
   /** One request that creates `jobs` jobs in each queue that it reaches. */
   | { readonly kind: 'fanOut'; readonly jobs: number; readonly users: string }
-  /** Takes down one region per run, including its zones and all components without a region except balancers. */
+  /**
+   * Takes down one region per run, including its zones. Components that have no region go down too, except for
+   * balancers.
+   */
   | { readonly kind: 'region' }
   | (ServerFault & {
       /**
@@ -111,8 +117,8 @@ type FaultEffect =
 
 export type ServerFault =
   /**
-   * `destroy` also loses the disk. If it is a drill's first fault, it waits until the server has just acknowledged a
-   * write.
+   * `destroy` is a crash that also loses the disk. As a drill's first fault, it is delayed until the server has just
+   * acknowledged a write.
    */
   | { readonly kind: 'crash' | 'destroy' | 'pause' | 'isolate' }
   /** The server keeps running, but its outgoing messages are held until the fault ends. */
@@ -143,6 +149,9 @@ export type Limit = Requests & {
   readonly metric: Metric
   /** Time allowed for recovery: measuring starts this long into the drill. Counts always cover the whole run. */
   readonly afterS?: number
-  /** For `requestRate`, `activeServers`, and orphaned and outdated writes. Without it, `degraded` covers all givens. */
+  /**
+   * The component to measure, for `requestRate`, `activeServers`, and orphaned and outdated writes. If it is omitted,
+   * `degraded` covers all components that the challenge provides.
+   */
   readonly component?: string
 } & ({ readonly max: number } | { readonly min: number })

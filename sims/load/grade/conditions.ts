@@ -55,7 +55,10 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
   return { ok: true, value: { design, overrides } }
 }
 
-/** A design may be written at full size, with the challenge's own slice. */
+/**
+ * Scales down a design that is written at full size with the challenge's own slice factor. Any other slice factor is
+ * removed.
+ */
 function resolveSlice({ slice = 1 }: Challenge, written: Wired, overrides: string[]): Design {
   const { design } = written
   if (design.slice === slice) return sliceDesign(written)
@@ -133,7 +136,8 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
   })
   if (kind === 'users') {
     const group = workload.components.find((each) => each.name === name)!
-    // Without explicit values, a cache or a replica in the design would imply a default workload.
+    // Set `keys` and `writes` explicitly, because otherwise a cache or a replica in the design would imply a default
+    // workload.
     const fixed = { keys: 0, writes: 0, ...group.options }
     return {
       ...group,
@@ -179,7 +183,7 @@ function describeValues(component: Component, wired: Wired): Map<string, string>
   return new Map([
     ['count', `x${component.count}`],
     ['placement', regions.length === 0 ? 'no region' : `region ${joinWithAnd(regions)}`],
-    // The capacity follows from the workers and the service time.
+    // The capacity is omitted, because it is derived from the worker count and the service time.
     ...componentOptions(component)
       .filter(({ key }) => key in values && key !== 'capacity')
       .map((spec): [string, string] => [spec.key, formatOption(spec, values[spec.key]!)]),

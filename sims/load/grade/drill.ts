@@ -13,9 +13,9 @@ import { Run } from './run.ts'
 export const SAMPLES_PER_S = 2
 export const DEFAULT_DEADLINE_S = 2
 const DEFAULT_WARMUP_S = 2
-/** A consumer group takes 4 s to form, and then has to catch up. */
+/** Extra warm-up time for a design with a log. A consumer group takes 4 s to form, and then has to catch up. */
 const LOG_STARTUP_S = 6
-/** Enough for a disk sync. */
+/** The time allowed for a write to commit, which is enough for a disk sync. */
 const COMMIT_US = 20_000
 
 export interface DrillRun {
@@ -72,8 +72,9 @@ function awaitWrite(run: Run, database: string | undefined, world: World): void 
 }
 
 /**
- * Drops the replication messages of the next write. Messages in flight survive a crash, so only this exposes the risk
- * of W=1. A second run with the same seed finds which server sends those messages, and when.
+ * Drops the replication messages of the next write. This is needed to expose the risk of W=1, because messages in
+ * flight survive a crash of their sender. A second run with the same seed determines which server sends those messages,
+ * and when.
  */
 function dropNextCopies(run: Run, database: string, { spec }: World): void {
   const ahead = new Run(createWorld(spec))

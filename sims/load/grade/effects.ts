@@ -43,8 +43,8 @@ export function measureOrphans(span: Span, { component = '' }: Limit): Measureme
 }
 
 /**
- * Counts writes that overwrote the result of a later request. A server of the component may reorder its own writes, as
- * in a retry.
+ * Counts writes that overwrote the result of a later request. It does not count a server of the component reordering
+ * its own writes, as happens with a retry.
  */
 export function measureOutdated(span: Span, { component = '' }: Limit): Measurement {
   const own = span.run.nodes.filter((node) => isSameName(boxPlan(node).box, component)).map(({ id }) => id)

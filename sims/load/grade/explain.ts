@@ -185,7 +185,7 @@ function describeSequence({ graded }: Span): string {
   return later === undefined ? '' : ` ${later.from.name} makes its calls in sequence, so their times add up.`
 }
 
-/** With a backlog this small, a few jobs are stuck while the others get through. */
+/** A backlog up to this size is explained as a few stuck jobs, while the other jobs are still being processed. */
 const MAX_STUCK_JOBS = 5
 
 export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample): Finding {

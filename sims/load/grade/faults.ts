@@ -17,7 +17,7 @@ const ONE_KEY = ' on a single key'
 
 export interface InjectedFault {
   readonly commands: readonly Command[]
-  /** The commands that end the fault, if a plain heal does not. */
+  /** The commands that end the fault, if the ordinary heal command is not enough. */
   readonly undo?: readonly Command[]
   /** For example "api1 crashed". */
   readonly text: string
@@ -25,8 +25,8 @@ export interface InjectedFault {
 }
 
 /**
- * The number of components or regions that the fault can target. Each gets its own run, so that a robust one cannot
- * hide a fragile one.
+ * The number of components or regions that the fault can target. Each gets its own run, so that a resilient target
+ * cannot hide a fragile one.
  */
 export function countTargets(graded: GradedDesign, fault: Fault): number {
   if (fault.kind === 'region') return Math.max(1, regionsOf(graded.design).length)
@@ -113,8 +113,8 @@ function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, comp
 }
 
 /**
- * The server to target: the leader of the busiest shard or, with `followsWrite`, of the shard with the latest write.
- * Without a leader, the server with the most requests or the latest write.
+ * Picks the server to target: the leader of the busiest shard or, with `followsWrite`, of the shard that had the latest
+ * write. If there is no leader, picks the server with the most requests or the latest write.
  */
 function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
   const { nodes, truth, coordinator } = run

@@ -67,7 +67,7 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
   const conditioned = applyConditions(challenge, written.value)
   if (!conditioned.ok) return { ...conditioned, from: 0, to: text.length }
   const { design, overrides } = conditioned.value
-  // Keeps the author's layout and comments where nothing changes.
+  // If the design is unchanged, reuse the original text, which keeps the author's formatting and comments.
   const isUnchanged =
     overrides.length === 0 && serializeDesign(design) === serializeDesign(written.value.design)
   const line = isUnchanged ? text : serializeDesign(design)
@@ -96,7 +96,10 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
   return { ok: true, value: { line, overrides, cost, trials, score } }
 }
 
-/** Each target gets at least one run. A drill without any target has none. */
+/**
+ * Lists the runs for a requirement. Each fault target gets at least one run. A drill whose faults have no target in the
+ * design is not run.
+ */
 function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement
   const targets = drill.faults.map((fault) => countTargets(graded, fault))
@@ -129,7 +132,7 @@ function runTrial(
   }
 }
 
-/** Positive if the limit is missed. */
+/** The amount by which the measurement misses the limit. It is positive only if the limit is missed. */
 function excessOf(limit: Limit, { value }: Measurement): number {
   return value === null ? Number.MAX_VALUE : 'max' in limit ? value - limit.max : limit.min - value
 }

@@ -65,7 +65,7 @@ export function measure(drilled: DrillRun, limit: Limit): Measurement & { readon
 }
 
 function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }: Limit): string {
-  // Rounded down, like the clock of the sandbox.
+  // Times are rounded down, to match the clock in the sandbox.
   const formatTime = (us: number) => `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
   const start = afterS ? `${formatTime(from.atUs)} (${afterS} s into the drill)` : formatTime(from.atUs)
   const window = `from ${start} to ${formatTime(to.atUs)}`
@@ -179,7 +179,10 @@ function measureDeadLetters(span: Span, limit: Limit): Measurement {
   }
 }
 
-/** The share of responses that were served without the result of an optional call leading to the component. */
+/**
+ * The share of degraded responses: those that lack the result of an optional call to the component, whether direct or
+ * indirect.
+ */
 function measureDegraded(span: Span, { component }: Limit): Measurement {
   const { run, from, to, graded } = span
   const names = component ? [component] : graded.challenge.givens!.map((given) => componentOf(given).name)

@@ -36,7 +36,8 @@ interface Walk {
 }
 
 /**
- * Returns null if all routes of some alternative hold. Otherwise explains the first problem of the closest alternative.
+ * Returns null if the design satisfies every route in one of the alternatives. Otherwise explains the first problem
+ * with the alternative that comes closest.
  */
 export function findBrokenRoute(graded: GradedDesign): string | null {
   const problems = graded.challenge.job.anyOf.map((routes) =>
@@ -83,7 +84,8 @@ function findMissing(graded: GradedDesign, through: readonly Selector[]): string
 type Test = (component: Component) => boolean
 
 function reaches(walk: Walk, start: Component, tests: readonly Test[]): boolean {
-  // Results memoized by component and tests passed. A queue may feed itself, so a visit in progress counts as false.
+  // Results are memoized by component and number of tests passed. A queue can be part of a cycle, so a visit that is
+  // still in progress counts as false.
   const known = new Map<string, boolean>()
   const visit = (component: Component, passed: number): boolean => {
     const key = `${component.name} ${passed}`

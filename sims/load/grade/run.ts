@@ -26,7 +26,7 @@ export interface Request {
 }
 
 export interface Sample extends Mark {
-  /** The accepted job, or write in a write-back cache, that has waited longest. */
+  /** The oldest pending item: either an accepted job or an unflushed write in a write-back cache. */
   readonly oldest: { readonly node: number; readonly atUs: number; readonly isDead: boolean } | null
   readonly waitingJobs: number
   readonly deadLetters: number
@@ -48,7 +48,7 @@ interface Group {
   readonly open: { readonly request: Request; readonly job: { readonly why: FailureReason } | null }[]
 }
 
-/** Over twenty times what a model answer needs. */
+/** The event limit for a run. It is more than twenty times the number of events that a model answer needs. */
 const MAX_EVENTS = 2_000_000
 
 export class TooManyEvents extends Error {}

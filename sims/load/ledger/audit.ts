@@ -1,5 +1,6 @@
-// Follows each write through the ledger. Every store, queue or write-back cache that accepts a write holds a copy of it:
-// the write is lost when a component has no copy left, and duplicated when a store has more than the design calls for.
+// Follows each write through the ledger. Every store, queue or write-back cache that accepts a write holds a copy of
+// it. The write is lost when a component has no copy left, and duplicated when a store has more copies than the design
+// intends.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, noIncidents, recordIncident } from '../../../src/kit/index.ts'
@@ -111,7 +112,7 @@ export class Audit {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(requestKey(fact)).acknowledged = entry
     else if (fact.kind === 'stored') this.store(entry, fact)
-    // A job that the store skips is lost unless an earlier copy exists.
+    // A job that the store skips as a duplicate is lost unless the store already has a copy of it.
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
     else if (fact.kind === 'enqueued') this.enqueue(entry, fact)
     else if (fact.kind === 'processed') this.finishJob(entry, fact)
@@ -181,7 +182,10 @@ export class Audit {
     }
   }
 
-  /** With no store or queue behind the worker, processing the job is its effect. */
+  /**
+   * Marks a job as processed. If no store or queue is downstream of the worker, the processing itself is the side
+   * effect that is checked for duplicates.
+   */
   private finishJob(entry: LedgerEntry, fact: Delivery): void {
     const job = this.jobs.get(jobKey(fact))!
     this.unprocessed.delete(job)
@@ -194,7 +198,10 @@ export class Audit {
     for (const copy of this.accept(entry, fact)) listAt(this.dirty, fact.key).push({ copy, isSent: false })
   }
 
-  /** A flush sent before a crash may still arrive, but a new flush does not carry what the crash destroyed. */
+  /**
+   * Marks a key's dirty writes as sent. A flush from before a crash may still arrive, but a new flush does not include
+   * the writes that the crash destroyed.
+   */
   private startFlush({ node }: LedgerEntry, key: number): void {
     this.keepDirty(key, ({ copy }) => survives(copy))
     for (const each of this.dirty.get(key) ?? []) if (each.copy.accepted.node === node) each.isSent = true
@@ -236,7 +243,9 @@ export class Audit {
     }
   }
 
-  /** A later primary can have a write that an earlier one lacked. */
+  /**
+   * Marks destroyed copies as present again, because a later primary can have a write that an earlier primary lacked.
+   */
   private restore(copies: readonly Copy[]): void {
     for (const copy of copies) if (this.destroyed.delete(copy)) copy.destroyed = null
   }
@@ -251,7 +260,7 @@ export class Audit {
       if (!routes.has(hop)) routes.set(hop, { copies: new Map(), next: new Map() })
       const route = routes.get(hop)!
       const known = route.copies.get(write)
-      // Most lists hold one copy, and a push would reserve room for many.
+      // Allocate exactly one element, because most lists hold one copy and `push` would reserve room for many.
       const siblings = known ?? new Array<Copy>(1)
       const copy = { write, route, siblings, accepted: entry, source, isPassedOn: false, destroyed: null }
       siblings[known?.length ?? 0] = copy
@@ -272,7 +281,10 @@ export class Audit {
       .map(({ copy }) => copy)
   }
 
-  /** A flush overwrites its key with the cached value, so repeating it is harmless. */
+  /**
+   * Records a duplicate if a write has more surviving copies than the design intends. Cache flushes are exempt, because
+   * they overwrite the key and are therefore idempotent.
+   */
   private countDuplicates([copy]: readonly Copy[], { n, from }: Delivery): void {
     if (n === 0 || copy === undefined || copy.write.isDuplicated) return
     const survivors = copy.siblings.filter(survives)

@@ -27,7 +27,7 @@ export function backingStores(cache: NodeView, nodes: readonly NodeView[]): read
 
 /**
  * The component that a call to `callee` is attributed to. A fallback call is attributed to the cache that it bypasses,
- * so a write that arrives by both paths is a duplicate.
+ * so that a write which arrives both through the cache and directly counts as a duplicate.
  */
 export function callerOf({ box, calls }: BoxPlan, callee: string): string {
   const bits = calls[callee]?.onlyIfDown ?? 0
@@ -44,8 +44,8 @@ export function homeOf(node: NodeView, nodes: readonly NodeView[]): number {
 }
 
 /**
- * The balancer pool that the component belongs to, or its own name. The targets of a balancer are interchangeable when
- * duplicates are counted.
+ * The name of the balancer pool that the component belongs to, or else the component's own name. For counting
+ * duplicates, all targets of a balancer are treated as one component.
  */
 export function poolOf(box: string, nodes: readonly NodeView[]): string {
   const calls = nodes.flatMap((node) => Object.keys(boxPlan(node).calls))

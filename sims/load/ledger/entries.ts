@@ -9,7 +9,10 @@ import type { Versions } from '../protocol/call/callState.ts'
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>
   | (RequestId & { readonly kind: 'acknowledged' })
-  /** After a crash or failover: the versions that a database still has, or how many jobs are on a queue's disk. */
+  /**
+   * A survey of what survived a crash or failover: the versions that a database still has, or the number of jobs on a
+   * queue's disk.
+   */
   | {
       readonly kind: 'surveyed'
       readonly versions: Versions
@@ -18,7 +21,7 @@ export type Fact =
       readonly explanation?: string
     }
 
-/** The survey field for a term. A survey of a replicated log records the last version that the log has in each term. */
+/** The name of a term's field in a survey. A survey of a replicated log records the log's last version in each term. */
 export function termField(term: number): string {
   return `t${term}`
 }

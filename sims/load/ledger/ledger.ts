@@ -26,7 +26,10 @@ import {
   type Tally,
 } from './traffic.ts'
 
-/** A read that did not get the newest version. It is stale if that version was acknowledged before it began. */
+/**
+ * A read that did not return the newest version. It counts as stale only if that version was acknowledged before the
+ * read began.
+ */
 interface OutdatedRead {
   readonly node: number
   readonly key: number
@@ -164,7 +167,7 @@ function checkStaleRead(
 ): void {
   const read = ledger.outdatedReads[requestKey(end)]
   delete ledger.outdatedReads[requestKey(end)]
-  // A retry or hedge may have fetched a newer value.
+  // The read is not stale if a retry or a hedged request fetched a newer version in the end.
   if (read === undefined || (ledger.hasOneStore && end.version > read.version)) return
   const { node, key, version } = read
   const isStale = (store: number) =>

@@ -1,4 +1,5 @@
-// Tracks the longest outage, as the kit's outcome defines it, incrementally instead of from a history.
+// Tracks the longest outage, using the same definition as the kit's outcome. It is computed incrementally rather than
+// from a history.
 
 /** The time between two consecutive successful replies. */
 interface Gap {

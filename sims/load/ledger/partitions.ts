@@ -15,7 +15,7 @@ interface Progress {
   /** The number of the partition's own entries, and of shared entries, that the audit has processed. */
   own: number
   shared: number
-  /** The audit depends only on this many leading shared entries. */
+  /** The number of shared entries, counted from the start, that the audit's result depends on. */
   needed: number
 }
 
@@ -29,7 +29,10 @@ interface Summary {
 }
 
 const designs = new WeakMap<Entries, ReturnType<typeof analyze>>()
-/** Keyed by the partition's list of recent entries, so packing, which replaces that list, invalidates the progress. */
+/**
+ * The cache of audits in progress. It is keyed by the partition's list of recent entries, so packing the partition,
+ * which replaces that list, invalidates the cached audit.
+ */
 const progresses = new WeakMap<Partition['recent'], Progress>()
 const summaries = new WeakMap<Archive, Summary>()
 
@@ -82,7 +85,7 @@ function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summar
 
 export interface Audited {
   readonly duplicates: Incidents
-  /** The losses of settled partitions. Those of the audits in `open` are not included. */
+  /** The lost writes of partitions whose audit is final. Losses in the `open` audits are not included. */
   readonly lost: readonly Losses[]
   readonly open: readonly Audit[]
 }

@@ -85,7 +85,10 @@ export function watchShard(
   })
 }
 
-/** The status of a proposed write. An entry that a deposed primary applies counts only if its successor has it too. */
+/**
+ * The status of a proposed write. If a deposed primary applies the entry, it counts as applied only if the new primary
+ * has it too.
+ */
 function statusInLog(
   log: Log,
   proposal: Proposal,
@@ -118,7 +121,10 @@ function survey(world: WorldView, shard: ShardPlan, ids: readonly string[], isFa
   return { kind: 'surveyed', versions, jobs: 0, isFailover, explanation: explainLoss(shard, isFailover) }
 }
 
-/** A log that has an entry also has all earlier ones of the same term. */
+/**
+ * Returns the last version in each term of the log. That is a sufficient summary, because a log that has an entry also
+ * has all earlier entries of the same term.
+ */
 function lastOfEachTerm(log: Log, disk: unknown): (readonly [string, number])[] {
   const last: (readonly [string, number])[] = []
   for (let index = 1; log.termAt(disk, index) > 0; index++) {

@@ -22,7 +22,7 @@ interface Pending extends EventRef {
 
 export interface Tally {
   succeeded: number
-  /** By node index, then by the request's slot in that node. */
+  /** The pending requests, indexed by node and then by the request's slot in that node. */
   readonly pending: (Pending | null)[][]
   /** The number of requests whose users node crashed. They are reported as pending, but no client waits for them. */
   abandoned: number
@@ -59,7 +59,7 @@ export function startRequest(
   tally.pending[node]![slot] = { row, atUs: nowUs, dueUs: nowUs + clientTimeoutUs(nodes[node]!.plan) }
 }
 
-/** Returns the event at which the request started. */
+/** Records the end of a request, and returns the event at which it started. */
 export function endRequest(
   tally: Tally,
   world: WorldView,

@@ -64,7 +64,7 @@ function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeVie
     times.length = Math.min(times.length, disk[name] ?? 0)
 }
 
-/** The value that the cache has just served if it was stale, or null. */
+/** Returns the value that the cache has just served if that value was stale, or else null. */
 function findStaleHit(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!

@@ -52,7 +52,10 @@ function afterQueue(seen: ObservedJobs, world: WorldView, node: NodeView<'queue'
   if (all !== disk.jobs.length) report.violate('accounted', node.id, disk.jobs.length, all)
 }
 
-/** A committed record is never delivered to that group again, so it counts as deleted. */
+/**
+ * Checks a log after an event. A record below a group's committed offset is never delivered to that group again, so it
+ * counts as deleted.
+ */
 function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, report: Report): void {
   const { disk, memory } = node
   seen.logs[node.id] ??= { safe: 0, groups: {} }

@@ -52,7 +52,7 @@ export function resetLevels(levels: Record<string, Level>, node: NodeId): void {
   for (const whose in levels) if (levels[whose]!.node === node) levels[whose]!.kind = null
 }
 
-/** Requests admitted on burst allowance, beyond what the limits can sustain. */
+/** The number of requests that were admitted from the burst allowance, in excess of the sustained rate limits. */
 export function burstUsed(levels: Readonly<Record<string, Level>>): number {
   return Object.values(levels).reduce((sum, { level }) => sum + Math.max(0, level - 1), 0)
 }

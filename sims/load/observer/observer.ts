@@ -21,8 +21,8 @@ interface ObservedServer {
   requests: number
   busyUs: number
   /**
-   * The largest size that the queue, and each pool, has ever had. Shrinking one does not evict the requests already in
-   * it.
+   * The largest capacity that the queue and each connection pool have ever had. The maximum is needed because lowering
+   * a capacity does not evict requests that were already admitted.
    */
   places: number
   pools: number[]
@@ -145,7 +145,7 @@ function afterCall(
   if (plan.breakAt > 0)
     for (const { state, probes } of breakers)
       if (state === 'half' && probes > plan.probes) report.violate('probesOnly', id, box, probes, plan.probes)
-  // A cache that looks unhealthy is bypassed on purpose.
+  // Calls to a cache are exempt, because callers bypass an unhealthy cache on purpose.
   if (
     usable.length === 0 &&
     plan.cache === undefined &&

@@ -37,8 +37,8 @@ export interface Recovery {
   /** The measurement since the last change, or null while a fault is active. */
   faultless: OpenMeasurement | null
   /**
-   * The baseline between a change and a fault that followed soon after, if the system was healthy then. The system may
-   * have grown since `before`.
+   * A more recent baseline, measured between a change and the fault that followed it, if the system was healthy then.
+   * It is needed because the system may have grown since `before` was measured.
    */
   lately: Baseline | null
   stage: 'calm' | 'disturbed' | 'measured'
@@ -51,7 +51,10 @@ export interface Failure {
 }
 
 const MEASURED_US = 3 * S
-/** At low rates the measurement runs longer, or a few requests in flight would look like an outage. */
+/**
+ * At low rates, the measurement is extended until this many successes are expected. Otherwise a few requests still in
+ * flight would look like an outage.
+ */
 const MIN_EXPECTED_SUCCESSES = 10
 /** A success rate measured over less time than this is unreliable. */
 const MIN_CALM_US = 2 * S
@@ -144,7 +147,7 @@ function measureBaseline(
     // A limiter grants its burst once, so those requests do not show what the system can sustain.
     share: (inTime - from.inTime - burst) / (wanted - from.wanted),
     rate: (wanted - from.wanted) / (atUs - from.atUs),
-    // The configuration from before the fault, because the fault may have changed a component's capacity.
+    // Use the configuration from before the fault, because the fault may have changed a component's capacity.
     system,
   }
 }

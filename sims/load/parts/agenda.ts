@@ -1,5 +1,5 @@
-// A time-ordered list of scheduled work that shares one timer, because a node retains every timer name that it has ever
-// used.
+// A time-ordered list of scheduled work. All entries share one timer, because a node keeps every timer name that it has
+// ever used in memory.
 
 interface Due {
   readonly atUs: number

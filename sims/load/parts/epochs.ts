@@ -1,5 +1,6 @@
-// Call numbers start over after a crash, and job ids after a queue loses jobs from its disk. An epoch, which is the
-// node's boot time, distinguishes old ids from new ones. Epochs travel in `$meta`, which the fingerprint excludes.
+// Epochs distinguish old ids from reused ones: call numbers start over after a crash, and job ids are reused after a
+// queue loses jobs from its disk. An epoch is the node's boot time. Epochs travel in `$meta`, which the fingerprint
+// excludes.
 
 interface Epochs {
   /** The caller's epoch. The response echoes it. */

@@ -18,7 +18,6 @@ export interface Job {
   readonly atUs: number
   /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
-  /** Optional request metadata. */
   readonly about: RequestMetadata | null
   /** The current step of calls. `open` is the number of calls in that step that have not finished. */
   step: number

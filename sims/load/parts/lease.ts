@@ -7,8 +7,8 @@ import type { Ask } from './messages.ts'
 
 export interface Lease extends Leadership {
   /**
-   * The latest stored lease value, or -1 if unknown. Modulo the server count, it is the holder's index. `seenUs` is
-   * when this value was first seen.
+   * The latest stored lease value, or -1 if unknown. The value modulo the server count is the holder's index. `seenUs`
+   * is when this value was first seen.
    */
   seen: number
   seenUs: number

@@ -18,7 +18,10 @@ export interface LimitRule {
 
 /** A limiter's state. The meaning of each field depends on the algorithm. */
 export interface Limiter {
-  /** The token count, the theoretical arrival time, the excess, or the current window's count. */
+  /**
+   * Depending on the algorithm: the token count, the theoretical arrival time, the number of excess requests, or the
+   * current window's count.
+   */
   value: number
   /** The time or window that `value` refers to, or -1 before the first request. */
   atUs: number

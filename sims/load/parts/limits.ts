@@ -1,5 +1,5 @@
-// A server's rate limits: one limiter for all requests, or one per user. A server can also count for several others, so
-// that they share one limit.
+// A server's rate limits: one limiter for all requests, or one per user. A server can also hold the counter for a limit
+// that several other servers share.
 
 import type { BoxPlan, LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -40,7 +40,7 @@ export function applyRateLimit(
   nowUs: number,
 ): Decision {
   const kind = byClock ? 'fixed' : rule.limiter
-  // One algorithm cannot read the state of another, so a switch during a run starts afresh.
+  // Reset the limiter if the algorithm changed during the run, because one algorithm cannot use another's state.
   if (limits.limiters[whose]?.kind !== kind) limits.limiters[whose] = { ...freshLimiter(), kind }
   const decision = admit(limits.limiters[whose], byClock ? { ...rule, limiter: kind } : rule, nowUs)
   if (decision === 'refused') return decision
@@ -59,8 +59,8 @@ export function isCountedElsewhere({ calls }: BoxPlan): boolean {
 }
 
 /**
- * The limit key of a request: `who`, or one key per user at `who`. If the request names no user, its sender is the
- * user.
+ * The rate limit key of a request: `who`, or "<user> at <who>" if limits are per user. If the request names no user,
+ * the sender counts as the user.
  */
 export function limitKeyOf(
   who: string,
@@ -81,7 +81,9 @@ export function buildSharedLimitRequest(
   return { whose: limitKeyOf(box, plan, about, from), limit, burst, limiter }
 }
 
-/** The limit that a request asks to have counted, or null if it is not a request to a shared counter. */
+/**
+ * Extracts the limit key and rule from a request to a shared rate limit counter. Returns null for any other request.
+ */
 export function sharedLimitRequestOf({
   whose,
   limit,

@@ -23,7 +23,6 @@ export function countOf({ keys, free }: Lru): number {
   return keys.length - free.length
 }
 
-/** The key's slot, or -1 if it has none. */
 export function slotOf({ places }: Lru, key: number): number {
   return places[key] ?? NONE
 }

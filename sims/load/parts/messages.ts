@@ -62,7 +62,10 @@ export interface RequestMetadata extends Stamped {
   /** The id of the queue job that the request belongs to, used for deduplication. */
   readonly job?: number
   readonly tags?: Tags
-  /** In a request to a replicated database: the caller's connection. Together with `c` it identifies a resent write. */
+  /**
+   * In a request to a replicated database, the id of the caller's connection. Together with the call number `c`, it
+   * identifies a resent write.
+   */
   readonly connection?: number
 }
 
@@ -109,7 +112,7 @@ export interface Alive {
   readonly round: number
 }
 
-/** Asks a server of a group for its role. Unlike a health check, it does not queue. */
+/** Asks a server whether it is the leader of its group. Unlike a health check, a probe does not wait in the queue. */
 interface Probe {
   readonly type: 'Probe'
 }

@@ -4,9 +4,12 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 
-/** Request numbers repeat across user groups and restarts; together with the random size they are unique. */
+/**
+ * Identifies a request. Request numbers alone repeat across user groups and restarts, but the number and the random
+ * size together are unique.
+ */
 export interface RequestId {
-  /** 0 for the flush of a write-back cache, whose `size` is the key. */
+  /** The request number. It is 0 for the flush of a write-back cache, in which case `size` holds the key. */
   readonly n: number
   readonly size: number
 }
@@ -27,7 +30,10 @@ export type UserReceipt =
     })
 
 export type DataReceipt =
-  /** `version` is 0 for a job that writes no key in a plain store. `epoch` is the job's, or the term of a log entry. */
+  /**
+   * `version` is 0 if a job writes no key in an unreplicated store. `epoch` is the job's epoch, or the term of the log
+   * entry in a replicated log.
+   */
   | (Delivery & {
       readonly kind: 'stored'
       readonly epoch: number

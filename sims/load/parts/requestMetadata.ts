@@ -52,12 +52,14 @@ export function metadataOf(ask: Ask): RequestMetadata | null {
   return isPlain && job === undefined && jobs === undefined && tags === undefined ? null : ask
 }
 
-/** A job always has an effect in a database, even if it writes no key. */
+/**
+ * Whether the request is a write. A queue job counts as a write even without a key, because it always has an effect in
+ * a database.
+ */
 export function isWrite(about: RequestMetadata | null): boolean {
   return about !== null && (about.writes === true || about.job !== undefined)
 }
 
-/** Returns the request with its metadata attached. */
 export function withMetadata(ask: Ask, about: RequestMetadata | null, nowUs: number): Ask {
   if (about === null) return ask
   const { key, user, job, jobs, tags } = about

@@ -1,5 +1,5 @@
-// The worker pool and service times. A request's service time derives from the request itself, so a slow request is
-// slow on every server and every retry. The `luck` option resamples it for a share of requests.
+// The worker pool and service times. A request's service time is derived from the request itself, so a slow request is
+// slow on every server and every retry. The `luck` option resamples the service time for a share of requests.
 
 import type { WorkPlan } from '../../../src/design/plan.ts'
 import { ln } from '../../../src/kit/index.ts'

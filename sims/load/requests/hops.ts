@@ -111,8 +111,8 @@ function isAnswerTo(
 }
 
 /**
- * The hop that caused this one: the latest attempt that is open at the sender. Attempt numbers propagate downstream, so
- * one with the same number is preferred.
+ * The hop that caused this one: the latest attempt that is still open at the sender. Attempt numbers propagate
+ * downstream, so an attempt with the same number is preferred.
  */
 function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | null {
   if (from === users) return null

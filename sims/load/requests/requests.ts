@@ -86,7 +86,10 @@ function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): Request
   }
 }
 
-/** The stops of a hop and all of its downstream calls. `endedUs` is when the upstream caller stopped waiting. */
+/**
+ * Converts a hop and all of its downstream calls to the stops shown in a request trace. `endedUs` is when the upstream
+ * caller stopped waiting.
+ */
 function stopsOf(hop: Hop, endedUs: number | null): readonly RequestStop[] {
   const { node, sentUs, arrivedUs, answer, works, asks } = hop
   const goneUs = earliest(hop.goneUs, answer?.arrivedUs == null ? endedUs : null)

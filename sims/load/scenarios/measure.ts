@@ -19,7 +19,10 @@ export interface RequestStats {
   readonly meanUs: number
 }
 
-/** Null if no request ended in the interval, the users were down, or the run is too short. */
+/**
+ * Measures the requests that ended in an interval. Returns null if there were none, the users were down, or the run is
+ * too short.
+ */
 export function requestStatsOf(story: Story, fromS: number, toS: number): RequestStats | null {
   const [from, to] = snapshotsAt(story, fromS, toS, (row) => nodeAt(story, 'users', row, 'users').memory)
   if (from === null || to === null) return null

@@ -7,7 +7,10 @@ import { sim } from '../sim.ts'
 
 export type TimedCommand = readonly [atUs: number, command: Command]
 
-/** Each command's intervention id is its index in `commands`, which a heal command refers to. */
+/**
+ * Builds the world. Each command's intervention id is its index in `commands`, so a heal command can refer to a fault
+ * by that index.
+ */
 export function bench(
   text: string,
   seed: string,

@@ -33,7 +33,7 @@ export const limiters: Table = {
   },
 }
 
-/** 10 requests from 900 ms on and 10 from 1,000 ms on. */
+/** Arrival times around a window boundary: 10 requests starting at 900 ms, and 10 starting at 1,000 ms. */
 const EDGE = Array.from({ length: 20 }, (_, i) => 900 + (i < 10 ? 0 : 100) + (i % 10) * 10)
 
 const AT_THE_EDGE = [

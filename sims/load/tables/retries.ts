@@ -90,7 +90,7 @@ function exactly(label: string, measured: number, published: number): TableRow {
   return { label, measured, published, allowed: 0, unit: '' }
 }
 
-// After an outage of ten seconds.
+// The start and end, in seconds, of a ten-second outage.
 
 const HANGS = 5
 const RECOVERS = 15
@@ -102,8 +102,8 @@ function outage(line: string): World {
 }
 
 /**
- * The recovery time without retries: the backlog, less what can be served within the 1 s timeout, divided by the spare
- * capacity, plus that second.
+ * Measures the recovery time without retries. The expected time is (backlog - requests served within the 1 s timeout) /
+ * spare capacity + 1 s.
  */
 function backlogRow(): TableRow {
   const world = outage('users(280/s, evenly) -> db(1 worker, 300/s, always the same, 10000 places)')
@@ -114,7 +114,7 @@ function backlogRow(): TableRow {
     label: 'outage of 10 s, no retries: down for another',
     measured: world.nowUs / S - RECOVERS,
     published: (280 * 10 - 300) / (300 - 280) + 1,
-    // Allows for two requests more or fewer in the queue.
+    // The tolerance corresponds to a difference of two requests in the queue length.
     allowed: 2 / (300 - 280),
     unit: 's',
   }

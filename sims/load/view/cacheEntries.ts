@@ -13,18 +13,21 @@ import type { NodeView, PictureNode, PictureView } from '../system.ts'
 
 export interface ShownEntry {
   readonly key: string
-  /** "v3", "expired" or "dirty", with its marks. */
+  /** The displayed value, such as "v3", "expired" or "dirty", and its styling. */
   readonly value: PartValue
-  /** Set for a stale entry: "db has v4". */
+  /** For a stale entry, text that names the newer version, such as "db has v4". Otherwise null. */
   readonly newer: string | null
 }
 
-/** Keys follow Zipf's law, so the lowest are the hottest. Only these are examined, which bounds the cost of a frame. */
+/**
+ * Only this many of the lowest-numbered keys are examined, which bounds the cost of drawing a frame. Keys follow Zipf's
+ * law, so these are the hottest.
+ */
 const HOT_KEYS = 24
-/** A small cache may hold none of the hot keys. */
+/** A small cache may hold none of the hot keys, so recently used keys are added until there are this many. */
 const RECENT_KEYS = 3
 
-/** "v12", or "v2.12" for entry 12 of a replicated log in term 2. */
+/** Formats a version as "v12", or as "v2.12" for entry 12 of a replicated log in term 2. */
 export function formatVersion(version: number): string {
   return termOf(version) > 1 ? `v${termOf(version)}.${indexOf(version)}` : `v${version}`
 }
@@ -36,7 +39,10 @@ export function versionOn(server: Server, key: number): number {
   return protocol.latest({ disk: server.disk, memory: server.memory?.protocol }, keyField(key))
 }
 
-/** Without a view of the other nodes, no entry is marked stale. */
+/**
+ * Lists the cache entries to display. If `view` is omitted, the other nodes' state is unknown, so no entry is marked
+ * stale.
+ */
 export function listEntries(node: PictureNode<'cache'>, view?: PictureView): readonly ShownEntry[] {
   const { memory, clock } = node
   if (memory === null) return []
@@ -66,7 +72,10 @@ function listKeys({ entries }: CacheMemory): number[] {
   return [...keys]
 }
 
-/** A deposed leader may hold writes that will be discarded, so only the current one counts. */
+/**
+ * The newest version of a key in a store. In a shard with a leader, only the current leader counts, because a deposed
+ * leader may hold writes that will be discarded.
+ */
 function newestAt(store: NodeView, shards: readonly ShardStatus[], key: number): number {
   if (store.process === 'store') return store.disk[keyField(key)] ?? 0
   const { plan, members, leader } = shards.find((shard) => shard.members[0]!.id === store.id)!

@@ -140,7 +140,8 @@ function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
     const term = log.termAt(disk, index)
     const { key } = entries[index - 1]!
     return {
-      // Other keys hold leases and fencing tokens, and their names are too long for a cell.
+      // All keys other than data keys hold leases or fencing tokens. Their names are too long for a cell, so they are
+      // shown as "lease".
       text: !key ? 'no-op' : /^k\d+$/.test(key) ? key : 'lease',
       hue: hueOf(term),
       ...(applied !== null && { state: index <= applied ? 'committed' : 'pending' }),

@@ -9,7 +9,7 @@ import type { LoadSettings } from '../settings.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, cacheBetween, gaugeOffsetsOf, usersBetween, wireBetween } from './gauges.ts'
 
-/** A hit rate over fewer reads is noise, and gets no chart. */
+/** The minimum number of reads for a hit rate chart. With fewer, the rate would be mostly noise. */
 const MIN_READS = 3
 
 export function comeback(settings: LoadSettings): RecoveryGoal {

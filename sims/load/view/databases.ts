@@ -59,7 +59,10 @@ function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaP
   return [...servers, { node: plan.manager, role: 'failover manager', kind: 'manager', lag: null }]
 }
 
-/** A smaller lag is normal in a healthy group and is not shown, or the label would flicker. */
+/**
+ * Replication lag below these thresholds is normal in a healthy group. It is not shown, because the label would
+ * flicker.
+ */
 const MIN_LAG_US = 10_000
 const MIN_LAG_ENTRIES = 16
 
@@ -80,7 +83,10 @@ function describeLag(
   return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : `${(lagUs / 1_000_000).toFixed(1)} s`} behind`
 }
 
-/** Without a primary the log does not grow, so the lag is a number of writes and not a time. */
+/**
+ * Describes a replica's lag as a number of missing writes. This is used while there is no primary, because the log then
+ * does not grow and a lag in time would be meaningless.
+ */
 function describeMissing({ plan }: ShardStatus, source: Server, replica: Server): string | null {
   const missing =
     PROTOCOLS[plan.protocol].log!.entriesOn(source.disk).length - countMatching(plan, source, replica)

@@ -12,7 +12,10 @@ export function metrics(view: PictureView): readonly Metric[] {
   return [...recentMetrics(view), ...runMetrics(view)]
 }
 
-/** These replace the general metrics, which would be computed from the sampled history. */
+/**
+ * Computes the metrics for the last second from the gauges. They replace the generic metrics, which would be based on a
+ * history that holds only a sample of requests.
+ */
 function recentMetrics(view: PictureView): readonly Metric[] {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}

@@ -27,7 +27,10 @@ export function nodeActions(node: NodeView): readonly NodeAction[] {
   ]
 }
 
-/** With automatic failover, the manager would refuse a replica that lags. */
+/**
+ * Offers promotion to primary only with manual failover. With automatic failover, the manager would refuse to promote a
+ * lagging replica.
+ */
 function promotion(node: NodeView): readonly NodeAction[] {
   if (node.process !== 'replica' || boxPlan(node).shard!.settings.failover !== 'byHand') return []
   if (!node.up || leaderTermOf(node) > 0) return []

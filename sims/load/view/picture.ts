@@ -22,7 +22,9 @@ import { isOff, powerText, scalerBox } from './scalerBox.ts'
 /** The maximum number of queued requests that are drawn individually. */
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
-/** Shorter queues, and fewer open calls, are normal in a healthy system. */
+/**
+ * The queue length or number of open calls that counts as a backlog. Smaller numbers are normal in a healthy system.
+ */
 const BACKLOG = 10
 const SATURATED_LOAD = 0.97
 
@@ -65,7 +67,7 @@ export function picture(view: PictureView) {
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // A card without a role shows the caption there, so the detail uses the second line.
+    // A card without a role shows the first line of `says` in the role's place, so the detail uses the second line.
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
@@ -90,7 +92,7 @@ function withEntries(box: BoxPicture, shown: readonly ShownEntry[] | null): BoxP
   return { ...box, cached: { entries, newer: shown[0]?.newer ?? null } }
 }
 
-/** The gauge rows at both ends of roughly the last second. */
+/** Gauge samples taken now and about one second ago. */
 interface RecentGauges {
   readonly before: readonly number[]
   readonly now: readonly number[]
@@ -122,7 +124,10 @@ function hasStaleReads({ truth, nowUs }: PictureView): boolean {
   return latest !== undefined && nowUs - latest.atUs < S
 }
 
-/** A second without a success is not an outage by itself, because traffic may be that light. */
+/**
+ * Whether an outage is in progress: a request has failed or is late, and none has succeeded for a second. A second
+ * without successes is not enough by itself, because traffic may simply be light.
+ */
 function isInOutage({ truth, nowUs }: PictureView): boolean {
   const { failingUs, answeredUs } = truth.ledger.tally.outages
   return failingUs !== null && nowUs - answeredUs >= S
@@ -154,7 +159,7 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: RecentG
   const waiting = lengthOf(memory.queue)
   const usage = load === null ? rate(came, lately) : `${percent(load)} busy`
   const isStandby = memory.lease?.term === 0
-  // A cache's line has no room for both its rate and a pile of open calls.
+  // A cache's status line has no room for both its request rate and a backlog of open calls.
   const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
   const says = [
     ...(node.process === 'cache' ? hitRateText(at, lately) : []),

@@ -10,7 +10,7 @@ export function whyQueued(
 ): readonly WhyNotQuestion[] {
   const { cells } = queue.memory!
   const waiting = cells.list.find((cell) => cell?.dueUs === 0) ?? null
-  // Of the jobs in flight, only redelivered ones need an explanation.
+  // Among the jobs in flight, only redelivered ones need an explanation.
   const taken = cells.list.find((cell) => cell !== null && cell.dueUs > 0 && cell.receives > 1) ?? null
   return [
     ...(waiting === null ? [] : [whyWaiting(queue, waiting, nodes)]),

@@ -20,7 +20,7 @@ import { explainDatabases, type Reason } from './databaseReasons.ts'
 
 const WARM_UP_US = 3_000_000
 const HARM_SHOWN_US = 10_000_000
-/** A smaller share of failures is not shown in the figure. */
+/** Failure rates below this are not shown in the figure. */
 export const MIN_FAILING_SHARE = 0.05
 
 /** Each node gets the first reason that applies to it. A sentence shared by several servers is shown only once. */
@@ -162,8 +162,8 @@ function explainFailures(
 }
 
 /**
- * Explanations of data harm, each with the nodes that may show it. The one for lost writes stays for the rest of the
- * run.
+ * Explains data anomalies such as lost writes, and lists the nodes that may display each explanation. The explanation
+ * for lost writes stays visible for the rest of the run.
  */
 function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly NodeId[], string])[] {
   const audited = auditLedger(truth.ledger.entries, nodes)

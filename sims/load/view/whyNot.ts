@@ -27,7 +27,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
       ...(node.process === 'cache' ? whyMissed(node) : []),
     ]
   })
-  // Every caller of an ejected server raises the same question.
+  // Remove duplicates, because every caller of an ejected server raises the same question.
   const distinct = others.filter(({ ask }, i) => others.findIndex((other) => other.ask === ask) === i)
   return [...scaled.flatMap((node) => whyScaled(view, node)), ...distinct]
 }

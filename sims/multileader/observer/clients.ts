@@ -35,7 +35,7 @@ function onAcknowledged(scope: Scope, id: number): void {
   const region = truth.regions.find(({ actor }) => actor === write.actor)
   if (region !== undefined) region.ackedSeq = Math.max(region.ackedSeq, write.seq)
   if (write.op === 'withdraw') debit(scope, write)
-  // A register value that was overwritten on purpose is not lost, whatever happens to its successor.
+  // A register value that was overwritten on purpose is not lost, even if the write that replaced it is lost later.
   if (write.op === 'write') for (const parent of parents) retain(scope, parent)
   if (truth.references[id] === 0) reportLoss(scope, write)
 }

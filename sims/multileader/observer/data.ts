@@ -11,8 +11,8 @@ const OVERWRITTEN = 'Last write wins kept a version of the cart that did not inc
 const UNCOORDINATED = 'A region approved a withdrawal from a balance that was missing another withdrawal.'
 
 /**
- * An item is resurrected if the cart shows it although a remove has observed every add of it. It counts once while any
- * region shows it.
+ * Checks for resurrected items: items that the cart shows although a remove has observed all of their adds. An item is
+ * counted only once for as long as any region shows it.
  */
 export function checkCart({ truth, world, report }: Scope, region: RegionRecord, data: Data): void {
   const shown = itemsOf(data[CART]?.value ?? null)
@@ -29,7 +29,10 @@ export function checkCart({ truth, world, report }: Scope, region: RegionRecord,
   region.resurrected = items
 }
 
-/** Called when a withdrawal is acknowledged or replicated. Until then, a crash could still undo it unnoticed. */
+/**
+ * Subtracts a withdrawal from the true balance once it is acknowledged or replicated. Before that, a crash could still
+ * undo the withdrawal unnoticed.
+ */
 export function debit({ truth, world, report }: Scope, write: Write): void {
   if (truth.isDebited[write.id]) return
   truth.isDebited[write.id] = true

@@ -1,4 +1,4 @@
-// The observer, and the outcome that it reports.
+// Checks the multi-leader guarantees after every event, and reports the outcome of the run.
 
 import * as kit from '../../../src/kit/index.ts'
 import { formatMoney } from '../protocol/text.ts'

@@ -130,7 +130,8 @@ function trackSyncTime({ truth, world }: Scope): void {
 }
 
 /**
- * Checks eventual delivery. The time limit allows the digest and its reply up to two syncs and one network hop each.
+ * Checks eventual delivery. The time limit allows up to two disk syncs and one network hop for the digest, and the same
+ * for its reply.
  */
 function checkCatchUp({ truth, world, report }: Scope, region: RegionRecord): void {
   const { target } = region

@@ -25,7 +25,8 @@ export interface RegionRecord {
   resurrected: readonly (number | string)[]
   rounds: number
   /**
-   * The writes that all regions together had at a fault-free anti-entropy round. This region must catch up with them.
+   * The union of all regions' writes at the time of a fault-free anti-entropy round. This region must catch up to that
+   * set.
    */
   target: { readonly atUs: number; readonly vector: Vector } | null
 }
@@ -51,7 +52,8 @@ export interface Truth {
   references: number[]
   isDebited: boolean[]
   /**
-   * True if a region has resolved the write by last write wins. It may then be missing under any later strategy too.
+   * True if a region has resolved the write by last write wins. Such a write is allowed to be missing even if the
+   * strategy changes later.
    */
   isDroppable: boolean[]
   /** For each key, the latest acknowledged write of each actor. */
@@ -82,8 +84,8 @@ export interface Scope {
 }
 
 /**
- * Records a wrong reply. Those are routine here, so unlike the kit's version this does not search the list for an
- * earlier mark.
+ * Records a wrong reply. Wrong replies are routine in this system, so unlike the kit's version, this function does not
+ * search the list for an existing entry.
  */
 export function markWrong(
   { truth, world }: Scope,

@@ -53,8 +53,8 @@ export const leader: Process<RegionDisk, RegionMemory, Message, System> = {
 }
 
 /**
- * A region that lost its log takes a new actor name. Counting from 1 under the old name would make other regions treat
- * new writes as duplicates.
+ * Gives a region that lost its log a new actor name. If it restarted its sequence numbers from 1 under the old name,
+ * other regions would treat its new writes as duplicates.
  */
 function becomeNewActor(ctx: RegionCtx): void {
   const actor = `${ctx.id}@${ctx.now() / 1000}`

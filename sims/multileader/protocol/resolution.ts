@@ -15,7 +15,10 @@ import {
 } from './writes.ts'
 
 export interface Cell {
-  /** The winner, the siblings, or the adds that no remove has observed. A counter needs none. */
+  /**
+   * The writes behind the value: the winning write, the siblings, or the adds that no remove has observed, depending on
+   * the strategy. Empty for a counter CRDT.
+   */
   readonly versions: readonly Write[]
   /** What a read returns. */
   readonly value: Value
@@ -70,7 +73,10 @@ function compareByActor(a: Write, b: Write): number {
   return a.actor < b.actor ? -1 : 1
 }
 
-/** A write replaces the versions that it has seen. Sibling carts are merged by union, as in Dynamo, §4.4. */
+/**
+ * Applies a write, which replaces the versions that it has seen and becomes a sibling of the rest. Sibling carts are
+ * merged by union, as in Dynamo, §4.4.
+ */
 function keepSiblings({ versions: old }: Cell, write: Write, broken: RuleSwitches): Cell {
   const concurrent = broken.dropsSiblings === true ? [] : old.filter((each) => !hasSeen(write.vector, each))
   if (concurrent.length === 0) return { versions: [write], value: write.value }

@@ -9,7 +9,7 @@ export function formatMoney(amount: number): string {
   return amount < 0 ? `−$${-amount}` : `$${amount}`
 }
 
-/** "x=3", "x=3|4" for siblings, "jam+tea", "$70" */
+/** Formats a key's value, such as "x=3", "x=3|4" for siblings, "jam+tea" or "$70". */
 export function formatValue(key: string, value: Value): string {
   if (key === CART) return itemsOf(value).join('+') || 'empty'
   if (value === null) return `${key} unset`
@@ -17,7 +17,7 @@ export function formatValue(key: string, value: Value): string {
   return key === BALANCE ? siblings.map(Number).map(formatMoney).join('|') : `${key}=${siblings.join('|')}`
 }
 
-/** "x=3", "read x", "add tea", "withdraw $50" */
+/** Formats an operation, such as "x=3", "read x", "add tea" or "withdraw $50". */
 export function formatTask({ op, key, arg }: Task): string {
   if (op === 'read') return `read ${key}`
   if (op === 'write') return `${key}=${arg}`
@@ -30,7 +30,7 @@ export function formatVector(vector: Vector): string {
   return `[${entries.join(',')}]`
 }
 
-/** The clock that the strategy compares: "620 ms", "L3" or "[2,1]". */
+/** Formats the timestamp that the strategy compares, such as "620 ms", "L3" or "[2,1]". */
 export function formatStamp(write: Write, resolution: Resolution): string {
   if (resolution === 'wallClock') return `${milliseconds(write.wallUs)} ms`
   return resolution === 'lamport' ? `L${write.lamport}` : formatVector(write.vector)

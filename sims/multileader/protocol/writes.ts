@@ -14,7 +14,7 @@ export interface Task {
   readonly arg: number | string | null
 }
 
-/** A list is the content of the cart or, for any other key, conflicting siblings. */
+/** A key's value. A list holds the cart's items or, for any other key, the conflicting siblings. */
 export type Value = number | string | null | readonly (number | string)[]
 
 /** The number of writes seen from each actor. A missing actor counts as 0. */

@@ -76,7 +76,7 @@ type ChangeCode =
   | 'answered'
   | 'gaveUp'
 
-/** The first note of this kind that a node made about a change. */
+/** The first note with this code that `node` emitted about the given change. */
 export function firstChangeNote<Code extends ChangeCode>(
   story: Story,
   node: string,

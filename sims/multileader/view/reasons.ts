@@ -13,7 +13,7 @@ const LOSS_SHOWN_US = 10_000_000
  */
 const RECENT_US = 2_500_000
 const LATE_WRITE_SHOWN_US = 5_000_000
-/** Keeps the cost of a frame constant. */
+/** The number of recent log entries to scan. The limit keeps the cost of drawing a frame constant. */
 const MAX_SCANNED = 32
 
 type Loss = ReturnType<typeof kit.recentWrongAnswers>[number]
@@ -88,8 +88,8 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
 }
 
 /**
- * Whether a lost write is recent enough to be shown first. A write that completed before a current fault began is not,
- * unless that fault is a crash, which may have destroyed it.
+ * Whether a lost write is recent enough to be shown first. A write that completed before an active fault began does not
+ * count as recent, unless the fault is a crash, which may have destroyed the write.
  */
 function isRecentLoss({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
   const predatesFault = faults.some(

@@ -22,7 +22,7 @@ const ROWS = 3
 const MAX_ROW_LENGTH = 26
 /** How far back in the log a card looks for writes to its key. */
 const MAX_SCANNED_WRITES = 32
-/** With more regions a vector clock does not fit on a card. */
+/** A vector clock with more entries than this does not fit on a card. */
 const MAX_VECTOR_LENGTH = 3
 const MAX_NAMES = 2
 
@@ -65,7 +65,10 @@ function drawClock(memory: RegionMemory | null, cluster: Cluster): NonNullable<k
     : kit.counterPart('writes', memory && countMissing({}, memory.vector))
 }
 
-/** The versions that make up the value come first, then the other recent writes, the newest first. */
+/**
+ * Lists the writes shown for a key: first the versions behind its current value, then other recent writes, newest
+ * first.
+ */
 function listWrites({ disk, memory }: Region, key: string): Write[] {
   const recent = disk.log
     .slice(-MAX_SCANNED_WRITES)

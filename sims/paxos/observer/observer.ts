@@ -11,7 +11,7 @@ interface Register {
   proposed: number[]
   /** The chosen values, in order. More than one violates agreement. */
   chosen: number[]
-  /** By ballot and value: the acceptors that have ever had the proposal on disk. */
+  /** The acceptors that have ever had each proposal on disk, keyed by ballot and value. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
   acknowledged: number[]
@@ -22,7 +22,7 @@ interface Register {
 interface Trouble {
   readonly key: string
   readonly atUs: number
-  /** An acceptor already had a value from an earlier ballot. */
+  /** Whether an acceptor already had a value from an earlier ballot. */
   readonly isAdoption: boolean
 }
 
@@ -38,7 +38,9 @@ export interface Truth {
   forgotten: Record<kit.NodeId, LogRecord[]>
   /** The latest ballot of each proposer. */
   ballots: Record<kit.NodeId, number>
-  /** The registers that were last preempted, resent or adopted, the newest first. */
+  /**
+   * The registers whose proposals were most recently preempted, resent or made to adopt an earlier value, newest first.
+   */
   troubled: Trouble[]
   ballotCount: number
   chosenCount: number

@@ -33,8 +33,8 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
     else if (message.type === 'Query') onQuery(memory, from, message, ctx)
   },
   onTimer() {},
-  // Empty, but required: a value is chosen when it becomes durable, and the engine calls the observer only after a
-  // handler.
+  // This handler is empty but required. A value is chosen when it becomes durable, and the engine calls the observer
+  // only after a handler has run.
   onSynced() {},
 }
 
@@ -61,7 +61,7 @@ function onPrepare(memory: AcceptorMemory, from: NodeId, m: Prepare, ctx: Accept
   ctx.send(from, { type: 'Promised', key, ballot, accepted, value: last?.value ?? null })
 }
 
-/** Phase 2b. */
+/** Phase 2b: accepts the proposal, unless a higher ballot has been promised. */
 function onAccept(memory: AcceptorMemory, from: NodeId, m: Accept, ctx: AcceptorCtx): void {
   const { key, ballot, value } = m
   if (ballot < promisedFor(memory, key) && ctx.broken.ignoresPromise !== true)
@@ -77,7 +77,7 @@ function onQuery(memory: AcceptorMemory, from: NodeId, { client, n, key }: Query
   ctx.send(from, { type: 'Report', client, n, key, value: memory.accepted[key]?.value ?? null })
 }
 
-/** A rejection is only a hint to retry with a higher ballot, so it does not wait for the disk. */
+/** Rejects a request. The reply does not wait for the disk, because it is only a hint to retry with a higher ballot. */
 function reject(
   memory: AcceptorMemory,
   to: NodeId,

@@ -42,7 +42,10 @@ export const client = kit.retryingClient<System, Task>({
   },
 })
 
-/** All clients move on to a new register once per think time, so they often compete for one. */
+/**
+ * Generates an operation on a shared register. All clients move to a new register once per think time, so they often
+ * compete for the same one.
+ */
 function drawSharedTask(memory: ClientMemory, ctx: Ctx<object>): Task {
   const { workloadEveryUs } = ctx.settings
   if (workloadEveryUs > 0) memory.position += (ctx.now() - memory.positionUs) / workloadEveryUs
@@ -90,7 +93,10 @@ export const orderProblem = kit.checkOrders({
 
 const writesIn = (history: readonly kit.Operation[]) => history.filter(({ f }) => f === 'write')
 
-/** x, y, z, then k4, k5 and so on. Automatic operations use r1, r2 and so on. */
+/**
+ * Returns the first unwritten key in the sequence x, y, z, k4, k5 and so on. Automatic operations use separate keys:
+ * r1, r2 and so on.
+ */
 function unusedKey(history: readonly kit.Operation[]): string {
   const used = new Set(writesIn(history).map(({ key }) => key))
   for (let i = 0; ; i++) {

@@ -121,7 +121,10 @@ function start(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx, mayFo
   if (!isCandidate) prepare(memory, addAttempt(memory, ALL_KEYS, 0), ctx)
 }
 
-/** Phase 1a. The ballot must be durable before a value is proposed in it, so its fsync overlaps this phase. */
+/**
+ * Phase 1a: picks a new ballot and sends Prepare. The ballot only has to be durable before a value is proposed in it,
+ * so the fsync runs in parallel with this phase.
+ */
 function prepare(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): void {
   attempt.ballot = nextBallot(memory.highestSeen, ctx)
   attempt.reported = {}
@@ -165,7 +168,7 @@ function onPromised(memory: ProposerMemory, from: NodeId, m: Promised, ctx: Prop
     if (each.phase === 'queued' || each.phase === 'forwarded') start(memory, each, ctx)
 }
 
-/** Phase 2a. */
+/** Phase 2a: proposes the value reported in the promises or, if there is none, the proposer's own value. */
 function propose(
   attempt: Attempt,
   { ballot, reported }: Pick<Attempt, 'ballot' | 'reported'>,
@@ -236,13 +239,16 @@ function onTimeout(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): 
   broadcast(attempt, ctx)
 }
 
-/** Bounds the work that piles up during an outage. A client's retry starts the attempt again. */
+/**
+ * Whether to abandon an attempt, which limits the work that accumulates during an outage. A client's retry starts the
+ * attempt again.
+ */
 function isAbandoned({ attempts }: ProposerMemory, { key, requestedUs }: Attempt, ctx: ProposerCtx): boolean {
   if (key === ALL_KEYS) return Object.keys(attempts).length === 1
   return ctx.now() - requestedUs >= ABANDON_AFTER_TIMEOUTS * ctx.settings.clientTimeoutUs
 }
 
-/** A register is empty if a majority has accepted nothing. */
+/** Handles a read by querying the acceptors. The register is empty if a majority has accepted nothing. */
 function onRead(memory: ProposerMemory, client: NodeId, { n, key }: Read, ctx: ProposerCtx): void {
   if (key in memory.chosen) return replyFromMemory(memory, client, key, { n, value: null }, ctx)
   if (n > (memory.reads[client]?.n ?? -1)) memory.reads[client] = { n, replies: [] }
@@ -250,7 +256,10 @@ function onRead(memory: ProposerMemory, client: NodeId, { n, key }: Read, ctx: P
   for (const id of ctx.group('acceptor')) ctx.sendAtOnce(id, { type: 'Query', client, n, key })
 }
 
-/** An accepted value may or may not be chosen. Only a ballot can settle that, so the read proposes it. */
+/**
+ * Handles an acceptor's reply to a read. An accepted value is not necessarily chosen, so the proposer runs a ballot
+ * with that value before it replies.
+ */
 function onReport(
   memory: ProposerMemory,
   from: NodeId,
@@ -267,7 +276,10 @@ function onReport(
   reply(client, key, null, { n, value: null }, ctx)
 }
 
-/** A chosen value never changes, so no acceptor needs to confirm it. */
+/**
+ * Replies with a value that is already known to be chosen. A chosen value never changes, so no acceptor needs to
+ * confirm it.
+ */
 function replyFromMemory(
   { chosen }: ProposerMemory,
   to: NodeId,

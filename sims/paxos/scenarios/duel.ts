@@ -1,5 +1,6 @@
-// Two proposers that retry at once preempt each other until one crashes. The variant runs the same writes and the same crash
-// with a stable leader, so the table shows both what a leader saves and what its failover costs.
+// Duelling proposers: two proposers that retry immediately keep preempting each other until one crashes. The variant
+// runs the same writes and the same crash with a stable leader, so the table shows both the benefit of a leader and the
+// cost of its failover.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

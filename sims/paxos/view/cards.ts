@@ -20,13 +20,13 @@ type Cluster = Pick<kit.LocalHistory<System>, 'nodes' | 'settings' | 'broken'>
 
 const MAX_PROMISE_LENGTH = 7
 const ACCEPTED_LINES = 2
-/** Bounds the cost of a card, however long the log is. */
+/** A card reads only this many recent log records, so that its cost does not grow with the log. */
 const RECENT_RECORDS = 40
 
-/** As long as the stage shows a decision. */
+/** How long a register stays pinned on the cards. This matches how long the callout for a decision is displayed. */
 const PINNED_US = 2_500_000
 
-/** The registers that callouts may still be about, the most important first. */
+/** Lists the registers that a visible callout may still refer to, most important first. */
 export function listPinned({ truth, nowUs }: PictureView): string[] {
   return truth.troubled
     .filter(({ atUs }) => nowUs - atUs <= PINNED_US)
@@ -37,8 +37,8 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
 // Acceptors.
 
 /**
- * Cache of replayed logs, keyed by the last record. A record is immutable, and logs that share it are identical up to
- * it.
+ * A cache of replayed logs, keyed by the log's last record. This is safe because records are immutable, and two logs
+ * that share a record are identical up to that record.
  */
 const replays = new WeakMap<LogRecord, AcceptorMemory>()
 
@@ -102,8 +102,8 @@ function formatPromise(key: string, promised: number): string | null {
 }
 
 /**
- * Promises are per register. Also mentions the previous register's promise if it is higher than the one in the
- * headline.
+ * Describes an acceptor's promises, which are per register. The previous register's promise is mentioned too if it is
+ * higher than the one in the headline.
  */
 function describePromises(
   state: AcceptorMemory,
@@ -186,12 +186,18 @@ export function proposerCard(
   }
 }
 
-/** A lesson has one register, and needs the room. */
+/**
+ * Whether the card needs a list of other registers. A lesson uses a single register, so the list is omitted to save
+ * space.
+ */
 function hasManyRegisters(cluster: Cluster): boolean {
   return cluster.settings.workloadEveryUs > 0
 }
 
-/** The registers that the rest of the card leaves out: those still open, then pinned ones that it has learned. */
+/**
+ * Lists the registers that the rest of the card does not show: first those with an attempt in progress, then pinned
+ * registers whose value the proposer has learned.
+ */
 function listEarlier(
   memory: ProposerMemory | null,
   shown: Attempt | undefined,

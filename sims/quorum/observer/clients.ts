@@ -148,8 +148,8 @@ function checkStrict(
 }
 
 /**
- * Checks that enough replicas hold the result. Replicas only move forward, so one that stored a version still has it or
- * its successor.
+ * Checks that enough replicas hold the result. Versions on a replica never regress, so a replica that stored a version
+ * still has either that version or a newer one.
  */
 function checkCopies(
   truth: Truth,

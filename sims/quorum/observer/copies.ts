@@ -1,5 +1,5 @@
-// Checks a replica's data whenever it changes: versions only move forward, siblings are real conflicts, and an
-// acknowledged write survives on some node until a write that has seen it supersedes it.
+// Checks a replica's data whenever it changes: versions never regress, siblings are truly concurrent, and an
+// acknowledged write survives on some node until it is superseded by a write whose writer had seen it.
 
 import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
 import { type Disk, versionsAt } from '../protocol/state.ts'
@@ -65,8 +65,8 @@ function checkForward(
 }
 
 /**
- * Checks that siblings are concurrent. They are not if one was acknowledged before the other's context read, and the
- * two quorums overlap.
+ * Checks that siblings are concurrent. Two writes are not concurrent if one was acknowledged before the other's context
+ * read began and their quorums overlap.
  */
 function checkSiblings(
   truth: Truth,
@@ -138,9 +138,9 @@ function judgeLoss(
 }
 
 /**
- * Classifies a write that was replaced under last write wins. Losing to a concurrent write is allowed, and so is losing
- * to a later write with an overlapping quorum. Any other case counts as a lost write. It violates the guarantee only if
- * an earlier write won although the quorums overlapped.
+ * Classifies a write that was replaced under last write wins. It may lose to a concurrent write, or to a later write
+ * with an overlapping quorum. In any other case it counts as lost. The loss violates the guarantee only if an earlier
+ * write won even though the quorums overlapped.
  */
 function checkLwwWinner(
   truth: Truth,
@@ -151,7 +151,7 @@ function checkLwwWinner(
   report: Report,
 ): void {
   const other = putOf(truth, winner)
-  // A lower stamp did not win: the write itself was destroyed.
+  // A version with a lower timestamp cannot have won the conflict, so the write itself must have been destroyed.
   if (compareByStamp(winner, put.version) < 0) markVanished(truth, world, put, text)
   if (other === undefined) return
   const isLater = isBefore(put, other)

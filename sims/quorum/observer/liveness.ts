@@ -74,7 +74,10 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
   }
 }
 
-/** The first home replica of the key that is missing one of these versions and has no successor to it, or null. */
+/**
+ * Finds the first home replica of the key that has neither one of these versions nor a version that supersedes it.
+ * Returns null if there is none.
+ */
 function findStaleReplica(
   world: WorldView,
   key: string,

@@ -1,4 +1,4 @@
-// Checks one read for acknowledged writes that it missed, and for returning an older value than an earlier read.
+// Checks a read for two anomalies: missing an acknowledged write, and returning an older value than an earlier read.
 
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
 import type { Answer } from '../protocol/client.ts'
@@ -65,7 +65,10 @@ function findMissedWrites(
   )
 }
 
-/** The reads that completed before this one began and returned a version that its result does not reflect. */
+/**
+ * Finds the reads that completed before this read began and returned a version that this read's result does not
+ * reflect.
+ */
 function findNewerEarlierReads(
   truth: Truth,
   { history }: WorldView,

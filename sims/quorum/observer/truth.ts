@@ -13,8 +13,8 @@ export interface WriteRecord {
   readonly key: string
   readonly version: Version
   /**
-   * The row at which the writer's context read began. With a full quorum, the writer has seen every write acknowledged
-   * before it.
+   * The trace row at which the writer's context read began. If that read had a full quorum, the writer has seen every
+   * write acknowledged before this row.
    */
   readonly sinceRow: number
   /** The context read required `r` of `copies` replicas. `r` is 0 for a sloppy quorum or a merge of siblings. */
@@ -73,7 +73,10 @@ interface Tally {
 }
 
 export interface Truth {
-  /** Indexed like the world's nodes; null for nodes of another kind. */
+  /**
+   * The observer's record of each replica and each client, indexed by node. The entry is null for a node of another
+   * kind.
+   */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
   /** The latest writes and reads, oldest first. */

@@ -1,13 +1,13 @@
-// Decides whether a read result or a replica reflects a write, by holding either the write or a version that supersedes
-// it. Under last write wins a higher timestamp is enough, unless it belongs to a write that completed before this one
-// began, in which case the older write has wrongly won.
+// Decides whether a read result or a replica reflects a write, meaning that it holds either the write or a version that
+// supersedes it. Under last write wins, any version with a higher timestamp counts, unless that version's write
+// completed before this one began. In that case the older write has wrongly won.
 
 import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
 import { isBefore, putOf, type Truth, type WriteRecord } from './truth.ts'
 
 /**
- * The conflict mode by which to check an operation that began at `row`. Versions that last write wins discarded do not
- * return when the setting changes, so operations from that time are still checked as `lww`.
+ * The conflict mode to use when checking an operation that began at `row`. Versions that last write wins discarded do
+ * not come back when the setting changes, so operations from before the change are still checked as `lww`.
  */
 export function conflictsSince({ lastLwwRow }: Truth, row: number): ConflictMode {
   return row <= lastLwwRow ? 'lww' : 'siblings'

@@ -183,7 +183,7 @@ function get({ memory }: State, stage: 'reading' | 'asking', ctx: ClientCtx): vo
   ctx.send(memory.coordinator, { type: 'Get', serial, key, level, isAsk: stage === 'asking' })
 }
 
-/** §4.4: the new version records which versions its writer has seen. */
+/** Creates the new version and sends the Put. The version records which versions its writer has seen (§4.4). */
 function put({ memory }: State, found: KeyContext, ctx: ClientCtx): void {
   const { key, level, value } = memory.task!
   const { session, serial } = memory
@@ -285,7 +285,7 @@ function writeMergedSiblings(
   else state.memory.queue.unshift(task)
 }
 
-// Completion.
+// Completing operations.
 
 /** A refusal before the Put is a definite failure. After the Put, the write may or may not have taken effect. */
 function fail(state: State, from: NodeId, { need, copies }: QuorumInfo, ctx: ClientCtx): void {

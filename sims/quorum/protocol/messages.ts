@@ -14,7 +14,7 @@ export type Level = (typeof LEVELS)[number]
 
 /** A scalar summary of a list of versions, for display. */
 export interface VersionSummary {
-  /** "7", "1 | 2", "nothing" */
+  /** The values as text, such as "7", "1 | 2" or "nothing". */
   readonly shows: string
   /** The timestamp and writer of the newest version; 0 and "" if there is none. */
   readonly stamp: number
@@ -108,7 +108,7 @@ export interface WriteReply {
 /** §4.7: the hashes of the four children of `path` in the sender's Merkle tree. */
 export interface Compare {
   readonly type: 'Compare'
-  /** "" for the root, "2" for its third child. */
+  /** The path of the subtree: "" for the root, or "2" for the root's third child. */
   readonly path: string
   readonly hashes: readonly number[]
 }

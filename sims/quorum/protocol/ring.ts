@@ -18,7 +18,7 @@ function ringFromKey(ring: readonly NodeId[], key: string): readonly NodeId[] {
   return ring.map((_, i) => ring[(place + i) % ring.length]!)
 }
 
-/** §4.3: the key's home replicas. */
+/** The key's preference list, which consists of its home replicas (§4.3). */
 export function preferenceList(ring: readonly NodeId[], key: string, copies: number): readonly NodeId[] {
   return ringFromKey(ring, key).slice(0, copies)
 }

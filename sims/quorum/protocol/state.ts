@@ -71,7 +71,6 @@ export interface Memory {
 export type State = NodeState<Disk, Memory>
 export type QuorumCtx = Ctx<Disk>
 
-/** The versions that the node stores for a key. */
 export function versionsAt({ data }: Disk, key: string): readonly Version[] {
   return Object.hasOwn(data, key) ? data[key]! : NO_VERSIONS
 }
@@ -114,7 +113,6 @@ function ringOf(ctx: QuorumCtx): readonly NodeId[] {
   return ctx.group('replica')
 }
 
-/** The key's home replicas. */
 export function homeOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
   return preferenceList(ringOf(ctx), key, quorumSizesIn(ctx, 'default').copies)
 }

@@ -7,7 +7,6 @@ export interface Tally {
   readonly standIns: number
 }
 
-/** Counts the replies to a read. */
 export function tallyReads({ home, heard }: Request): Tally {
   const all = Object.keys(heard)
   const isHome = all.filter((node) => home.includes(node)).length

@@ -46,7 +46,10 @@ function readFromFallback(state: State, request: Request, node: NodeId, ctx: Quo
   else ctx.send(node, { type: 'Read', request: request.id, key: request.key })
 }
 
-/** Handles the final timeout: rejects an unfinished request or completes it as sloppy, and removes it. */
+/**
+ * Handles the final timeout. An unfinished request is rejected or completed with a sloppy quorum, and the request is
+ * then removed.
+ */
 function giveUp(state: State, request: Request, ctx: QuorumCtx): void {
   const needs = quorumSizesIn(ctx, request.level)
   if (request.stage !== 'done' && !needs.isStrict) serveLocally(state, request, ctx)
@@ -76,7 +79,8 @@ function hasAnyReply(request: Request): boolean {
 
 function storeRemainingHints(state: State, request: Request, ctx: QuorumCtx): void {
   const { home, asked, stored, kept, key, versions } = request
-  // A coordinator that is a home replica stores the write itself, even if it was not among the replicas picked for it.
+  // If the coordinator is a home replica, it stores the write itself, even if it was not among the replicas picked for
+  // this request.
   if (home.includes(ctx.id)) sendWrites(state, request, [ctx.id], 'put', ctx)
   for (const owner of asked) {
     if (owner === ctx.id || Object.hasOwn(stored, owner) || Object.hasOwn(kept, owner)) continue

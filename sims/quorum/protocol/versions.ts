@@ -1,11 +1,11 @@
-// Versions of a key. Each version identifies its write (the client session and sequence number), and carries a version
-// vector of what its writer had seen, and a timestamp. A version supersedes those that its writer had seen; concurrent
-// versions are siblings. Under last write wins, the higher timestamp supersedes the lower.
+// Versions of a key. Each version has an id (the client session and sequence number), a timestamp, and a version vector
+// of the writes that its writer had seen. A version supersedes those that its writer had seen, and concurrent versions
+// are siblings. Under last write wins, the higher timestamp supersedes the lower.
 //
 // The vector has an entry per client session, not per node. A session runs one operation at a time and has always seen
 // its own writes, so having seen c1's third write implies having seen its first two. Per-node entries would wrongly
-// order concurrent writes that two clients sent through the same node. Also, a duplicated request produces an identical
-// version, so it is idempotent.
+// order concurrent writes that two clients sent through the same node. In addition, a duplicated request produces an
+// identical version, which makes writes idempotent.
 
 import type { Json } from '../../../src/kit/index.ts'
 
@@ -18,7 +18,10 @@ export interface Version {
   /** The session that wrote this version, and the write's sequence number in that session. */
   readonly writer: string
   readonly n: number
-  /** One higher than the highest timestamp that the writer had seen. With `trustsClock`, wall-clock time in µs. */
+  /**
+   * The timestamp, which is one higher than the highest that the writer had seen. With `trustsClock`, it is the
+   * wall-clock time in µs instead.
+   */
   readonly stamp: number
   /** The writes that the writer had seen, including this one. */
   readonly seen: VersionVector

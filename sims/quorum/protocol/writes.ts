@@ -36,7 +36,7 @@ export function sendWrite(
   ctx.send(to, { type: 'Write', request: id, key, why, hintFor, ...summarizeVersions(versions), versions })
 }
 
-/** §4.6: has a fallback node store the write as a hint for `owner`. */
+/** Asks a fallback node to store the write as a hint for `owner` (§4.6). */
 export function sendHint(
   state: State,
   request: Request,

@@ -1,4 +1,5 @@
-// PACELC: the write is slow to reach n3. A quorum read there still finds it on n2; a read of one replica does not.
+// PACELC: a write is slow to reach n3. A quorum read at n3 still finds the write on n2, but a single-replica read
+// misses it.
 
 import {
   between,

@@ -67,8 +67,8 @@ export const newThenOld: Scenario = {
   interventions: [
     write('x2', 100, 'c1', 'x', 2, { to: 'n1' }),
     at('slow', 140, { kind: 'latency', links: [['n1', 'n3']], latency: { kind: 'constant', us: 300 * MS } }),
-    // Messages from n1 to n2, counted from 0: the context read, the write, c2's read, and the read repair that follows
-    // it.
+    // The last argument is the index of the message from n1 to n2: 0 is the context read, 1 the write, 2 c2's read, and
+    // 3 the read repair that follows.
     dropMessageToN2('write', 155, 1),
     read('first', 200, 'c2', 'x', { to: 'n1' }),
     dropMessageToN2('repair', 235, 3),

@@ -1,5 +1,5 @@
-// k-staleness: how many versions behind a read is when the R and W replicas are chosen at random and writes do not
-// propagate further. A read misses a write with the probability that the two sets are disjoint, and misses each earlier
+// Measures k-staleness: how many versions behind a read is when the R and W replicas are chosen at random and writes do
+// not propagate further. A read misses a write if its replicas and the write's are disjoint. It misses each earlier
 // write independently with the same probability.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'

@@ -17,7 +17,7 @@ interface Published {
   readonly w: number
   readonly readMs: number
   readonly writeMs: number
-  /** 0 means immediately. */
+  /** The time after a write at which 99.9% of reads see it. 0 means immediately. */
   readonly tMs: number
 }
 
@@ -70,7 +70,8 @@ const CONSISTENT: readonly (readonly [profile: Profile, afterMs: number, percent
   ['ssd', 5, 100],
   ['disk', 0, 43.9],
   ['disk', 10, 92.5],
-  // The paper gives 3.35 as the Pareto shape of these writes, but its simulator used 3.5, which produces this figure.
+  // The paper gives 3.35 as the Pareto shape of YMMR write latency, but its simulator used 3.5. The published figure
+  // comes from 3.5.
   ['ymmr', 0, 89.3],
   ['ymmr', 10, 93.9],
 ]
@@ -154,7 +155,8 @@ function* latencyRows(profile: Profile, { trials, more }: Effort): Generator<Tab
     const name = `${NAMES[profile]} R=${r} W=${w}`
     const stale = behind.filter((versions) => versions > 0).length / behind.length
     yield latencyRow(`${name}: 99.9 % of reads within`, readsUs, readMs, 0.03)
-    // With heavier write tails, the published figure is itself less precise.
+    // Profiles with a heavier write latency tail get a wider tolerance, because their published figures are less
+    // precise.
     yield latencyRow(`${name}: 99.9 % of writes within`, writesUs, writeMs, profile === 'ssd' ? 0.03 : 0.06)
     const isAtOnce = tMs === 0
     yield {
@@ -169,7 +171,7 @@ function* latencyRows(profile: Profile, { trials, more }: Effort): Generator<Tab
 
 function latencyRow(label: string, us: readonly number[], publishedMs: number, share: number): TableRow {
   const measured = (percentile(us, 0.999) ?? 0) / 1000
-  // The paper gives two decimals.
+  // The extra 0.005 ms allows for rounding, because the paper gives two decimals.
   return { label, measured, published: publishedMs, allowed: share * publishedMs + 0.005, unit: 'ms' }
 }
 

@@ -38,7 +38,7 @@ export interface Experiment {
 export interface Measurements {
   readonly writesUs: readonly number[]
   readonly readsUs: readonly number[]
-  /** How many versions behind the latest write the read of each pair was. */
+  /** For each write-read pair, the number of versions by which the read lagged the latest write. */
   readonly behind: readonly number[]
 }
 
@@ -61,7 +61,7 @@ export function measure(experiment: Experiment): Measurements {
       { id: 'c1', process: prober(experiment, found) },
     ],
     settings: settingsFor(experiment),
-    // Read repair would only propagate a version that the next write replaces.
+    // Read repair is off, because it would only propagate a version that the next write replaces.
     broken: ['noReadRepair'],
     network: () => network,
     disk: () => ({ sync: { kind: 'constant', us: 0 } }),

@@ -1,4 +1,4 @@
-// The order in which clients saw writes acknowledged, which version numbers need not follow.
+// Determines the order in which clients saw writes acknowledged. It can differ from the order of their version numbers.
 
 import type { Version } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'

@@ -35,7 +35,7 @@ function drawReply(request: Request, id: NodeId): PartValue {
   const versions = request.heard[id]
   if (versions === undefined) return { text: id, state: 'pending' }
   const value = versions.length === 0 ? '–' : versionsText(versions)
-  // Once the client is answered, read repair overwrites the replies in memory.
+  // Hide the values once the client has its reply, because read repair then overwrites the replies in memory.
   const hidesValue = request.stage === 'done' || value.length > MAX_VALUE_LENGTH
   return { text: hidesValue ? id : `${id}:${value}`, state: 'committed' }
 }

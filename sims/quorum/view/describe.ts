@@ -1,5 +1,5 @@
-// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists, so only
-// `fullCaption` may use their items.
+// Defines how each message is displayed. A recorded message keeps only its scalars and the lengths of its lists, so
+// only `fullCaption` may use list items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
 import type { Exchange, QuorumInfo, QuorumMessage } from '../protocol/messages.ts'

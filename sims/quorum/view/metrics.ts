@@ -66,7 +66,6 @@ function partitionSideMetrics({ sides: { larger, smaller } }: Truth): readonly M
   ]
 }
 
-/** The number of keys whose replicas differ. */
 function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>[]): number {
   const { n, conflicts } = view.settings
   const ring = replicas.map(({ id }) => id)

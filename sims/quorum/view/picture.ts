@@ -21,7 +21,7 @@ import { compareReplicas, keysIn } from './replicaComparison.ts'
 type Client = PictureView['nodes'][number] & { readonly process: 'client' }
 
 /**
- * How long a key's replicas report a lost write in their status line, since it no longer appears in any node's data.
+ * How long the status lines of a key's replicas report a lost write. The write no longer appears in any node's data.
  */
 const LOSS_SHOWN_US = 2_000_000
 
@@ -73,7 +73,10 @@ function findRecentLoss(view: PictureView): Cluster['loss'] {
     : null
 }
 
-/** A write that missed its quorum stays on the replicas that it reached. */
+/**
+ * Captions an operation's result. A write that missed its quorum is not rolled back: it stays on the replicas that it
+ * reached.
+ */
 function captionAnswer(operation: Operation): string {
   if (operation.outcome !== 'unknown') return operationResultText(operation)
   return `${operation.result === REFUSED ? 'error' : 'no answer'}, may be stored`

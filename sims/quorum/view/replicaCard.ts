@@ -22,7 +22,7 @@ export type Replica = PictureView['nodes'][number] & { readonly process: 'replic
 
 export interface Cluster extends Pick<PictureView, 'settings' | 'broken' | 'nowUs'> {
   readonly ring: readonly NodeId[]
-  /** By key, the newest versions on any disk. Empty when a card may show only what its node knows. */
+  /** Maps each key to its newest versions on any disk. Empty when a card may show only what its node knows. */
   readonly newest: ReadonlyMap<string, readonly Version[]>
   /** Whether `own` is the newer write in real time, although last write wins prefers `winner`. */
   readonly isOutranked: (own: Version, winner: Version) => boolean
@@ -74,7 +74,7 @@ function isHome(id: NodeId, key: string, { ring, settings }: Cluster): boolean {
   return preferenceList(ring, key, settings.n).includes(id)
 }
 
-/** Stale copies come first. */
+/** Lists the node's copies of keys, stale copies first. */
 function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
   const { conflicts } = cluster.settings
   const owed = [...cluster.newest.keys()].filter((key) => isHome(id, key, cluster))
@@ -86,7 +86,7 @@ function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
   return copies.sort((a, b) => Number(b.missing.length > 0) - Number(a.missing.length > 0))
 }
 
-/** One item per sibling. A version that only lacks a concurrent one is not stale. */
+/** Draws one item per sibling. A version is not marked stale merely because the replica lacks a concurrent version. */
 function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutranked }: Cluster): PartValue[] {
   if (versions.length === 0) return [{ text: `no ${key}`, state: 'stale' }]
   const { conflicts } = settings

@@ -1,4 +1,5 @@
-// The text of the notes that nodes, clients and the observer emit. Each decision and refusal states its reason.
+// Message templates for the notes that nodes, clients and the observer emit. Each decision and refusal states its
+// reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { defineWords } from '../../../src/kit/index.ts'

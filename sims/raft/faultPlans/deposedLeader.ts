@@ -46,8 +46,8 @@ export const deposedLeader: FaultPlan = {
 }
 
 /**
- * Optionally partitions a minority from the leader earlier, either shortly before or from the start, so that those
- * servers are already free to vote.
+ * Optionally partitions a minority of followers from the leader ahead of the main partition, either shortly before it
+ * or from the start of the leadership. Those followers are then already free to vote.
  */
 function partitionMinorityEarly(dice: RandomSource, target: Target, outage: Outage): readonly Step[] {
   const { leader, others, fromUs, cutUs, healUs } = outage
@@ -81,7 +81,8 @@ function depose(
   const next = others[0]!
   const roundUs = roundTripUs(target)
   const cut = dice.pick([isolateFromServers, cutOutboundLinks])(leader, target.servers)
-  // With leader stickiness, no election can succeed for a while.
+  // Optionally delay the write, because leader stickiness prevents any election from succeeding right after the
+  // partition.
   const waitUs = dice.pick([0, dice.integer(0, target.settings.electionMinUs)])
   const writtenUs = cutUs + waitUs + dice.integer(roundUs, 3 * roundUs)
   return [

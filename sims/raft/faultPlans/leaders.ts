@@ -4,7 +4,10 @@
 import type { NodeId, Order, RandomSource, ScenarioNode, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 
-/** A fast network and little background traffic, because every request makes the leader contact its followers. */
+/**
+ * Settings for a fast network and little background traffic. Traffic is low because every request makes the leader
+ * contact its followers.
+ */
 export const QUIET = {
   latencyMinUs: 100,
   latencyMaxUs: 1_000,
@@ -14,14 +17,17 @@ export const QUIET = {
 }
 
 /**
- * The plans force elections, which fails in a cluster with spares: a spare never campaigns, and leader stickiness is
- * on.
+ * Whether the cluster has no spare servers. The fault plans force elections, which does not work with spares: a spare
+ * never campaigns, and leader stickiness is on.
  */
 export function hasNoSpares(topology: readonly ScenarioNode[]): boolean {
   return topology.every(({ plan }) => plan?.founders === undefined)
 }
 
-/** Higher than any workload value, so that every written value is unique. */
+/**
+ * The first value that a fault plan writes. It is higher than any workload value, so that every written value is
+ * unique.
+ */
 const FIRST_VALUE = 1_000_000_000
 
 export interface Leadership {

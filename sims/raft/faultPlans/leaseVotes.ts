@@ -1,7 +1,7 @@
 // Fault plan for lease safety, which relies on followers not voting while they hear from their leader. The leader's
-// messages are blocked for about one election timeout. One follower, with a slow disk, starts an election. The others
-// send pre-votes and then hear from the leader again, which renews its lease. The pre-vote replies arrive only after
-// that, with a higher term, and must not free those followers to vote.
+// messages are blocked for about one election timeout. One follower, with a slow disk, starts an election. The other
+// followers send pre-vote requests and then hear from the leader again, and the leader renews its lease. The pre-vote
+// replies arrive only after that, with a higher term, and must not free those followers to vote.
 
 import { cutOutboundLinks } from '../../../src/kit/chaos/partitions.ts'
 import { isolateFromServers, type RandomSource, type Step } from '../../../src/kit/index.ts'
@@ -41,8 +41,9 @@ function muteLeaderSteps(
   const cutUs = later(6, 7)
   const writtenUs = later(11, 16)
   return [
-    // A write makes the leader send at once, and so does a read after its lease has expired. This write is the
-    // followers' last contact with the leader. The later read restores contact without adding an entry to their logs.
+    // The leader contacts its followers immediately on a write, and also on a read if its lease has expired. This write
+    // is the followers' last contact with the leader before the partition. The later read restores contact without
+    // adding an entry to their logs.
     write(silentUs - roundUs, writer!, value, leader),
     {
       atUs: silentUs,

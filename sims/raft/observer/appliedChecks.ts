@@ -41,7 +41,7 @@ export function onApplied(
   checkLeadersOfHigherTerms(state, world, view.disk.currentTerm, report)
 }
 
-/** Figure 3, State Machine Safety: every server must apply the entry that was first applied at this index. */
+/** Checks State Machine Safety (Figure 3): every server must apply the entry that was first applied at this index. */
 function checkStateMachineSafety(
   state: Truth,
   view: RunningServer,
@@ -134,7 +134,10 @@ function keyValueText(key: string, value: Json): string {
   return `${key}=${toScalar(value)}`
 }
 
-/** §5.3: "committed once the leader that created the entry has replicated it on a majority of the servers". */
+/**
+ * Checks that the newly committed entry is stored on a majority. §5.3: "committed once the leader that created the
+ * entry has replicated it on a majority of the servers".
+ */
 function checkMajority(
   state: Truth,
   world: WorldView,
@@ -151,7 +154,8 @@ function checkMajority(
   const hasCopy = (id: string) => {
     if (id === view.id) return !isUnsynced
     const { disk } = nodeNamed(world, id, 'server')
-    // No leader can know that a disk was lost after it acknowledged.
+    // A server that acknowledged the entry and then lost its disk still counts, because the leader cannot know about
+    // the loss.
     return (
       containsEntry(disk, index, entry) ||
       (disk.isReplacement === true && view.memory.matchIndex[id]! >= index)
@@ -180,7 +184,8 @@ function checkExactlyOnce(
   const session = view.memory.machine.sessions[entry.clientId]
   if (session?.index === index)
     report.violate('exactlyOnce', view.id, entry.clientId, entry.sequenceNum, index)
-  // A later entry of the same batch overwrites the session, which hides that this copy was executed.
+  // A later entry in the same batch may have overwritten the session, which would hide that this duplicate was
+  // executed.
   if (session?.index === index || ((session?.index ?? 0) > index && world.broken?.noDedup === true))
     state.duplicates[`${entry.clientId}#${entry.sequenceNum}`] ??= { row: world.row, atUs: world.nowUs }
 }

@@ -58,8 +58,8 @@ function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory
 }
 
 /**
- * Checks that the key held the returned value at some log index from `floor` on. `floor` is the latest command on the
- * key that any client had seen when the read began.
+ * Checks that the key held the returned value at some log index from `floor` on. `floor` is the index of the latest
+ * command on the key that any client had seen when the read began.
  */
 function checkFreshRead(
   state: Truth,
@@ -91,7 +91,10 @@ const STALE_BECAUSE: Readonly<Record<string, string>> = {
   lease: 'A lease read is only safe while clock drift stays within its bound.',
 }
 
-/** Without a single committed log, a read is stale only if its value was overwritten before the read began. */
+/**
+ * Checks a read against the client history, for runs in which committed logs have diverged. The read is stale only if
+ * its value was overwritten before the read began.
+ */
 function checkAgainstHistory(state: Truth, world: WorldView, read: Operation, report: Report): void {
   const { id, key, result, invokedRow } = read
   const writes = world.history.filter(

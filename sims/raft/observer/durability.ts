@@ -1,5 +1,5 @@
 // Finds lost acknowledged writes. The guarantee checks stop at their first violation and assume a single committed log.
-// This count must stay correct after logs have diverged, so it inspects the disks.
+// The count of lost writes must stay correct after logs have diverged, so this module inspects the disks.
 
 import {
   ALL_COPIES_LOST,
@@ -32,7 +32,7 @@ export function recordAcked(
   markMissing(state, world, [write], currentLeader(state, world))
 }
 
-/** Call when a server is elected or crashes. */
+/** Looks for lost acknowledged writes. Call it when a server is elected or crashes. */
 export function auditWrites(state: Truth, world: WorldView): void {
   const leader = currentLeader(state, world)
   markMissing(state, world, state.acked, leader)
@@ -95,7 +95,10 @@ function isAtIndex(disk: Disk, write: AckedWrite): boolean {
   return offset < 0 || matches(disk.log[offset], write)
 }
 
-/** Searches the whole log, because a retry may have put the write at another index. */
+/**
+ * Whether the log contains the write. The whole log is searched, because a retry may have put the write at another
+ * index.
+ */
 function isInLog({ log }: Disk, id: WriteId): boolean {
   return log.some((entry) => matches(entry, id))
 }

@@ -6,13 +6,13 @@ import { isRunning } from '../protocol/state.ts'
 import type { Report, ServerView, WorldView } from '../system.ts'
 import { containsEntry, type ServerMemo, type Truth } from './truth.ts'
 
-/** Figure 3, Leader Append-Only: the leader must still have the entries that it had before this event. */
+/** Checks Leader Append-Only (Figure 3): the leader must still have the entries that it had before this event. */
 export function checkLeaderAppendOnly(memo: ServerMemo, view: ServerView, report: Report): void {
   if (memo.last === null || containsEntry(view.disk, memo.length, memo.last)) return
   report.violate('leaderAppendOnly', view.id, view.disk.currentTerm, memo.length)
 }
 
-/** Figure 3, Election Safety and Leader Completeness, at the moment a server becomes leader. */
+/** Checks Election Safety and Leader Completeness (Figure 3) when a server becomes leader. */
 export function onElected(state: Truth, view: ServerView, report: Report): void {
   const term: number = view.disk.currentTerm
   state.ledTerm = Math.max(state.ledTerm, term)
@@ -50,7 +50,10 @@ export function reportLostWrite(state: Truth, view: ServerView, report: Report):
   report.violate('noLostWrite', ackedOperation, text, view.id, ackedIndex)
 }
 
-/** A leader of a higher term must have a newly committed entry, even if it was elected before the commit. */
+/**
+ * Checks that every leader of a higher term has the newly committed entry, even if that leader was elected before the
+ * commit.
+ */
 export function checkLeadersOfHigherTerms(
   state: Truth,
   world: WorldView,

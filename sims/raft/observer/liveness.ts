@@ -25,7 +25,8 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
   state.nextLookUs = world.nowUs + CHECK_INTERVAL_US
   state.patience = extendTimeouts(state.patience, withMaxLatency(world).settings)
   const leader = leaderIn(world)
-  // The memos do not reflect the current event yet, and the leader may have stepped down in it.
+  // A leader may have stepped down in the current event, which the memos do not reflect yet. Skip the election check in
+  // that case.
   if (leader === null && !state.servers.some((memo) => memo?.leads)) checkElectsLeader(state, world, report)
   checkTransfer(state, world, report)
   for (const [i, memo] of state.servers.entries()) {
@@ -93,8 +94,8 @@ function checkProgress(
 }
 
 /**
- * Checks that a leader without a majority steps down. CheckQuorum runs once per election timeout, so it must notice
- * within two.
+ * Checks that a leader without a majority steps down. CheckQuorum runs once per election timeout, so the leader must
+ * step down within two timeouts.
  */
 function checkStepsDown(
   state: Truth,

@@ -82,7 +82,7 @@ export function checkLeavesJoint(
 
 export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory }: RunningServer): void {
   const { transfer, matchIndex } = memory
-  // Only a full disk starts a transfer without an operator.
+  // A transfer without an operator can only have been triggered by a full disk.
   if (transfer?.isSent === true && transfer.operator === null)
     state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
   // A transfer sent to a lagging target is still checked, even if the operator has retried since.
@@ -104,7 +104,7 @@ export function checkTransfer(state: Truth, world: WorldView, report: Report): v
   if (!isDecided && world.nowUs - sentUs < state.patience.progressUs) return
   state.handover = null
   if (world.faults.length > 0 || world.disturbedUs >= sentUs || whyMayStall(world.settings) !== null) return
-  // Removing the target cancels the transfer.
+  // Skip the check if the target was removed, because that cancels the transfer.
   const sender = state.servers[world.nodes.findIndex(({ id }) => id === from)]!
   if (!isBehind && !isVoter(sender.configuration, to)) return
   const { disk } = nodeNamed(world, to, 'server')
@@ -113,8 +113,8 @@ export function checkTransfer(state: Truth, world: WorldView, report: Report): v
 }
 
 /**
- * Checks that a cluster without a leader elects one in time. Crashes are no exemption if the running servers could
- * elect one of themselves.
+ * Checks that a cluster without a leader elects one in time. The check applies despite crashes, as long as the running
+ * servers could elect a leader among themselves.
  */
 export function checkElectsLeader(state: Truth, world: WorldView, report: Report): void {
   const vacantUs = world.nowUs - Math.max(state.reignUs, world.disturbedUs)
@@ -126,7 +126,8 @@ export function checkElectsLeader(state: Truth, world: WorldView, report: Report
     const { configuration, mayBeBacklogged } = state.servers[world.nodes.indexOf(node)]!
     if (mayBeBacklogged) return false
     const wouldVote = (id: string) => present.some((voter) => voter.id === id && !isAhead(voter, node))
-    // A voter that is being removed may be the only one that can win.
+    // Include voters of the previous configuration, because a voter that is being removed may be the only server that
+    // can win.
     const before = configurationOf(node, world.nodes, configuration.index - 1)
     return (isVoter(configuration, node.id) || isVoter(before, node.id)) && isQuorum(configuration, wouldVote)
   })

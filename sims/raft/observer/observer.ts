@@ -92,8 +92,8 @@ function watchServer(
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
-  // Check commits before updating the memo's configuration: a leader commits under the old one, and may then append the
-  // next.
+  // Check commits before updating the memo's configuration: a leader commits under the old configuration, and may
+  // append the next one in the same event.
   if (lastApplied > memo.lastApplied && isRunning(view)) onApplied(state, world, view, memo, report)
   if (isAnew || isReconfigured(memo, disk, changedFrom)) {
     const configuration = configurationOf(view, world.nodes)
@@ -146,7 +146,7 @@ function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs
 }
 
 function trackCrash(memo: ServerMemo, { up, disk }: ServerView, lastApplied: number): void {
-  // A wiped disk has no term. It lost everything, synced or not.
+  // A term of 0 means that the disk was wiped. The server lost all entries, synced or not, so no crash record is kept.
   if (!up && disk.currentTerm === 0) memo.crash = null
   else if (!up && memo.up)
     memo.crash = Object.freeze({ applied: memo.lastApplied, lastIndex: memo.length, lastEntry: memo.last })
@@ -177,8 +177,8 @@ function updateMemo(
 }
 
 /**
- * Figure 3, Log Matching, by induction: if each index and term always has the same command and the same preceding term,
- * then two logs that agree on one entry agree on all earlier entries.
+ * Checks Log Matching (Figure 3) by induction: if each pair of index and term always has the same command and the same
+ * preceding term, then two logs that agree on one entry agree on all earlier entries.
  */
 function checkLogMatching(state: Truth, view: ServerView, from: number, report: Report): void {
   for (let index = from; index <= lastLogIndex(view.disk); index++) {

@@ -55,7 +55,7 @@ export interface ServerMemo {
   /** The terms of the entries after lastApplied. Earlier terms are in `Truth.committed`. */
   tail: number[]
   replaced: ReplacedEntries | null
-  /** Null again once its log or its applied index has moved on. */
+  /** The server's latest crash. Reset to null once its log changes or its applied index advances. */
   crash: CrashRecord<Entry> | null
   /**
    * The state at the server's last observed progress: its lastApplied, the leader's lowest nextIndex for it, and the
@@ -81,7 +81,10 @@ export interface ServerMemo {
 export interface ClientMemo {
   finished: number
   operation: number
-  /** The index of the latest command on the operation's key that any client had seen when the operation began. */
+  /**
+   * The log index of the latest command on the operation's key, among the commands that any client had seen when the
+   * operation began.
+   */
   floor: number
 }
 
@@ -100,7 +103,10 @@ export interface Truth {
   /** Both arrays are indexed by log index - 1. */
   seen: SeenEntry[]
   committed: CommittedEntry[]
-  /** Per key: the index of the latest committed command, and of the latest one that a client has seen. */
+  /**
+   * For each key, the log index of the latest committed command (`latest`) and of the latest command that a client has
+   * seen (`told`).
+   */
   latest: Record<string, number>
   told: Record<string, number>
   /** The latest executed request of each client. */
@@ -131,7 +137,10 @@ export interface Truth {
   acked: AckedWrite[]
   /** The event in which a write was applied a second time, keyed by "clientId#sequenceNum". */
   duplicates: Record<string, EventRef>
-  /** Two servers applied different entries at one index, so `committed` no longer describes every server. */
+  /**
+   * True if two servers applied different entries at the same index, so that `committed` no longer describes every
+   * server.
+   */
   hasDiverged: boolean
   /** Operations whose results are known to be wrong. */
   wrong: WrongOperation[]

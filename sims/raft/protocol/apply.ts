@@ -1,5 +1,5 @@
-// Rules for Servers, all servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state
-// machine" (§5.3). Also replies to the clients that are waiting for those entries (§8).
+// Applies committed entries, and replies to the clients that are waiting for them (§8). Rules for Servers, all servers:
+// "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3).
 
 import type { Json, Scalar } from '../../../src/kit/index.ts'
 import { entryAt } from './log.ts'
@@ -16,8 +16,8 @@ import type { ClientReply } from './messages.ts'
 import type { Entry, RaftCtx, State } from './state.ts'
 
 /**
- * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
- * entry.
+ * If more entries than this are applied at once, as in the replay after a restart, they get one summary note instead of
+ * a note per entry.
  */
 const MAX_APPLY_NOTES = 4
 
@@ -48,8 +48,8 @@ export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
 }
 
 /**
- * Dissertation §6.3: sessions expire by the timestamps in the log. Without its session, a retry is indistinguishable
- * from a new command.
+ * Applies an entry in its client's session. Sessions expire by the timestamps in the log (dissertation §6.3). Once a
+ * session has expired, a retry is indistinguishable from a new command.
  */
 function applyInSession(state: State, entry: Entry, index: number, isTold: boolean, ctx: RaftCtx): void {
   const { machine } = state.memory

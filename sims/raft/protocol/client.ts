@@ -45,7 +45,7 @@ export interface ClientMemory extends RequesterMemory<Task> {
   isRegistering: boolean
   /** The session of the latest command that received a reply. */
   finishedSession: string
-  /** With follower reads, the server that a read is sent to first. `writer` is the same for writes. */
+  /** With follower reads, the servers to which reads (`reader`) and writes (`writer`) are sent first. */
   reader: NodeId
   writer: NodeId
   /** The client's operator state. Null until it receives its first admin order. */
@@ -127,7 +127,7 @@ function setPreferredServer(memory: ClientMemory, { op }: Task, server: NodeId):
   else memory.writer = server
 }
 
-/** A command keeps its session across all retries, even if the settings change in the meantime. */
+/** Starts an operation. A command keeps its session across all retries, even if the settings change in the meantime. */
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   const { reads, sessionTtlUs } = ctx.settings
   memory.isRegistering = false
@@ -170,7 +170,9 @@ function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx
   requester.end(memory, 'ok', m.response, ctx)
 }
 
-/** A retry may have opened a second session, which is left to expire. */
+/**
+ * Adopts the newly registered session. If a retry opened a second session, that session is ignored and left to expire.
+ */
 function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: ClientCtx): void {
   if (memory.session !== null) return ctx.note('replyIgnored', from, memory.sequenceNum)
   memory.session = session
@@ -180,8 +182,8 @@ function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: 
 }
 
 /**
- * Dissertation §6.3: the outcome is unknown, because an earlier attempt may have been executed before the session
- * expired. The next command registers a new session.
+ * Handles an expired session (dissertation §6.3). The command's outcome is unknown, because an earlier attempt may have
+ * been executed before the session expired. The next command registers a new session.
  */
 function onExpired(memory: ClientMemory, { key }: Task, from: NodeId, ctx: ClientCtx): void {
   ctx.note('sessionLost', memory.session, key, from)
@@ -198,7 +200,9 @@ function answeredValue({ op, value }: Task, { response }: ClientReply): Json {
   return op === 'write' ? value : response
 }
 
-/** A read without a reply had no effect. A command may have taken effect, or may still do so. */
+/**
+ * Abandons the operation. A read without a reply had no effect. A command may have taken effect, or may still do so.
+ */
 function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
   const outcome = op === 'read' ? 'fail' : 'unknown'
   ctx.note('gaveUp', op, key, outcome, memory.attempts)

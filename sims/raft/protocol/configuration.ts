@@ -14,7 +14,10 @@ export function initialVotersOf(plan: Plan, servers: readonly NodeId[]): readonl
     : servers
 }
 
-/** The latest configuration in the log up to `upTo`, else the snapshot's, else the initial voters. */
+/**
+ * Returns the latest configuration in the log up to index `upTo`. Falls back to the snapshot's configuration, and then
+ * to the initial voters.
+ */
 export function configurationAt(disk: Disk, upTo: number, founders: readonly NodeId[]): Configuration {
   for (let index = Math.min(upTo, lastLogIndex(disk)); index > compactedIndex(disk); index--) {
     const entry = entryAt(disk, index)
@@ -79,8 +82,8 @@ export function countOf(voters: readonly NodeId[], has: (id: NodeId) => boolean)
 }
 
 /**
- * §6: a joint configuration requires "separate majorities from both the old and new configurations". Learners never
- * count.
+ * Whether the servers that satisfy `has` form a quorum. Learners never count. §6: a joint configuration requires
+ * "separate majorities from both the old and new configurations".
  */
 export function isQuorum(
   { voters, outgoing }: Members,
@@ -122,14 +125,13 @@ function reachedByMajority(
   return descending[majorityOf(voters, broken) - 1]!
 }
 
-/** Whether this server alone forms a quorum. */
 export function isQuorumAlone({ memory: { configuration: members } }: State, ctx: RaftCtx): boolean {
   return majorityOf(members.voters, ctx.broken) === 1 && isQuorum(members, (id) => id === ctx.id, ctx.broken)
 }
 
 /**
- * Whether this server may start an election. Dissertation §4.2.2: a voter that is being removed still may until it
- * knows that its removal is committed, because it may be the only server that can win.
+ * Whether this server may start an election. A voter that is being removed may still campaign until it knows that its
+ * removal is committed, because it may be the only server that can win (dissertation §4.2.2).
  */
 export function mayCampaign({ disk, memory }: State, ctx: RaftCtx): boolean {
   const { index } = memory.configuration
@@ -139,8 +141,8 @@ export function mayCampaign({ disk, memory }: State, ctx: RaftCtx): boolean {
 
 /**
  * Whether a server with a replaced disk is excluded. It has lost its votes and acknowledged entries, so it must not
- * participate under its old id. A cluster without spare servers has no other id to offer, so there it rejoins despite
- * the risk.
+ * participate under its old id. In a cluster without spare servers no other id is available, so the server rejoins
+ * despite the risk.
  */
 export function isBarred(disk: Disk, { plan, broken }: Pick<RaftCtx, 'plan' | 'broken'>): boolean {
   return disk.isReplacement === true && plan.founders !== undefined && broken.sameNameNewDisk !== true

@@ -29,7 +29,10 @@ import { appendToLog, broadcastAppendEntries } from './replication.ts'
 import { becomeFollower } from './roles.ts'
 import { NOOP, persist, type RaftCtx, resetElectionTimer, type State } from './state.ts'
 
-/** §5.2: "if a follower receives no communication over a period of time called the election timeout …" */
+/**
+ * Handles an election timeout. §5.2: "if a follower receives no communication over a period of time called the election
+ * timeout …"
+ */
 export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | 'told'): void {
   const { role } = state.memory
   if (role === 'leader') {
@@ -55,8 +58,8 @@ function skipElection({ memory }: State, ctx: RaftCtx): void {
 }
 
 /**
- * Dissertation §3.10. The transfer target skips PreVote, which the other servers would refuse because they still hear
- * from the leader.
+ * Starts an election for a leadership transfer (dissertation §3.10). The target skips PreVote, which the other servers
+ * would refuse because they still hear from the leader.
  */
 export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: RaftCtx): void {
   const { disk, memory } = state
@@ -79,7 +82,10 @@ function startElection(state: State, ctx: RaftCtx, why: Reason, silenceUs: numbe
   beginVoting(state, ctx)
 }
 
-/** Dissertation §9.6: "a candidate only increments its term if it first learns from a majority that they would vote". */
+/**
+ * Starts a PreVote round. Dissertation §9.6: "a candidate only increments its term if it first learns from a majority
+ * that they would vote".
+ */
 function startPreVote(state: State, ctx: RaftCtx, why: Reason, silenceUs: number): void {
   const { disk, memory } = state
   memory.role = 'preCandidate'
@@ -121,16 +127,19 @@ function sendVoteRequests(state: State, ctx: RaftCtx): void {
   ctx.setTimer('retry', ctx.settings.heartbeatUs)
 }
 
-/** §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up-to-date as ours. */
+/**
+ * Handles a vote request. A server grants one vote per term, first come first served, and only to a candidate whose log
+ * is at least as up-to-date as its own (§5.2, §5.4.1).
+ */
 export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { currentTerm, votedFor } = state.disk
-  if (m.term < currentTerm) return refuseVote(state, from, ctx, 'oldTerm', m.term, currentTerm) // rule 1
+  if (m.term < currentTerm) return refuseVote(state, from, ctx, 'oldTerm', m.term, currentTerm) // Figure 2, rule 1
   if (refusesAsLearner(state, ctx))
     return refuseVote(state, from, ctx, 'believesLearner', m.term, currentTerm)
   const isFree = votedFor === null || votedFor === from || ctx.broken.votesTwice === true
   if (!isFree) return refuseVote(state, from, ctx, 'alreadyVoted', votedFor, currentTerm)
   if (!mayLead(state, m, ctx)) return refuseAsBehind(state, from, m, ctx)
-  if (votedFor !== from) grantVote(state, from, m, ctx) // rule 2
+  if (votedFor !== from) grantVote(state, from, m, ctx) // Figure 2, rule 2
   persist(ctx)
   ctx.send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: true })
 }
@@ -143,7 +152,7 @@ function refusesAsLearner({ memory }: State, ctx: RaftCtx): boolean {
   return ctx.broken.learnersRefuse === true && !isVoter(memory.configuration, ctx.id)
 }
 
-/** Grants a new vote and resets the election timer. Repeating an earlier vote does not reset it. */
+/** Grants a new vote and resets the election timer. Repeating an earlier vote does not reset the timer. */
 function grantVote(state: State, candidate: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { votedFor } = state.disk
   const why = votedFor !== null ? 'again' : isUpToDate(state, m) ? 'free' : 'notCompared'
@@ -156,7 +165,10 @@ function mayLead(state: State, m: RequestVote | RequestPreVote, ctx: RaftCtx): b
   return ctx.broken.ignoresUpToDate === true || isUpToDate(state, m)
 }
 
-/** §5.4.1: the later last term is more up-to-date; with equal last terms, the longer log. */
+/**
+ * Whether the candidate's log is at least as up-to-date as this server's (§5.4.1). The log with the higher last term
+ * wins; if those terms are equal, the longer log wins.
+ */
 function isUpToDate(state: State, m: RequestVote | RequestPreVote): boolean {
   const { disk } = state
   const ownTerm = lastLogTerm(disk)
@@ -211,14 +223,17 @@ function hasMajority({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * The candidate's own vote counts once it is on disk. That vote alone wins with a single server, and can with
- * `quorumTooSmall`.
+ * Counts the candidate's own vote once it is on disk. That vote alone wins the election in a single-server cluster, and
+ * may also do so with the `quorumTooSmall` bug.
  */
 export function onOwnVoteSynced(state: State, ctx: RaftCtx): void {
   if (state.memory.role === 'candidate' && hasMajority(state, ctx)) becomeLeader(state, ctx)
 }
 
-/** §5.2: "sends heartbeat messages to all of the other servers to establish its authority". */
+/**
+ * Makes the candidate the leader. §5.2: it "sends heartbeat messages to all of the other servers to establish its
+ * authority".
+ */
 function becomeLeader(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   ctx.note('elected', disk.currentTerm, ...tally(state, 'voters', ctx))
@@ -254,7 +269,7 @@ function dropTail(state: State, ctx: RaftCtx): void {
   adoptConfiguration(state, ctx)
 }
 
-// Dissertation §9.6, PreVote, and §4.2.3, disruptive servers.
+// PreVote (dissertation §9.6) and disruptive servers (§4.2.3).
 
 /** Replies whether this server would vote for the sender now, without changing any state. */
 export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, ctx: RaftCtx): void {
@@ -295,8 +310,8 @@ export function onRequestPreVoteReply(
 }
 
 /**
- * Whether this server is the leader or heard from one within the minimum election timeout, whatever its role now. A
- * server that has just started counts too, because it may have acknowledged a lease before it crashed.
+ * Whether this server is the leader or, whatever its current role, heard from a leader within the minimum election
+ * timeout. Also true for a server that has just started, because it may have acknowledged a lease before it crashed.
  */
 function hearsLeader(state: State, ctx: RaftCtx): boolean {
   return state.memory.role === 'leader' || sinceLeaderContactUs(state, ctx) < ctx.settings.electionMinUs
@@ -311,14 +326,13 @@ function leaderContactReason({ memory }: State): Reason {
   return memory.leader === null ? 'heardLately' : 'heardLeader'
 }
 
-/** The time since this server last heard from a leader. */
 function sinceLeaderContactUs(state: State, ctx: RaftCtx): number {
   return ctx.now() - state.memory.leaderHeardUs
 }
 
 /**
- * §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of hearing from a current
- * leader, it does not update its term or grant its vote". It does not reply either.
+ * Whether to ignore a vote request without replying. §4.2.3: "if a server receives a RequestVote request within the
+ * minimum election timeout of hearing from a current leader, it does not update its term or grant its vote".
  */
 export function ignoresVoteRequest(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
   if (m.isTransfer === true || !hasLeaderStickiness(state, ctx) || !couldChangeTermOrVote(state, m))
@@ -331,9 +345,10 @@ export function ignoresVoteRequest(state: State, from: NodeId, m: RequestVote, c
 }
 
 /**
- * Closes a gap in §4.2.3: while there is no leader, a member adopts a removed server's term and then deposes the next
- * leader with it, repeatedly. Learners ignore such candidates, which could not get their vote anyway, and so do voters
- * after the first disruption. The log check still admits a new member that this server does not know about yet.
+ * Whether to ignore a candidate that is a non-member with an outdated log. This closes a gap in §4.2.3: while there is
+ * no leader, a member can adopt a removed server's higher term and then depose the next leader, repeatedly. Learners
+ * always ignore such candidates, which could not get their vote anyway. Voters ignore them after the first disruption.
+ * The log check still admits a new member that this server does not know about yet.
  */
 function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -349,7 +364,7 @@ function couldChangeTermOrVote({ disk }: State, m: RequestVote): boolean {
 
 /**
  * Whether servers ignore candidates while they hear from a leader (leader stickiness). CheckQuorum and leases require
- * this, and with membership changes it shuts out servers that never learned of their removal.
+ * it. With membership changes, it also blocks servers that never learned of their removal.
  */
 function hasLeaderStickiness({ memory }: State, ctx: RaftCtx): boolean {
   if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
@@ -359,8 +374,9 @@ function hasLeaderStickiness({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * §6.4.1: a lease relies on every server that acknowledged it, so none of them may vote before it expires, even for
- * itself. The election timer never fires that early on its own, but the user can force a timeout.
+ * Whether a leader's lease may depend on this server. A server that acknowledged a lease must not vote, even for
+ * itself, before the lease expires (§6.4.1). The election timer never fires that early on its own, but the user can
+ * force a timeout.
  */
 function mayHaveGivenLease(state: State, ctx: RaftCtx): boolean {
   return ctx.settings.reads === 'lease' && hearsLeader(state, ctx)

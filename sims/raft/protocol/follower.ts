@@ -36,8 +36,8 @@ function isConsistent(state: State, m: AppendEntries, ctx: RaftCtx): boolean {
 }
 
 /**
- * Rules 3 and 4: deletes a conflicting entry and all that follow it, then appends the entries that are not in the log
- * yet. Returns the index of the last of the message's entries that is now stored.
+ * Applies rules 3 and 4 of Figure 2: deletes a conflicting entry and all that follow it, then appends the entries that
+ * are not in the log yet. Returns the index of the last entry from the message that is now stored.
  */
 function adoptEntries(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx): number {
   const { disk, memory } = state
@@ -93,8 +93,8 @@ function refuseOldTerm(state: State, from: NodeId, m: AppendEntries, ctx: RaftCt
 }
 
 /**
- * End of §5.3: the rejection reports the conflicting term and its first index, so that the leader can skip a whole
- * term.
+ * Rejects an AppendEntries that fails the consistency check. The reply reports the conflicting term and its first
+ * index, so that the leader can skip a whole term (end of §5.3).
  */
 function refuseGap(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx): void {
   const { disk } = state

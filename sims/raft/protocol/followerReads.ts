@@ -9,7 +9,10 @@ import { onClientQuery } from './reads.ts'
 import { redirect } from './roles.ts'
 import type { FollowerRead, RaftCtx, State } from './state.ts'
 
-/** A client has at most one pending read. A retry replaces it and requests a new read index. */
+/**
+ * Queues a follower read. A client has at most one pending read, so a retry replaces the earlier attempt and requests a
+ * new read index.
+ */
 export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum, key }: ClientQuery): void {
   const others = memory.followerReads.filter(
     (read) => read.client !== client || read.sequenceNum > sequenceNum,
@@ -17,7 +20,10 @@ export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum
   memory.followerReads = [...others, { client, sequenceNum, key, askedTerm: 0, readIndex: -1 }]
 }
 
-/** A read index from any term is valid, because it was confirmed after the client began this read. */
+/**
+ * Records the leader's read index. An index from any term is valid, because it was confirmed after the client began
+ * this read.
+ */
 export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, ctx: RaftCtx): void {
   const { memory } = state
   const read = memory.followerReads.find(

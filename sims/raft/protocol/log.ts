@@ -26,7 +26,7 @@ export function lastLogTerm(disk: Log): number {
   return termAt(disk, lastLogIndex(disk))!
 }
 
-/** The entry must be in the log. */
+/** Returns the entry at `index`, which must be in the log. */
 export function entryAt(disk: Log, index: number): Entry {
   return disk.log[index - compactedIndex(disk) - 1]!
 }
@@ -43,7 +43,10 @@ export function truncateAfter(disk: Log, index: number, ctx: RaftCtx): void {
   ctx.truncate('log', index - compactedIndex(disk))
 }
 
-/** Discards entries up to and including `index`. Its term is retained for the next consistency check. */
+/**
+ * Discards entries up to and including `index`. The term of the last discarded entry is retained for the next
+ * consistency check.
+ */
 export function discardThrough(disk: Log, index: number, term: number, ctx: RaftCtx): void {
   ctx.discard('log', index - compactedIndex(disk))
   ctx.write('compacted', Object.freeze({ index, term }))

@@ -87,7 +87,7 @@ export function valueAtKey(values: Readonly<Record<string, Json>>, key: string):
   return Object.hasOwn(values, key) ? values[key]! : null
 }
 
-/** §8: "if it receives a command whose serial number has already been executed". */
+/** Detects a duplicate command. §8: "if it receives a command whose serial number has already been executed". */
 export function isExecuted(machine: Machine, clientId: string, sequenceNum: number): boolean {
   const session = machine.sessions[clientId]
   return session !== undefined && sequenceNum <= session.sequenceNum
@@ -107,14 +107,12 @@ export function execute(machine: Machine, entry: Entry, index: number): Json {
   return response
 }
 
-/** The key's value after the command. */
 export function valueAfter(entry: Entry, old: Json): Json {
   if (entry.op === 'cas') return isJsonEqual(old, entry.expect) ? entry.value : old
   if (entry.op === 'append') return Object.freeze([...(Array.isArray(old) ? old : []), entry.value])
   return entry.value
 }
 
-/** Equal as JSON. */
 export function isJsonEqual(a: Json, b: Json): boolean {
   if (a === b) return true
   return typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b)

@@ -58,13 +58,15 @@ function namesIn(list: string): NodeId[] {
 }
 
 /**
- * Why the next configuration entry must wait, or null. Only one change may be uncommitted at a time. The second
- * condition is not in the dissertation; its author added it in 2015. Without it, two leaders can each make a
- * single-server change to the same configuration, and end up with majorities that do not overlap.
+ * Returns the reason why the next configuration entry must wait, or null. Only one change may be uncommitted at a time,
+ * and the leader must first commit an entry of its own term. The second rule is not in the dissertation; its author
+ * added it in 2015. Without it, two leaders can each make a single-server change to the same configuration, and end up
+ * with majorities that do not overlap.
  */
 function reasonToWait(state: State, ctx: RaftCtx): Reason | null {
   const { lastChangeIndex, commitIndex, configuration, transfer } = state.memory
-  // If `adoptsAtCommit` is also set, the leader would not see its own entry, and would append it again on every event.
+  // Allow overlapping changes only once the leader has adopted its latest configuration entry. With `adoptsAtCommit`
+  // also set, it would otherwise append the same entry again on every event.
   const mayOverlap = ctx.broken.changesOverlap === true && configuration.index === lastChangeIndex
   if (lastChangeIndex > commitIndex && !mayOverlap) return 'changeUncommitted'
   if (!hasCommittedInTerm(state) && ctx.broken.changesTooEarly !== true) return 'noopUncommitted'
@@ -109,7 +111,7 @@ export function isChangeApplied({ memory }: State, { client, sequenceNum }: Oper
   return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
 }
 
-/** §4.3: whichever leader finds the joint configuration committed finishes the change. */
+/** Leaves the joint configuration. Whichever leader finds that configuration committed finishes the change (§4.3). */
 function leaveJoint(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   if (memory.lastChangeIndex > memory.commitIndex || reasonToWait(state, ctx) !== null) return
@@ -131,8 +133,8 @@ function appendConfiguration(state: State, members: Members, why: Reason, ctx: R
 }
 
 /**
- * Called once the configuration is committed. Removed servers are notified once. §4.2.2: a removed leader steps down
- * only now.
+ * Finishes a change once its configuration is committed. Removed servers are notified once. A leader that removed
+ * itself steps down only at this point (§4.2.2).
  */
 function concludeChange(state: State, ctx: RaftCtx): void {
   const { change, configuration, followers } = state.memory
@@ -152,9 +154,9 @@ function endChange(state: State, change: Change, status: AdminReply['status'], c
 }
 
 /**
- * §4.2.1: a catch-up round ends when the new servers have every entry that the leader had at its start. If the round
- * took less than an election timeout, they count as caught up, because little is left to send. If the leader gives up,
- * they remain learners.
+ * Whether the new servers have caught up (§4.2.1). A catch-up round ends when they have every entry that the leader had
+ * at the start of the round. If the round took less than an election timeout, they count as caught up, because little
+ * is left to send. If the leader gives up, they remain learners.
  */
 function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
   const { disk, memory } = state

@@ -80,7 +80,7 @@ export interface InstallSnapshot {
   readonly offset: number
   readonly data: readonly (readonly [key: string, value: Json])[]
   readonly done: boolean
-  /** The rest of the snapshot, other than the keys. Null except in the last chunk. */
+  /** The parts of the snapshot other than the keys. Null except in the last chunk. */
   readonly rest: (Omit<Machine, 'values'> & { readonly configuration: Configuration }) | null
 }
 
@@ -90,11 +90,11 @@ export interface InstallSnapshotReply {
   readonly lastIncludedIndex: number
   /** Where the next chunk must begin. */
   readonly offset: number
-  /** As in AppendEntriesReply once no more chunks are needed, and 0 until then. */
+  /** The index up to which the follower's log matches the leader's. It is 0 while the follower needs more chunks. */
   readonly matchIndex: number
 }
 
-/** Dissertation §3.10: "start an election now". */
+/** Tells the target of a leadership transfer to "start an election now" (dissertation §3.10). */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow'
   readonly term: number
@@ -112,7 +112,7 @@ export interface ReadIndex {
 
 export interface ReadIndexReply extends Omit<ReadIndex, 'type'> {
   readonly type: 'ReadIndexReply'
-  /** -1 if the request was refused. */
+  /** The read index, or -1 if the request was refused. */
   readonly readIndex: number
 }
 
@@ -132,7 +132,7 @@ export interface AdminRequest {
 export interface AdminReply {
   readonly type: 'AdminReply'
   readonly sequenceNum: number
-  /** PENDING: this request is in progress. BUSY: another one is. */
+  /** PENDING means that this request is in progress. BUSY means that a different request is in progress. */
   readonly status:
     | 'OK'
     | 'NOT_LEADER'

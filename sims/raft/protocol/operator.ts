@@ -25,7 +25,10 @@ export interface OperatorState {
   sequenceNum: number
   server: NodeId
   attempts: number
-  /** True if the server replied BUSY or PENDING, so the retry goes to it again instead of to the next server. */
+  /**
+   * True if the server replied BUSY or PENDING, in which case the retry goes to the same server instead of the next
+   * one.
+   */
   stays: boolean
 }
 
@@ -40,7 +43,10 @@ export function isOperatorOrder({ name }: Order): boolean {
   return OPS.includes(name)
 }
 
-/** Sequence numbers start at the current time, so that they exceed any used before a restart. */
+/**
+ * Creates the operator state. Sequence numbers start at the current time, so that they exceed any used before a
+ * restart.
+ */
 export function freshOperatorState(server: NodeId, ctx: ClientCtx): OperatorState {
   return { jobs: [], sequenceNum: ctx.now(), server, attempts: 0, stays: false }
 }

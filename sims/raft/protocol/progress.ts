@@ -27,7 +27,6 @@ export function trackMembers({ memory }: State, nextIndex: number, ctx: RaftCtx)
   }
 }
 
-/** Stops replicating to these servers. */
 export function untrack({ memory }: State, ids: readonly NodeId[]): void {
   const { nextIndex, matchIndex, sentIndex, ackedRound, progress } = memory
   for (const record of [nextIndex, matchIndex, sentIndex, ackedRound, progress])
@@ -45,7 +44,8 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
   if (progress.mode === 'replicate' && ctx.settings.pipelineDepth === 0)
     return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
   if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
-  // With a full window, send an empty message. If the earlier messages were lost, the follower's rejection reveals it.
+  // If the pipeline window is full, send an empty message. If the earlier messages were lost, the follower rejects it,
+  // which reveals the loss.
   const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
   const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, ctx.settings.maxEntriesPerMessage)
   const sentIndex = nextIndex - 1 + entries.length
@@ -81,8 +81,8 @@ function sendEntries(
 }
 
 /**
- * Called when the follower has acknowledged entries up to `matchIndex`. Sends further entries if that is new
- * information.
+ * Called when the follower has acknowledged entries up to `matchIndex`. Sends further entries unless the
+ * acknowledgement is a duplicate.
  */
 export function sendAfter(state: State, to: NodeId, matchIndex: number, ctx: RaftCtx): void {
   const { disk, memory } = state
@@ -117,8 +117,8 @@ export function probeFrom(state: State, to: NodeId, nextIndex: number, ctx: Raft
 // InstallSnapshot, the sender's side (§7).
 
 /**
- * Starts sending a snapshot. The leader retains it until the transfer completes, even if it takes a newer one in the
- * meantime.
+ * Starts sending a snapshot. The leader retains this snapshot until the transfer completes, even if it takes a newer
+ * one in the meantime.
  */
 function beginInstall(state: State, to: NodeId, ctx: RaftCtx): void {
   const { disk, memory } = state

@@ -29,7 +29,10 @@ export function isAcked(state: State, round: number, ctx: RaftCtx): boolean {
   return reachedByQuorum(configuration, ackedRound, round, ctx) >= round
 }
 
-/** Dissertation §6.4.1: the lease runs from the moment its round was sent. */
+/**
+ * Extends the lease once a majority has acknowledged its heartbeat round. The lease is measured from when that round
+ * was sent (dissertation §6.4.1).
+ */
 export function extendLease(state: State, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.leaseRound === 0 || !isAcked(state, memory.leaseRound, ctx)) return

@@ -82,7 +82,7 @@ export const raft: Process<Disk, Memory> = {
     ...(isReplacement && { isReplacement }),
   }),
 
-  /** §5.2: "when servers start up, they begin as followers". */
+  /** Starts the server. §5.2: "when servers start up, they begin as followers". */
   boot(disk, ctx) {
     if (ctx.broken.voteNotPersisted === true) ctx.write('votedFor', null)
     if (ctx.broken.forgetsLog === true) ctx.truncate('log', 0)
@@ -131,7 +131,9 @@ export const raft: Process<Disk, Memory> = {
   },
 }
 
-/** If one server is a quorum, its own disk sync can complete an election or commit entries. */
+/**
+ * Called when this server alone forms a quorum, so that its own disk sync can complete an election or commit entries.
+ */
 function advanceAsSoleVoter(state: State, ctx: RaftCtx): void {
   onOwnVoteSynced(state, ctx)
   // Check `isSynced` again: a server that has just become leader has appended its no-op.
@@ -189,7 +191,7 @@ function onAdminRequest(state: State, client: NodeId, m: AdminRequest, ctx: Raft
 function receiveFromServer(state: State, from: NodeId, message: ServerMessage, ctx: RaftCtx): void {
   if (state.disk.isReplacement === true && isBarred(state.disk, ctx)) return ctx.note('barred')
   if (message.type === 'RequestVote' && ignoresVoteRequest(state, from, message, ctx)) return
-  // Rules for Servers, all servers (§5.1).
+  // Adopt a higher term (Rules for Servers, all servers; §5.1).
   if (message.term > state.disk.currentTerm && isBinding(message)) {
     if (isFromRemoved(state, from, message)) return ctx.note('outsiderIgnored', from, message.term)
     adoptTerm(state, message.term, from, ctx)
@@ -244,15 +246,15 @@ function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage)
 }
 
 /**
- * Called on a message with a stale term. Rejecting a leader's message deposes that leader, so this records whether the
- * higher term came from a removed server.
+ * Called on a message with a stale term. Rejecting a leader's message deposes that leader, so this records whether this
+ * server's higher term came from a removed server.
  */
 function detectDisruption({ memory }: State, { type }: ServerMessage): void {
   if ((type !== 'AppendEntries' && type !== 'InstallSnapshot') || memory.termFrom === null) return
   memory.wasDisrupted ||= !isMember(memory.configuration, memory.termFrom)
 }
 
-/** While an election is undecided, resends the requests that have no reply (§5.1). */
+/** While an election is undecided, resends the vote requests that have no reply (§5.1). */
 function onRetryTimer(state: State, ctx: RaftCtx): void {
   const { role } = state.memory
   if (role === 'candidate' || role === 'preCandidate') retryVoteRequests(state, ctx)

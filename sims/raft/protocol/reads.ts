@@ -21,8 +21,8 @@ export function onClientQuery(state: State, from: NodeId, m: ClientQuery, ctx: R
 }
 
 /**
- * A follower's read is confirmed like any other. Non-members are refused: they receive no entries, and could wait for
- * the read index forever.
+ * Handles a follower's ReadIndex request, which the leader confirms like any other read. Non-members are refused: they
+ * receive no entries, and could wait forever to apply the read index.
  */
 export function onReadIndex(
   state: State,
@@ -75,7 +75,7 @@ export function advanceReads(state: State, ctx: RaftCtx): void {
     else open.push(read)
   }
   state.memory.reads = open
-  // Reads that arrived during a round share the next one.
+  // Reads that arrived during a heartbeat round are batched into the next round.
   if (open.length === 0 || open[0]!.readIndex < 0 || isConfirming(state)) return
   ctx.note('readsBatched', open.length)
   broadcastAppendEntries(state, ctx)
@@ -94,7 +94,8 @@ function startWaitingReads(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * Steps 4 and 5: the state machine has already reached readIndex, because committed entries are applied immediately.
+ * Replies to a confirmed read (steps 4 and 5 of §6.4). The state machine has already reached readIndex, because
+ * committed entries are applied immediately.
  */
 function answerRead(state: State, read: PendingRead, ctx: RaftCtx): void {
   const { client, sequenceNum, key, readIndex, via } = read

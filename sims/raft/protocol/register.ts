@@ -13,7 +13,10 @@ export function registerRequest({ clientId, sequenceNum }: Registering, ctx: Cli
   return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
 }
 
-/** A command in progress must keep its session, or its retry would be executed again. */
+/**
+ * Handles an explicit order to register. A command in progress must keep its session, or its retry would be executed
+ * again.
+ */
 export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
   if (ctx.settings.sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')
   if (memory.task !== null) return ctx.note('registerNeedless', 'clientBusy')

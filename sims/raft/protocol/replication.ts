@@ -12,7 +12,7 @@ import { type Command, type Members, persist, type RaftCtx, type State } from '.
 /** §5.3: "the leader appends the command to its log as a new entry". */
 export function appendToLog(state: State, command: Command, ctx: RaftCtx): void {
   const { disk, memory } = state
-  // If `parallelDisk` was turned off, the leader stays ahead of its disk until the disk has caught up.
+  // After `parallelDisk` is turned off, `isAheadOfDisk` stays true until the leader's pending writes are synced.
   memory.isAheadOfDisk = ctx.settings.parallelDisk === true || (memory.isAheadOfDisk && !ctx.isSynced)
   if (waitsForOwnDisk(state, ctx) && ctx.isSynced) {
     memory.syncedIndex = lastLogIndex(disk)
@@ -22,7 +22,10 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
   persist(ctx)
 }
 
-/** Whether the leader must track its own syncs, because no follower's reply proves that its copy is durable. */
+/**
+ * Whether the leader must track its own disk syncs, because it cannot infer from a follower's reply that its own copy
+ * is durable.
+ */
 export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
   const { isAheadOfDisk, role, configuration } = state.memory
   return (
@@ -31,8 +34,8 @@ export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * Dissertation §10.2.1: the leader's own disk acknowledges entries like one more follower. The next sync covers
- * everything written so far.
+ * Handles a finished disk sync on the leader, which counts like an acknowledgement from one more follower (dissertation
+ * §10.2.1). The next sync covers everything written so far.
  */
 export function onOwnEntriesSynced(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
@@ -42,15 +45,18 @@ export function onOwnEntriesSynced(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * "… then issues AppendEntries RPCs in parallel to each of the other servers". Without new entries, this is a
- * heartbeat.
+ * Sends AppendEntries to all followers: "… then issues AppendEntries RPCs in parallel to each of the other servers".
+ * Without new entries, this is a heartbeat.
  */
 export function broadcastAppendEntries(state: State, ctx: RaftCtx): void {
   beginRound(state, ctx)
   for (const follower of state.memory.followers) sendTo(state, follower, ctx)
 }
 
-/** §5.2: "periodic heartbeats". They carry any unacknowledged entries, so this is also the retry of §5.3. */
+/**
+ * Sends the "periodic heartbeats" of §5.2. They carry any unacknowledged entries, so they also serve as the retries of
+ * §5.3.
+ */
 export function onHeartbeatTimer(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   ctx.note('heartbeats', state.disk.currentTerm)
@@ -81,8 +87,8 @@ export function onInstallSnapshotReply(
 }
 
 /**
- * Whether this rejects a request from one of this leader's earlier terms. Such a reply carries the current term but
- * must be ignored, because round numbers restart in each term.
+ * Whether the reply rejects a request from one of this leader's earlier terms. Such a reply carries the current term
+ * but must be ignored, because round numbers restart in each term.
  */
 function isReplyToOlderTerm(m: AppendEntriesReply): boolean {
   return !m.success && m.conflictIndex === 0
@@ -105,7 +111,10 @@ function onMatch(state: State, from: NodeId, matchIndex: number, ctx: RaftCtx): 
   sendAfter(state, from, matchIndex, ctx)
 }
 
-/** "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (§5.3), by whole terms. */
+/**
+ * "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (§5.3). This implementation
+ * backs up by a whole term at a time.
+ */
 function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx): void {
   const { disk, memory } = state
   const { mode } = memory.progress[from]!
@@ -120,8 +129,8 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
 }
 
 /**
- * The nextIndex after a rejection: just after the leader's last entry of the conflicting term or, if it has none, the
- * follower's `conflictIndex`.
+ * The nextIndex after a rejection: just after the leader's last entry of the conflicting term or, if the leader has no
+ * such entry, the follower's `conflictIndex`.
  */
 function nextIndexAfterRejection(m: AppendEntriesReply, nextIndex: number, disk: Log): number {
   let index = nextIndex - 2
@@ -129,7 +138,10 @@ function nextIndexAfterRejection(m: AppendEntriesReply, nextIndex: number, disk:
   return m.conflictTerm > 0 ? Math.max(1, index + 1, m.conflictIndex) : Math.max(1, m.conflictIndex)
 }
 
-/** If there is an N > commitIndex on a majority and log[N].term == currentTerm: commitIndex = N (§5.3, §5.4). */
+/**
+ * Advances commitIndex to the highest index N that a majority stores, provided that log[N].term == currentTerm (§5.3,
+ * §5.4).
+ */
 export function advanceCommitIndex(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const index = reachedByQuorum(countedMembers(state, ctx), memory.matchIndex, ownIndex(state, ctx), ctx)
@@ -145,7 +157,10 @@ export function advanceCommitIndex(state: State, ctx: RaftCtx): void {
   applyCommitted(state, ctx)
 }
 
-/** Until it has committed an entry of its own term, a leader does not know which entries are committed (§8). */
+/**
+ * Whether the leader has committed an entry of its own term. Until then, it does not know which entries are committed
+ * (§8).
+ */
 export function hasCommittedInTerm({ disk, memory }: State): boolean {
   return termAt(disk, memory.commitIndex) === disk.currentTerm
 }
@@ -174,8 +189,8 @@ function countedMembers(state: State, ctx: RaftCtx): Members {
 }
 
 /**
- * The highest index for which the leader's own copy counts. If messages wait for the leader's sync, any entry that a
- * follower has is already durable on the leader.
+ * The highest index for which the leader counts its own copy toward a commit. If the leader syncs before sending, any
+ * entry that a follower has is already durable on the leader.
  */
 function ownIndex(state: State, ctx: RaftCtx): number {
   const { disk, memory } = state

@@ -41,7 +41,10 @@ function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, 
   return true
 }
 
-/** §8: "if it receives a command whose serial number has already been executed, it responds immediately". */
+/**
+ * Detects a duplicate command. §8: "if it receives a command whose serial number has already been executed, it responds
+ * immediately".
+ */
 function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: RaftCtx): boolean {
   const session = state.memory.machine.sessions[m.clientId]
   if (session !== undefined && m.sequenceNum < session.sequenceNum) {

@@ -17,7 +17,10 @@ export function adoptTerm(state: State, term: number, from: NodeId, ctx: RaftCtx
   becomeFollower(state, ctx, 'higherTerm', term, from)
 }
 
-/** A candidate's election timer keeps running. A leader has none, so its timer is restarted. */
+/**
+ * Makes this server a follower. A candidate's election timer keeps running. A leader has no election timer running, so
+ * one is started.
+ */
 export function becomeFollower(state: State, ctx: RaftCtx, why: Reason, term: number, from: NodeId): void {
   const { memory } = state
   const { role } = memory
@@ -80,8 +83,8 @@ export function refuseRead(
 }
 
 /**
- * After a step-down, rejects pending admin requests. The operators retry at the next leader, which continues from its
- * log.
+ * After a step-down, rejects pending admin requests. The operators retry at the next leader, which resumes from the
+ * state in its log.
  */
 function rejectPendingOperators(state: State, ctx: RaftCtx): void {
   const { change, transfer } = state.memory

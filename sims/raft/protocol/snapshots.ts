@@ -10,7 +10,6 @@ import type { InstallSnapshot } from './messages.ts'
 import { followLeader } from './roles.ts'
 import { persist, type RaftCtx, type Snapshot, type State } from './state.ts'
 
-/** Takes a snapshot of all applied entries. */
 export function snapshotOf({ disk, memory }: State, ctx: RaftCtx): Snapshot {
   const lastIndex = memory.lastApplied
   const machine = copyOfMachine(memory.machine)
@@ -62,7 +61,7 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
   const { disk, memory } = state
   const isCurrent = m.term === disk.currentTerm
   if (isCurrent) followLeader(state, from, ctx)
-  else ctx.note('snapshotRefused', from, m.term, disk.currentTerm) // rule 1
+  else ctx.note('snapshotRefused', from, m.term, disk.currentTerm) // Figure 13, rule 1
   const isDone = isCurrent && (isInstallUnnecessary(state, from, m, ctx) || receiveChunk(state, from, m, ctx))
   persist(ctx)
   ctx.send(from, {
@@ -96,7 +95,7 @@ function receivedOf({ memory: { incoming } }: State, m: InstallSnapshot): Instal
   return incoming?.term === m.term && incoming.lastIndex === m.lastIncludedIndex ? incoming.data : []
 }
 
-/** Rules 2 to 4. Returns true if this was the last chunk. */
+/** Stores a snapshot chunk (Figure 13, rules 2 to 4). Returns true if it was the last chunk. */
 function receiveChunk(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const received = receivedOf(state, m)
   if (m.offset !== received.length) {
@@ -120,7 +119,10 @@ function receiveChunk(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftC
   return true
 }
 
-/** Rules 7 and 8: "discard the entire log", "reset state machine using snapshot contents". */
+/**
+ * Installs the snapshot. Figure 13, rules 7 and 8: "discard the entire log", "reset state machine using snapshot
+ * contents".
+ */
 function install(state: State, from: NodeId, snapshot: Snapshot, ctx: RaftCtx): void {
   const { disk, memory } = state
   const { lastIndex, lastTerm } = snapshot

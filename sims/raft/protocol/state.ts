@@ -39,8 +39,8 @@ export interface Entry extends Command {
 export type Members = {
   readonly voters: readonly NodeId[]
   /**
-   * In a joint configuration, the voters of the old one; otherwise empty. A server being demoted to learner still votes
-   * while it is listed here.
+   * In a joint configuration, the voters of the old configuration; otherwise empty. A server being demoted to learner
+   * still votes while it is listed here.
    */
   readonly outgoing: readonly NodeId[]
   /** Servers that receive the log but never count toward a quorum. */
@@ -75,7 +75,7 @@ export interface Disk {
   readonly isReplacement?: true
 }
 
-/** Figure 4; preCandidate is the dissertation's §9.6. */
+/** Server roles (Figure 4). `preCandidate` is the extra role for PreVote (dissertation §9.6). */
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader'
 
 /** A client request that is in the log but not applied yet. */
@@ -99,7 +99,7 @@ export interface PendingRead {
 }
 
 export interface FollowerRead extends Omit<PendingRead, 'round' | 'via'> {
-  /** The term in which the read index was requested from the leader; 0 if it has not been yet. */
+  /** The term in which the read index was requested from the leader, or 0 if it has not been requested yet. */
   askedTerm: number
 }
 
@@ -159,7 +159,7 @@ export interface Memory {
   /** The active configuration, and the index of the latest configuration in the log. Both are derived from the disk. */
   configuration: Configuration
   lastChangeIndex: number
-  /** The server from which this one last learned of a higher term. */
+  /** The peer from which this server last learned of a higher term. */
   termFrom: NodeId | null
   /** True once this server has rejected a leader because of a term that it adopted from a removed server. */
   wasDisrupted: boolean
@@ -187,7 +187,8 @@ export interface Memory {
 
   // Volatile state on leaders, reinitialized after each election
   /**
-   * The servers that the leader replicates to: the other members, and removed ones until their removal is committed.
+   * The servers that the leader replicates to: the other members, plus removed servers until their removal is
+   * committed.
    */
   followers: NodeId[]
   progress: Record<NodeId, Progress>
@@ -200,10 +201,11 @@ export interface Memory {
   ackedRound: Record<NodeId, number>
   /** CheckQuorum: the round at the time of the last check. */
   quorumRound: number
-  /** Lease: the round being measured (0: none) and when it was sent. */
+  /**
+   * The heartbeat round that will extend the lease once it is acknowledged (0 if none), and when that round was sent.
+   */
   leaseRound: number
   leaseSentUs: number
-  /** The start and end of the current lease. */
   leaseFromUs: number
   leaseUntilUs: number
   /** Requests to be answered when they are applied. */
@@ -215,8 +217,8 @@ export interface Memory {
   /** Dissertation §10.2.1: true while the leader sends entries before they are on its own disk. */
   isAheadOfDisk: boolean
   /**
-   * For a leader that is ahead of its disk or is the sole voter: its last durable entry, and the last entry that the
-   * sync in progress is known to cover.
+   * The leader's last durable index (`syncedIndex`), and the last index that the sync in progress is known to cover
+   * (`syncingIndex`). Used only while the leader sends entries before syncing them or is the sole voter.
    */
   syncedIndex: number
   syncingIndex: number
@@ -276,7 +278,7 @@ export function persist(ctx: RaftCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
 }
 
-/** §5.2: randomized, so that split votes are rare. */
+/** Restarts the election timer. The timeout is randomized, so that split votes are rare (§5.2). */
 export function resetElectionTimer(ctx: RaftCtx): void {
   const { electionMinUs, electionMaxUs } = ctx.settings
   ctx.setTimer(

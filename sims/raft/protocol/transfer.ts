@@ -11,7 +11,9 @@ import { sendTo } from './progress.ts'
 import { answerOperator } from './roles.ts'
 import type { Operator, RaftCtx, State, Transfer } from './state.ts'
 
-/** A healthy follower may still owe the reply to the latest heartbeat round. */
+/**
+ * One unanswered heartbeat round is tolerated, because a healthy follower may not have replied to the latest round yet.
+ */
 const MAX_UNANSWERED_ROUNDS = 1
 
 export function onTransferRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
@@ -75,8 +77,8 @@ export function advanceTransfer(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * Whether the transfer is blocking the removal of its own unresponsive target. Writes and membership changes wait for a
- * transfer, so such a transfer is canceled.
+ * Whether the transfer is blocking the removal of its own unresponsive target. Such a transfer is canceled, because
+ * writes and membership changes wait while it is in progress.
  */
 function blocksRemoval(state: State, { target }: Transfer): boolean {
   const { change, round, ackedRound } = state.memory

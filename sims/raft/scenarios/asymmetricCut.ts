@@ -1,6 +1,6 @@
 // An asymmetric partition: one follower can send but not receive. It times out repeatedly, and each time its higher
-// term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, which servers that hear from a
-// leader refuse.
+// term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, and servers that still hear from
+// a leader refuse that pre-vote.
 
 import { oneWay } from '../../../src/kit/chaos/partitions.ts'
 import { by, guaranteesHold, type Intervention, MS, write } from '../../../src/kit/index.ts'
@@ -13,7 +13,7 @@ const OPENS_US = 290 * MS
 const OTHERS = ['n1', 'n2', 'n3', 'n4']
 
 const electionsAfterCut = (story: Story) => story.count('elected', ({ atUs }) => atUs > CUT_US)
-/** Leaders that step down because n5 has brought a higher term into the cluster. */
+/** The notes at which a leader steps down because n5 has brought a higher term into the cluster. */
 const depositions = (story: Story) =>
   story.notes
     .filter((note) => note.code === 'steppedDown')

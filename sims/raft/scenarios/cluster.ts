@@ -15,7 +15,7 @@ export function servers(count: number): readonly string[] {
   return Array.from({ length: count }, (_, i) => `n${i + 1}`)
 }
 
-/** Empty servers and idle clients. */
+/** Builds a topology of servers with empty logs and idle clients. */
 export function topology(serverCount: number, clientCount: number): ScenarioNode[] {
   return [...numberedNodes('n', serverCount, 'server'), ...numberedNodes('c', clientCount, 'client')]
 }
@@ -55,7 +55,6 @@ export function timeout(id: string, atMs: number, node: string): Intervention {
   return tell(id, atMs, node, { name: 'timeout' })
 }
 
-/** Terms of the entries of a node's log. */
 export function termsOf(node: ServerView): readonly number[] {
   return node.disk.log.map((one) => one.term)
 }
@@ -64,7 +63,10 @@ export function isServer(node: NodeView): node is ServerView {
   return node.process === 'server'
 }
 
-/** Unlike the kit’s `breaks`, the text is the whole caption. */
+/**
+ * A claim that the guarantee is violated. Unlike the kit’s `breaks`, it adds no "Guarantee violated" prefix to the
+ * text.
+ */
 export function violates(invariant: keyof RaftSystem['guarantees'], text: string): Claim {
   return {
     text,

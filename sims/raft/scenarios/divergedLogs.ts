@@ -1,4 +1,5 @@
-// Figure 7 of the paper: a new leader, and six followers whose logs lack entries, have too many, or both.
+// Lesson based on Figure 7 of the paper: a new leader has six followers whose logs have missing entries, extra entries,
+// or both.
 
 import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'

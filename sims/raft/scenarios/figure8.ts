@@ -19,7 +19,9 @@ const LOGS: Readonly<
 
 const S5_CAMPAIGNS_US = 400 * MS
 
-/** The key moment of the figure: n1 learns that n3 also has index 2, which puts it on a majority. */
+/**
+ * The key moment of the figure: n1 learns that n3 also has the entry at index 2, so a majority now stores that entry.
+ */
 function onMajority(story: Story) {
   return story.first(
     'matched',
@@ -37,7 +39,7 @@ function isOfOwnTerm(story: Story) {
     node === 'n5' && fields.term === story.node('n5', row, 'server').disk.currentTerm
 }
 
-/** Whether n1 commits index 2 as soon as it is on a majority, as it does with `commitsOldTerms`. */
+/** Whether n1 commits index 2 as soon as a majority stores it, which happens with the `commitsOldTerms` bug. */
 function isCountedByN1(story: Story): boolean {
   const row = onMajority(story)?.row
   return row !== undefined && story.node('n1', row, 'server').memory!.commitIndex >= 2

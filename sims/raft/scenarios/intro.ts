@@ -22,7 +22,7 @@ import { findReadOf, findWriteAck, firstNoteAt, momentIf } from './moments.ts'
 
 const CRASH_MS = 392
 
-/** Fixes the order of the timeouts, which is otherwise random. */
+/** Schedules a server's election timeout, so that servers time out in a fixed order instead of a random one. */
 function timesOut(node: string, atMs: number, afterMs: number): Intervention {
   return {
     id: `${node}-timer`,
@@ -37,7 +37,7 @@ function holders(story: Story, value: number, row: Row): string[] {
 
 const needsMajority = (story: Story) => story.follows('quorumTooSmall')
 
-/** The requests only leave once n1's own vote is on disk. */
+/** The row at which n1 sends its vote requests, which happens only once its own vote is on disk. */
 function asksForVotes(story: Story): Row | null {
   const candidate = momentIf(story.first('candidate'), by('n1'))
   if (candidate === null) return null

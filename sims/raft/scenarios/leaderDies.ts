@@ -6,7 +6,6 @@ import type { Scenario, Story, StoryNote } from '../system.ts'
 import { entry, isServer, n1Campaigns, onLeader, servers, stores, violates } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'
 
-/** The initial disk of every server. */
 const INITIAL_DISK = {
   currentTerm: 2,
   votedFor: null,

@@ -41,7 +41,10 @@ export function tally(title: string, amount: (story: Story) => number): Tradeoff
   return { measure: (story) => count(title, amount(story)) }
 }
 
-/** The time from `fromUs` to an event. If it never happens, the time to the end of the run, marked as still growing. */
+/**
+ * A table row with the time from `fromUs` to an event. If the event never happens, the row shows the time to the end of
+ * the run, marked as still growing.
+ */
 export function timeUntil(
   title: string,
   fromUs: number,

@@ -6,15 +6,14 @@ import type { NoteCode, Story, StoryNote } from '../system.ts'
 import { leads, servers, timeout } from './cluster.ts'
 
 /**
- * Makes n1 the leader with every seed. If membership can change, a server grants no vote for its first 150 ms, so n1
- * times out only then.
+ * Makes n1 the leader with every seed. If membership can change, a server grants no vote during its first 150 ms, so
+ * n1's election is triggered at 150 ms.
  */
 export function n1LeadsInitialVoters(count: number): Intervention[] {
   const later = { kind: 'align', timer: 'election', nodes: servers(count), inUs: 300 * MS } as const
   return [{ id: 'others-wait', atUs: MS, do: later }, timeout('n1-stands', 150, 'n1')]
 }
 
-/** Returns `moment` if it is non-null and satisfies the predicate, otherwise null. */
 export function momentIf<T>(moment: T | null, isSo: (moment: T) => boolean): T | null {
   return moment !== null && isSo(moment) ? moment : null
 }
@@ -32,7 +31,7 @@ export function n1LeadsAt(story: Story, atMs: number): Row | null {
   return momentIf(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
 }
 
-/** Whether the quorum rules are intact. Captions that count a majority are true only then. */
+/** Whether the quorum rules are intact. Captions that count a majority are true only under those rules. */
 export function followsQuorumRules(story: Story): boolean {
   return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
 }

@@ -15,7 +15,7 @@ function answerTo(story: Story, value: number, beforeUs: number): StoryNote<'com
   return story.first('completed', ({ atUs, fields }) => fields.value === value && atUs < beforeUs)
 }
 
-/** Whether n1 leads the last two servers and commits nothing until a third restarts. */
+/** Whether n1 remains the leader with only two servers up, and commits nothing until a third server restarts. */
 function isStuck(story: Story): boolean {
   const row = story.intervention('third')
   if (row === null || !leads(story.node('n1', row))) return false

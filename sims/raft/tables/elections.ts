@@ -27,7 +27,7 @@ export const elections: Table = {
     'the sum of C(s,k) l^k (1-l)^(s-k) for k from s - n/2 to s, n/2 rounded down',
   *rows(effort) {
     const count = effort === 'full' ? 10_000 : 1_000
-    // The short run omits p99.9, which a single one of its 1,000 samples would decide.
+    // The short run omits p99.9, because with 1,000 samples it would depend on a single sample.
     yield* effort === 'full' ? wanRows(count, WAN_TIMES, 1) : wanRows(count, WAN_TIMES.slice(0, -1), 2)
     for (const [servers, live, share] of SPLITS) yield splitRow(servers, live, share, count)
   },
@@ -106,8 +106,8 @@ function isSplit(seed: string, servers: number, live: number, share: number): bo
 }
 
 /**
- * The probability of a split vote: so many servers time out within one message latency of the first that it cannot win
- * a majority.
+ * The probability of a split vote, in which so many servers time out within one message latency of the first candidate
+ * that no candidate can win a majority.
  */
 function splitShare(servers: number, live: number, share: number): number {
   let sum = 0

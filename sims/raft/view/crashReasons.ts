@@ -9,7 +9,7 @@ import { entryText, isSameRequest, operationLabel } from './entryText.ts'
 import { serversIn } from './members.ts'
 
 const CRASH_SHOWN_US = 10_000_000
-/** Keeps the cost of a frame constant. */
+/** Limits how many log entries are scanned, so that the cost of drawing a frame stays constant. */
 const MAX_SCANNED_ENTRIES = 64
 
 function findCrashTime(id: string, { faults }: PictureView): number | null {

@@ -1,5 +1,5 @@
-// How each message is displayed: a compact line, a mark with its hue, and a sentence. The trace stores only scalars and
-// array lengths, so only `fullCaption` may use array items.
+// Defines how each message is displayed: a compact line, a mark with its hue, and a sentence. The trace stores only
+// scalars and array lengths, so only `fullCaption` may use array items.
 
 import { describeMessages, hueOf, type NodeId } from '../../../src/kit/index.ts'
 import type {
@@ -52,7 +52,8 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
           : `${to} gets a heartbeat from ${from}, the leader of term ${m.term}, and resets its election timer`,
     },
     AppendEntriesReply: {
-      // Entry 1 is the first leader's no-op, whose ack would be mistaken for that of the first write.
+      // The ack of entry 1, the first leader's no-op, has no caption because it would be mistaken for the ack of the
+      // first write.
       caption: (m) => (!m.success ? 'rejected' : m.matchIndex > 1 ? 'ack' : null),
       fullCaption: (m) => (m.success ? `ack #${m.matchIndex}` : rejection(m)),
       mark: (m) => (m.success ? 'reply' : 'refusal'),
@@ -137,7 +138,7 @@ function rejection({ conflictIndex, conflictTerm, term }: AppendEntriesReply): s
   return conflictTerm === 0 ? `no entry #${conflictIndex}` : `conflict at #${conflictIndex}`
 }
 
-/** "term=2 prev=1/1 +2 commit=1": pairs are index/term. */
+/** Formats the message as "term=2 prev=1/1 +2 commit=1", where pairs are index/term. */
 function appendDetails(m: AppendEntries): string {
   const news = m.entries.length > 0 ? ` +${m.entries.length}` : ''
   return `term=${m.term} prev=${m.prevLogIndex}/${m.prevLogTerm}${news} commit=${m.leaderCommit}`

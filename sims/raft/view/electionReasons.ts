@@ -7,7 +7,7 @@ import type { PictureView, RunningServer, ServerView } from '../system.ts'
 import { serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
-/** Network jitter alone does not delay a heartbeat by this many intervals. */
+/** A heartbeat counts as late after this many intervals, which network jitter alone does not cause. */
 const LATE_HEARTBEATS = 3
 const FAILOVER_SHOWN_US = 10_000_000
 

@@ -1,6 +1,6 @@
-// "See as one node": what a Raft server or client knows. That is its own state, the role that each other node showed in
-// its last message, and what Log Matching implies about their logs: if index and term match, all earlier entries equal
-// its own.
+// "See as one node": shows what a Raft server or client knows. That is its own state, the role that each other node
+// showed in its last message, and what Log Matching implies about their logs: if an entry's index and term match, all
+// earlier entries are identical to its own.
 
 import { hueOf, type KnownNode, milliseconds, type TablePicture } from '../../../src/kit/index.ts'
 import type { ReceivedMessage, SenderClaim } from '../../../src/kit/pictures/localView.ts'
@@ -27,7 +27,7 @@ function self(past: OwnPast): KnownNode {
 function viewFrom({ nowUs, self: own, settings, broken }: OwnPast): PictureView {
   const leaders =
     isRunning(own) && own.memory.leader !== null ? { [`t${own.disk.currentTerm}`]: own.memory.leader } : {}
-  // Server pictures read nothing else from the observer.
+  // Server cards read nothing but `leaders` from the observer's state.
   const truth = { leaders } as PictureView['truth']
   return { nowUs, nodes: [own], truth, history: [], settings, broken, faults: [], before: null, inFlight: [] }
 }
@@ -195,7 +195,9 @@ function sameUpTo(m: RaftMessage, own: Disk): number {
   }
 }
 
-/** Log Matching (§5.3). */
+/**
+ * Whether the log has an entry with this index and term. By Log Matching (§5.3), all earlier entries then match too.
+ */
 function agrees(own: Disk, index: number, term: number): boolean {
   return index === 0 || (index <= lastLogIndex(own) && termAt(own, index) === term)
 }

@@ -1,4 +1,5 @@
-// What the observer adds to the servers' logs. It is the same for every card, so that the cards can be compared.
+// The observer's annotations on the displayed server logs. All cards use the same annotations, so that they can be
+// compared.
 
 import { assignHues, type Hue, hueOf, LOG_WINDOW, recentWrongAnswers } from '../../../src/kit/index.ts'
 import type { AckedWrite, ServerMemo } from '../observer/truth.ts'
@@ -15,7 +16,7 @@ export interface LogMarks {
   readonly crashOf: (id: string) => ServerMemo['crash']
 }
 
-/** For a card that shows only what the server itself knows. */
+/** Empty annotations, for a card that shows only what the server itself knows. */
 export const NO_MARKS: LogMarks = { lost: [], pinned: null, hueFor: hueOf, crashOf: () => null }
 
 export function markLogs(view: PictureView): LogMarks {
@@ -34,7 +35,10 @@ function listLostWrites({ truth }: PictureView): AckedWrite[] {
   return lost.size === 0 ? [] : truth.acked.filter(({ operation }) => lost.has(operation))
 }
 
-/** The most urgent first: a recent loss, a stuck entry, a divergence, a recent repair. */
+/**
+ * Chooses the log index to keep visible. In order of priority, it is that of a recently lost write, a stuck uncommitted
+ * entry, a divergence or a recent repair.
+ */
 function choosePinned(view: PictureView, lost: readonly AckedWrite[]): number | null {
   const { truth, nowUs } = view
   const servers = serversIn(view.nodes)
@@ -59,7 +63,7 @@ function lowest(indexes: readonly (number | null)[]): number | null {
   return found.length === 0 ? null : Math.min(...found)
 }
 
-/** The newest first. */
+/** Lists the terms that appear on the cards, newest first. */
 function listVisibleTerms({ nodes }: PictureView, pinned: number | null): number[] {
   const terms = serversIn(nodes).flatMap(({ disk }) => [
     disk.currentTerm,

@@ -1,4 +1,4 @@
-// Where a server's log conflicts with the leader's, and what the repair replaced.
+// Explains where a server's log conflicts with the leader's, and which entries the repair replaced.
 
 import { findFirstConflict, listNodes } from '../../../src/kit/index.ts'
 import { isSameEntry, type ReplacedEntries } from '../observer/truth.ts'

@@ -55,8 +55,9 @@ export type MembershipStatus =
   | 'barred'
 
 /**
- * The server's membership status according to its own disk or, for a new server whose log does not list it yet, the
- * latest log. A snapshot does not record former members.
+ * The server's membership status according to its own disk. For a new server whose log does not list it yet, the most
+ * up-to-date log is used instead. A snapshot does not record former members, so a removed server may be reported as
+ * 'not a member'.
  */
 export function membershipStatusOf(
   node: ServerView,
@@ -75,7 +76,7 @@ export function membershipStatusOf(
   return wasMember ? 'removed' : 'not a member'
 }
 
-/** A set of voters of which a majority is required. A joint configuration has two such halves. */
+/** A set of voters in which a majority is required. A joint configuration has two such sets, the old and the new. */
 export interface Half {
   readonly age: '' | 'new ' | 'old '
   readonly voters: readonly NodeId[]

@@ -19,7 +19,7 @@ import { isDiskFull, serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
 export const LOSS_SHOWN_US = 10_000_000
-/** For this long after an election, the leader's callout is reserved for how it was elected. */
+/** For this long after an election, the leader's callout is reserved for explaining how it was elected. */
 const ELECTION_SHOWN_US = 2_500_000
 const STALE_READ_SHOWN_US = 5_000_000
 
@@ -204,7 +204,8 @@ function explainStaleRead({ id, memory }: NodeView<'client'>, view: PictureView)
     ({ word, request }) => word === 'stale' && request.client === id,
   )
   if (stale === undefined || memory === null) return null
-  // The client remembers only which server served its latest read.
+  // Name the server only for the client's latest read, because the client does not remember which servers served
+  // earlier reads.
   const isLatest = !view.history
     .slice(stale.operation + 1)
     .some(({ f, client }) => f === 'read' && client === id)

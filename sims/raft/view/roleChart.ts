@@ -121,7 +121,7 @@ function transitionBetween(
   return from === to && !standsAgain ? null : { from, to }
 }
 
-/** Transitions between the same two states share one arrow. */
+/** Builds the chart's arrows. Transitions between the same two states share one arrow. */
 function arrowsBetween(roles: readonly ChartState[], servers: readonly ServerView[], settings: Settings) {
   const isOn = {
     noPreVote: settings.preVote !== true,

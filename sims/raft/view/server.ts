@@ -56,7 +56,10 @@ export function drawServer(node: View, view: PictureView, marks: LogMarks = NO_M
   }
 }
 
-/** The commit index is in memory, so a crashed server's entries are neither committed nor pending. */
+/**
+ * Draws the server's log. The commit index is held in memory, so a crashed server's entries are drawn as neither
+ * committed nor pending.
+ */
 function drawLog(
   { id, disk, memory, syncedLengths }: View,
   { nodes, truth }: PictureView,
@@ -93,7 +96,7 @@ function isDuplicate(log: readonly Entry[], offset: number): boolean {
   return isWrite(entry) && earlier.some((each) => isSameRequest(each, entry))
 }
 
-/** What a local read would return for x, or else for the last key written. */
+/** The value that a local read of x would return. If x has no value, the last key written is used instead. */
 function appliedValue({ disk, memory }: View): string | null {
   if (memory === null) return null
   const { values } = memory.machine

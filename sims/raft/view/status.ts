@@ -17,7 +17,10 @@ import {
   serversIn,
 } from './members.ts'
 
-/** A healthy leader is only a few heartbeat rounds ahead of its acknowledgements, even across regions. */
+/**
+ * A follower counts as unresponsive once it is more than this many heartbeat rounds behind. A healthy follower is only
+ * a few rounds behind, even across regions.
+ */
 const MAX_UNANSWERED_ROUNDS = 5
 
 export function describeStatus(node: RunningServer, view: PictureView): string | null {
@@ -38,7 +41,7 @@ export function describeCrash(lastIndex: number, crash: ServerMemo['crash']): st
   return describeCrashLoss(crash, lastIndex) ?? (lastIndex > 0 ? 'log on disk; applied state lost' : null)
 }
 
-/** For a restarted follower that has not heard from a leader yet. */
+/** The status text of a restarted follower that has not heard from a leader yet. */
 export function describeRestart(
   { role, leader, lastApplied }: Memory,
   crash: ServerMemo['crash'],

@@ -1,4 +1,5 @@
-// The text of the notes that servers, clients and the observer emit. Each decision and refusal states its reason.
+// Message templates for the notes that servers, clients and the observer emit. Each decision and refusal states its
+// reason.
 
 import { defineWords, noteReader } from '../../../src/kit/index.ts'
 import type { NoteCode, RaftSystem } from '../system.ts'

@@ -1,6 +1,6 @@
 // Checks client results against the writes that took effect. A read is compared with the versions known when it began:
-// those returned to any client, those its own client wrote, and those its own client read. Each key is checked
-// separately, which is sufficient for linearizability of reads and writes.
+// versions returned to any client, versions that its own client wrote, and versions that its own client read. Each key
+// is checked separately, which is sufficient for linearizability of reads and writes.
 
 import { allowedBecause, isDisconnected, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits.ts'
@@ -212,7 +212,7 @@ function checkReadGuarantees(
   const version = (place: number) => displayValue(latestVersion(truth, key, place)?.value ?? null)
   if (memo.level === 'strong' && whyNotOneHistory(settings) === null)
     report.violate('freshReads', id, key, displayValue(result), version(memo.floor))
-  // Session guarantees apply to a weaker read only if the client sends a session token.
+  // Session guarantees apply to a read below the 'strong' level only if the client sends a session token.
   const isBound = memo.level === 'strong' || settings.session === 'token'
   if (!isBound || whyNotOneHistory(settings) !== null) return
   if (behind.own > 0)

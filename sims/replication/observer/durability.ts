@@ -17,7 +17,10 @@ export function survivingWrites(world: WorldView, logs: readonly (readonly Entry
   return ids
 }
 
-/** Marks acknowledged writes that are on no disk. There may never be another failover to reveal them. */
+/**
+ * Marks acknowledged writes as lost if they are on no disk, since there may never be another failover to reveal the
+ * loss.
+ */
 export function auditDisks(truth: Truth, world: WorldView): void {
   const surviving = survivingWrites(
     world,
@@ -53,7 +56,10 @@ export function explainLoss(settings: ReplicationSettings): string | null {
   return allowedBecause(whyLogsMayDiverge(settings))
 }
 
-/** A write that reaches the committed log both directly and through a handover, or through two, was applied twice. */
+/**
+ * Detects duplicated writes. A write was applied twice if it reaches the committed log both directly and through a
+ * handover of isolated writes, or through two handovers.
+ */
 export function checkSources(truth: Truth, world: WorldView, entry: Entry): void {
   for (const id of entry.takes ?? [idOf(entry)]) {
     const source = truth.writes[id]?.source ?? ''

@@ -1,4 +1,5 @@
-// Records what triggered each removal and failover. The manager forgets that as soon as it announces the new group.
+// Records what triggered each removal and failover, because the failover manager forgets the trigger as soon as it
+// announces the new group.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { currentOf } from '../protocol/master.ts'
@@ -9,7 +10,7 @@ export interface Trigger {
   readonly epoch: number
   readonly why: string
   readonly atUs: number
-  /** The group before the change, the primary first. */
+  /** The members before the change, starting with the primary. */
   readonly members: readonly NodeId[]
   readonly isChain: boolean
   /** Members that were reported for missing acks. */
@@ -17,11 +18,11 @@ export interface Trigger {
 }
 
 export interface GroupChanges {
-  /** The change in progress. */
+  /** The trigger of the change in progress. */
   trigger: Trigger | null
-  /** By replica: its latest removal. */
+  /** Maps each replica to the trigger of its latest removal. */
   removals: Record<NodeId, Trigger>
-  /** The latest change of primary. */
+  /** The trigger of the latest change of primary. */
   failover: Trigger | null
 }
 

@@ -176,7 +176,7 @@ function drop(truth: Truth, world: WorldView, id: string, { key }: Entry, report
     report.violate('noLostWrite', known.operation, text, 'the log', 0)
 }
 
-/** Checks that duplicate log entries are not applied: the client's session must still point to the first copy. */
+/** Checks that duplicate log entries are not applied: the client's session must still point to the original entry. */
 function checkOnce(
   truth: Truth,
   world: WorldView,
@@ -189,10 +189,12 @@ function checkOnce(
     if (entry === undefined) return
     const known = truth.writes[idOf(entry)]
     const isFirst = known === undefined || known.isLost || known.index === 0 || known.index === index
-    // The first copy may be in another replica's diverged log only.
+    // Skip the entry if it is the first occurrence in this log. The original may exist only in another replica's
+    // diverged log.
     if (isFirst || disk.log.findIndex((each) => idOf(each) === known.id) === index - 1) continue
     const isExecuted = memory.machine.sessions[entry.clientId]?.index === index
-    // A later entry of the same batch overwrites the session, which hides that this copy was executed.
+    // A later entry in the same batch may have overwritten the session, which would hide that this duplicate was
+    // executed.
     if (isExecuted || world.broken?.noDedup === true) markDuplicate(truth, world, known.id)
     if (isExecuted && whyNotExactlyOnce(settingsInEffect(truth, world)) === null)
       report.violate('exactlyOnce', id, entry.clientId, entry.sequenceNum, index)
@@ -266,7 +268,10 @@ export function markWriteLost(
   for (const key of keys) noteTrueValue(key, latestVersion(truth, key)?.value ?? null, report)
 }
 
-/** Pb1: a replica may serve authoritative replies only in the epoch of the current primary or a later one. */
+/**
+ * Checks property Pb1: a replica may serve authoritative replies only in the epoch of the current primary or a later
+ * one.
+ */
 function checkOnePrimary(truth: Truth, { id, memory }: ReplicaView, report: Report): void {
   if (memory.answerEpoch < truth.chiefEpoch)
     report.violate('onePrimary', id, memory.answerEpoch, truth.chief, truth.chiefEpoch)

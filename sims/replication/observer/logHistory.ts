@@ -1,14 +1,15 @@
-// What the cards need to know about the past of the logs: where they diverged, and what a crash lost.
+// Tracks the log history that the replica cards display: where logs diverged, and what a crash lost.
 
 import { findFirstConflict } from '../../../src/kit/index.ts'
 import { type Entry, epochAt } from '../protocol/log.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import type { ReplicaMemo, Truth } from './truth.ts'
 
-/** Must run before the memo is updated for this event. */
+/** Records what the replica had when it crashed. Must run before the memo is updated for this event. */
 export function trackCrash(memo: ReplicaMemo, { up, disk, memory }: NodeView<'replica'>): void {
   const { applied, lastIndex, lastEntry } = memo
-  // A wiped disk has no epoch. It lost everything, synced or not.
+  // An epoch of 0 means that the disk was wiped. The replica lost all entries, synced or not, so no crash record is
+  // kept.
   if (!up && disk.epoch === 0) memo.crash = null
   else if (!up && memo.up) memo.crash = Object.freeze({ applied, lastIndex, lastEntry })
   else if (memo.up && (memory!.commitIndex > memo.commitIndex || disk.log.length !== lastIndex))
@@ -35,7 +36,7 @@ function findDivergence(a: readonly Entry[], b: readonly Entry[]): number | null
   )
 }
 
-/** One failover can lose several writes. The first of them is kept. */
+/** Records the log index of a lost write. If one failover loses several writes, the lowest index is recorded. */
 export function recordLoss({ loss }: Truth, index: number, nowUs: number): void {
   if (index > 0 && (loss.atUs < nowUs || index < loss.index)) Object.assign(loss, { index, atUs: nowUs })
 }

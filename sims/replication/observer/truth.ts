@@ -25,11 +25,11 @@ export interface WriteRecord {
   readonly isSafe: boolean
   /** The current primary does not have the write. */
   readonly isLost: boolean
-  /** Conflict resolution discarded it. */
+  /** Conflict resolution discarded the write. */
   readonly isDropped: boolean
   /**
-   * The id of the client, or of the replica that handed the write over, that put it in the committed log. Empty until
-   * then.
+   * The id of the node that put the write in the committed log: its client, or the replica that handed it over. Empty
+   * until the write is committed.
    */
   readonly source: string
 }
@@ -52,11 +52,14 @@ export interface ReplicaMemo {
   isInCharge: boolean
   lastIndex: number
   lastEntry: Entry | null
-  /** Null again once its log or its commit index has moved on. */
+  /** The replica's latest crash. Reset to null once its log changes or its commit index advances. */
   crash: CrashRecord<Entry> | null
 }
 
-/** A log index, and when something was last seen there. The index is 0 until then. */
+/**
+ * The log index at which a divergence or loss was last observed, and the time of that observation. The index is 0 if
+ * there has been none.
+ */
 export interface Sighting {
   index: number
   atUs: number
@@ -76,7 +79,8 @@ export interface ClientMemo {
   /** The side of the partition on which the operation began. null if no client was cut off from the master. */
   side: Side | null
   /**
-   * The client's latest stale read and the replica that served it. Not recorded if a retry makes the replica uncertain.
+   * The client's latest stale read and the replica that served it. Not recorded if the read was retried and the serving
+   * replica is uncertain.
    */
   stale: { readonly operation: number; readonly replica: string } | null
 }
@@ -96,26 +100,29 @@ export interface Truth {
   /** The most recently activated primary. */
   chief: NodeId
   chiefEpoch: number
-  /** When the current primary replaced another one, or -1 if it is the first. */
+  /** When the current primary replaced its predecessor, or -1 if it is the initial primary. */
   promotedUs: number
   groupChanges: GroupChanges
-  /** The first index at which a log differed from the primary's, and the first write that the latest loss removed. */
+  /**
+   * `divergence` is the first index at which a log differed from the primary's. `loss` is the index of the first write
+   * removed by the latest data loss.
+   */
   divergence: Sighting
   loss: Sighting
-  /** By id. */
+  /** Maps each write id to its record. */
   writes: Record<string, WriteRecord>
-  /** By key, in the order in which they took effect. */
+  /** Maps each key to its versions, in the order in which they took effect. */
   versions: Record<string, Version[]>
-  /** By key: the version at the last snapshot. */
+  /** Maps each key to its version at the last snapshot. */
   snapshot: Record<string, Version>
   /** The id of the write committed at each log index (array position = index - 1). */
   committed: string[]
-  /** By client and key: the latest version that the client wrote (`own`) and read (`seen`). */
+  /** For each client and key, the latest version that the client wrote (`own`) and read (`seen`). */
   own: Record<string, Record<string, number>>
   seen: Record<string, Record<string, number>>
   /** Operations whose results are known to be wrong. */
   wrong: WrongOperation[]
-  /** By id of the write: the event that applied it a second time. */
+  /** Maps the id of each duplicated write to the event that applied it a second time. */
   duplicates: Record<string, EventRef>
   /** Some replica has accepted a write while it was cut off. */
   hasWrittenAlone: boolean
@@ -186,7 +193,7 @@ export function freshClientMemo(): ClientMemo {
   }
 }
 
-// Version numbers start at 1. 0 means before the first version.
+// Returns the key's versions in order. Version numbers start at 1, and 0 stands for the state before the first version.
 
 export function versionsOf(truth: Truth, key: string): readonly Version[] {
   return Object.hasOwn(truth.versions, key) ? truth.versions[key]! : []
@@ -205,7 +212,7 @@ export function isLost(truth: Truth, id: string): boolean {
   return truth.writes[id]?.isLost === true
 }
 
-/** The latest version that is not lost, among the first `upTo`; null before the first. */
+/** Returns the latest surviving version among the key's first `upTo` versions, or null if there is none. */
 export function latestVersion(truth: Truth, key: string, upTo = Number.MAX_SAFE_INTEGER): Version | null {
   return (
     versionsOf(truth, key)
@@ -227,7 +234,6 @@ export function addVersion(truth: Truth, key: string, id: string, value: Json, r
   if (JSON.stringify(before) !== JSON.stringify(value)) noteTrueValue(key, value, report)
 }
 
-/** Records a note of the key's new true value. */
 export function noteTrueValue(key: string, value: Json, report: Report): void {
   if (value === null) report.note('gone', key)
   else report.note('truth', key, displayValue(value))

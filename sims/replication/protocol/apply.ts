@@ -7,8 +7,8 @@ import { appendItem, cellOf, displayValue, execute, isExecuted } from './machine
 import { configurationOf, isFirst, isReader, mayAct, type ReplicaCtx, type State } from './state.ts'
 
 /**
- * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
- * entry.
+ * If more entries than this are applied at once, as in the replay after a restart, they get one summary note instead of
+ * a note per entry.
  */
 const MAX_APPLY_NOTES = 4
 
@@ -40,7 +40,6 @@ export function catchUp(state: State, ctx: ReplicaCtx): void {
   applyUpTo(state, state.memory.commitIndex, ctx)
 }
 
-/** Applies the unapplied entries up to `index`. */
 export function applyUpTo(state: State, index: number, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const isTold = index - memory.machine.applied <= MAX_APPLY_NOTES

@@ -23,7 +23,7 @@ interface Task {
   readonly op: Op
   readonly key: string
   readonly value: Json
-  /** The consistency level in the order; null to derive it from the settings. */
+  /** The consistency level that the order specifies, or null to derive it from the settings. */
   readonly level: Level | null
   /** The replica to contact; null to choose one automatically. */
   readonly to: NodeId | null
@@ -47,7 +47,7 @@ export interface ClientMemory extends RequesterMemory<Task> {
 type State = NodeState<ClientDisk, ClientMemory>
 type ClientCtx = Ctx<ClientDisk>
 
-/** The recorded result of an operation that a replica refused and none served. */
+/** The result recorded for an operation that some replica refused and no replica served. */
 export const REFUSED = 'refused'
 
 const requester = new Requester<Task, ClientMemory, ReplicationMessage>({
@@ -120,7 +120,7 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   return { f: task.op, key: task.key, value: task.value, level: memory.level }
 }
 
-/** The consistency level in the order, or else the one that the settings imply. */
+/** The consistency level that the order specifies, or else the level that the settings imply. */
 function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
   const { reads, whenCutOff } = ctx.settings
   if (level !== null && (level !== 'eventual' || op === 'read')) return level
@@ -163,8 +163,8 @@ function onRejected(memory: ClientMemory, from: NodeId, { status, hint }: Reply,
 }
 
 /**
- * A read without a reply had no effect. A write's outcome is unknown even if it was refused, because copies may still
- * be in flight.
+ * Abandons the operation. A read without a reply had no effect. A write's outcome is unknown even if it was refused,
+ * because duplicates of the request may still be in flight.
  */
 function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
   const outcome = op === 'read' ? 'fail' : 'unknown'

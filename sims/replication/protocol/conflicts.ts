@@ -23,7 +23,8 @@ export interface Resolution {
 }
 
 /**
- * The writes to the key by others after index `mine.after`. Null if there are none, in which case there is no conflict.
+ * Finds other writers' writes to the key after log index `mine.after`. Returns null if there are none, in which case
+ * there is no conflict.
  */
 export function findConflictingWrites(
   log: readonly Entry[],

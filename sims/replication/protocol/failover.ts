@@ -1,9 +1,10 @@
 // Chooses the next primary and its group. These are pure functions of the active configuration, the logs that the
 // fenced replicas reported, and the failover rule.
 //
-// An acknowledged write is on the primary and on `acks` more of the n members, so any n - acks members include one that
-// has it. Among those, the most up-to-date log has every acknowledged write: its last entry has the highest epoch, and
-// each epoch has a single writer. Fewer replies prove nothing, unless one is from the primary.
+// An acknowledged write is stored on the primary and on `acks` more of the n members, so any n - acks members include
+// one that has it. Among those members, the most up-to-date log has every acknowledged write: its last entry has the
+// highest epoch, and each epoch has a single writer. Fewer than n - acks replies give no such guarantee, unless one of
+// them is from the primary.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ReplicationSettings } from '../settings.ts'
@@ -29,7 +30,7 @@ export function fencedMembers({ members }: Configuration, fenced: Fenced): reado
 
 /**
  * Counts the members' replies to the fence. A member with a wiped disk counts only once every member has replied,
- * because waiting cannot then find a better log.
+ * because further waiting could not then find a better log.
  */
 export function countFenceReplies(base: Configuration, fenced: Fenced): number {
   const answered = fencedMembers(base, fenced)
@@ -50,8 +51,8 @@ export function candidates(base: Configuration, fenced: Fenced): readonly NodeId
 }
 
 /**
- * Whether the current primary can stay. It stores every write before acknowledging it, so if its disk is intact it only
- * needs enough backups.
+ * Whether the current primary can remain primary. It stores every write before acknowledging it, so if its disk is
+ * intact it only needs enough backups.
  */
 export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
   const primary = base.members[0]!
@@ -123,9 +124,9 @@ export function nextMembers(
 }
 
 /**
- * Fills a group that is too small to acknowledge a write with replicas that were dropped earlier. Their logs may have
- * diverged, so it takes no more than needed: then the group activates only after each has the primary's log. The choice
- * rotates by epoch in case the primary cannot reach one.
+ * If the group is too small to acknowledge a write, adds replicas that were removed earlier. Their logs may have
+ * diverged, so only the minimum number is added, which ensures that the group activates only after each of them has the
+ * primary's log. The choice rotates with the epoch, in case the primary cannot reach a chosen replica.
  */
 export function withSpares(
   members: readonly NodeId[],

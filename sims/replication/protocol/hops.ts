@@ -20,8 +20,8 @@ import {
 const MAX_ENTRIES = 64
 
 /**
- * The highest index that may be sent. The primary may send entries whose replication delay has passed; other replicas
- * only entries known to match the primary's log.
+ * The highest index that may be sent. The primary may send entries whose replication delay has passed. Other replicas
+ * may send only entries that are known to match the primary's log.
  */
 export function sendableIndex(state: State, ctx: ReplicaCtx): number {
   const { disk, memory } = state

@@ -68,8 +68,8 @@ export function acceptWaitingWritesLocally(state: State, ctx: ReplicaCtx): void 
 // Handover after reconnecting.
 
 /**
- * Called on every heartbeat until the handover is complete. Sends the isolated writes to the primary or, on the primary
- * itself, appends them to the log.
+ * Called on every heartbeat until the handover is complete. Sends the isolated writes to the primary or, if this
+ * replica is the primary, appends them to the log.
  */
 export function handOver(state: State, ctx: ReplicaCtx): void {
   const { disk, memory } = state
@@ -85,7 +85,10 @@ export function handOver(state: State, ctx: ReplicaCtx): void {
     dropHandedOverWrites(state, lastWriteNumber(writes), ctx)
 }
 
-/** Collapses the isolated writes to one per key, with the key's value after its last write, ordered by that write. */
+/**
+ * Collapses the isolated writes to one item per key, holding the key's final value. The items are ordered by each key's
+ * last write.
+ */
 function handedWrites({ disk: { alone } }: State): readonly HandedWrite[] {
   const keys = [...new Set(alone.map(({ key }) => key))]
   const writes = keys.map((key): HandedWrite => {

@@ -9,8 +9,8 @@ export interface Entry {
   readonly key: string
   readonly value: Json
   /**
-   * With `sequenceNum`, identifies the write. For a write that a replica accepted while isolated, this is the replica's
-   * id.
+   * Together with `sequenceNum`, this id identifies the write. For a write that a replica accepted while isolated, it
+   * is the replica's id.
    */
   readonly clientId: string
   readonly sequenceNum: number
@@ -50,7 +50,7 @@ export function lastEpoch(log: readonly Entry[]): number {
   return epochAt(log, log.length)
 }
 
-/** Entries after an index, at most `most` of them. */
+/** Returns up to `most` entries that follow `index`. */
 export function entriesAfter(log: readonly Entry[], index: number, most: number): readonly Entry[] {
   return index >= log.length ? NONE : log.slice(index, index + most)
 }

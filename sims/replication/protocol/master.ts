@@ -77,7 +77,8 @@ export function currentOf({ base, pending }: MasterDisk): Configuration | null {
 }
 
 /**
- * The configuration against which fence replies are counted. Before the first one exists, it consists of all replicas.
+ * The configuration against which fence replies are counted. Until a first configuration is active, all replicas count
+ * as members.
  */
 function baseOf({ base }: MasterDisk, ctx: MasterCtx): Configuration {
   if (base !== null) return base
@@ -114,7 +115,10 @@ function watch(state: State, current: Configuration, ctx: MasterCtx): void {
   if (joining.length > 0) beginChange(state, 'joins', ctx, { joining, about: joining[0]! })
 }
 
-/** A new epoch restarts the log check, so the deadline backs off: a long chain or slow disk may never meet a fixed one. */
+/**
+ * Starts a new epoch if the pending configuration misses its deadline. The deadline backs off exponentially, because
+ * each new epoch restarts the log check, and a long chain or slow disk might never meet a fixed deadline.
+ */
 function watchPending(state: State, pending: Configuration, ctx: MasterCtx): void {
   const { memory } = state
   const timeoutUs =
@@ -125,7 +129,10 @@ function watchPending(state: State, pending: Configuration, ctx: MasterCtx): voi
   beginChange(state, 'neverReady', ctx, { about: pending.members[0]!, leaving: [...memory.unreachable] })
 }
 
-/** A join that timed out is rolled back and tried again, and then needs the longer deadline. */
+/**
+ * Resets the deadline backoff, but only once a group as large as the one that timed out becomes ready. A join that
+ * timed out is rolled back and retried, and the retry needs the longer deadline.
+ */
 function resetBackoff({ memory }: State, ready: Configuration): void {
   memory.unreachable = []
   if (ready.members.length < memory.timedOutSize) return
@@ -138,8 +145,8 @@ function isSilent({ memory }: State, id: NodeId, { leaseUs }: Configuration, ctx
 }
 
 /**
- * Whether the group can be reconfigured without the silent members. A fence that too few can reply to would stop a
- * primary that still gets enough acknowledgements.
+ * Whether the group can be reconfigured without the unresponsive members. Fencing without a quorum of reachable members
+ * would halt a primary that can still commit writes.
  */
 function canDoWithout(state: State, silent: readonly NodeId[], ctx: MasterCtx): boolean {
   const base = baseOf(state.disk, ctx)
@@ -199,7 +206,7 @@ function onReport(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
 }
 
 /**
- * Whether the report carries an epoch that may date from before the master's disk lost data. No epoch may be used
+ * Whether the report carries an epoch that the master may have used before its disk lost data. No epoch may be used
  * twice.
  */
 function revealsLostEpoch({ disk, memory }: State, from: NodeId, m: Report): boolean {

@@ -7,7 +7,10 @@ import type { Configuration, Report } from './messages.ts'
 export interface MasterDisk {
   /** The highest epoch that the master has started. */
   readonly epoch: number
-  /** The active configuration, under whose rules writes were acknowledged. null before the first. */
+  /**
+   * The active configuration, under whose rules writes were acknowledged. null until the first configuration is
+   * activated.
+   */
   readonly base: Configuration | null
   /** A configuration that has been announced but whose members may not have caught up yet. */
   readonly pending: Configuration | null
@@ -30,16 +33,19 @@ export interface Change {
 
 export interface MasterMemory {
   change: Change | null
-  /** By replica, on the master's clock: when its last report arrived, and when its lease expires. */
+  /**
+   * For each replica, when its last report arrived (`heardUs`) and when its lease expires (`leaseUntilUs`), on the
+   * master's clock.
+   */
   heardUs: Record<NodeId, number>
   leaseUntilUs: Record<NodeId, number>
   /** Each replica's latest report. */
   reports: Record<NodeId, Pick<Report, 'epoch' | 'length' | 'matched'>>
   pendingSinceUs: number
-  /** How many configurations were not ready in time, and the size of the largest. */
+  /** The number of pending configurations that timed out, and the member count of the largest of them. */
   readyTimeouts: number
   timedOutSize: number
-  /** Members reported unreachable during the retries. */
+  /** Members that were reported unreachable while a pending configuration was being retried. */
   unreachable: readonly NodeId[]
   /** The replica that the operator asked to promote, or null. */
   wanted: NodeId | null

@@ -7,7 +7,7 @@ import type { Entry } from './log.ts'
 /** The membership and replication rules of one epoch. Frozen. */
 export interface Configuration {
   readonly epoch: number
-  /** The primary first, or the chain from head to tail. */
+  /** The members, starting with the primary or, in a chain, ordered from head to tail. */
   readonly members: readonly NodeId[]
   readonly shape: 'star' | 'chain'
   /** How many members besides the primary must have a write on disk before it is acknowledged to the client. */
@@ -35,7 +35,10 @@ export interface Report {
   readonly cannotLead: boolean
   /** Space-separated ids of the members whose acknowledgements are overdue. */
   readonly missing: string
-  /** While fenced: the last epoch whose log this disk held. A wiped disk reports 0. */
+  /**
+   * Sent while the replica is fenced. `verifiedEpoch` is the last epoch in which its log was checked against the
+   * primary's, or 0 for a wiped disk.
+   */
   readonly $meta?: { readonly verifiedEpoch: number; readonly isWiped?: boolean }
   /** The send time on the sender's clock. The lease is measured from this time. */
   readonly sentUs: number
@@ -54,7 +57,7 @@ export interface View extends Configuration {
   readonly isActive: boolean
   /** Non-member replicas that need to catch up. */
   readonly spares: readonly NodeId[]
-  /** The `sentUs` of the report being replied to. -1 for an unsolicited view, which grants no lease. */
+  /** The `sentUs` of the report that this view replies to. -1 for an unsolicited view, which grants no lease. */
   readonly sentUs: number
 }
 
@@ -109,7 +112,7 @@ export interface HandedWrite {
   readonly isAddition: boolean
   /** The time of the last write, by the accepting replica's clock. */
   readonly stampUs: number
-  /** The highest log index that the replica knew of when it accepted the first of the writes. */
+  /** The highest log index that the replica knew of when it accepted the earliest of these writes. */
   readonly after: number
   /** The replica's sequence number for writes accepted while isolated. Increases within a handover. */
   readonly number: number

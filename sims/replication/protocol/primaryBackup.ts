@@ -13,7 +13,10 @@ import {
   type State,
 } from './state.ts'
 
-/** The fallback timeout under the broken rule `fallsBackSilently`, where a correct primary would keep waiting. */
+/**
+ * The timeout after which the primary falls back to async under the broken rule `fallsBackSilently`. A correct primary
+ * would keep waiting.
+ */
 const SILENT_FALLBACK_US = 60_000
 
 /** Advances the primary's commit index. Called after a backup acknowledges entries or the local disk syncs. */
@@ -45,7 +48,6 @@ function matchesOf(state: State, ctx: ReplicaCtx): number[] {
   return membersAfter(configuration, ctx.id).map((id) => state.memory.hops[id]?.match ?? 0)
 }
 
-/** The number of backups that have the entry at `index`. */
 function countBackupCopies(state: State, index: number, ctx: ReplicaCtx): number {
   return matchesOf(state, ctx).filter((match) => match >= index).length
 }

@@ -37,13 +37,14 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Returns the time at which a new entry is sent. Batches are at least an interval apart, so a write on an idle primary
- * does not wait. An entry joins the batch nearest to its due time, which preserves the mean lag.
+ * Returns the time at which a new entry is sent. The batch interval is only a minimum gap between batches, so a write
+ * on an idle primary does not wait for it. An entry joins the batch nearest to its due time, which preserves the mean
+ * lag.
  */
 function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
   const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings
   const dueUs = ctx.now() + shipDelayUs
-  // Entries that an async primary holds back can be lost, so batching is limited to the configured lag.
+  // An async primary can lose the entries that it holds back, so the batch interval is capped at the configured lag.
   const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs
   if (intervalUs === 0) return dueUs
   const latestUs = memory.latestBatchUs ?? -intervalUs
@@ -156,7 +157,7 @@ function truncateStaleSuffix(state: State, m: Append, ctx: ReplicaCtx): void {
 }
 
 /**
- * Truncates the log at the first conflicting entry, then appends the entries it lacks. Returns whether any were
+ * Truncates the log at the first conflicting entry, then appends the missing entries. Returns whether any were
  * appended.
  */
 function takeEntries(state: State, from: NodeId, { entries, prevIndex }: Append, ctx: ReplicaCtx): boolean {

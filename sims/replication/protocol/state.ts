@@ -47,7 +47,7 @@ export interface Hop {
   sent: number
   /** The commit index that the follower last reported. */
   committed: number
-  /** When the follower last replied, or the wait for its reply began, on the sender's clock. */
+  /** When the follower last replied, or when the sender began waiting for a reply. Measured on the sender's clock. */
   heardUs: number
 }
 
@@ -77,8 +77,8 @@ export interface Memory {
    */
   readonly bootEpoch: number
   /**
-   * After a disk loss: the epoch whose fence the replica replied to as wiped, and the epoch in which it refused its
-   * role.
+   * Set after a disk loss. `rejoinEpoch` is the epoch in which the replica reported its wiped disk in reply to a fence.
+   * `refusedEpoch` is the epoch in which it refused its assigned role.
    */
   rejoinEpoch?: number
   refusedEpoch?: number
@@ -89,7 +89,7 @@ export interface Memory {
   /** Under the broken rule `noFencing`: this primary was fenced but continues to act as primary. */
   isDefiant: boolean
   spares: readonly NodeId[]
-  /** When the last message from the master arrived, or the boot time, on the replica's clock. */
+  /** When the last message from the master arrived, or the boot time if none has. Measured on the replica's clock. */
   masterHeardUs: number
   /** When the lease expires, on the replica's clock. */
   leaseUntilUs: number
@@ -125,7 +125,7 @@ export interface Memory {
   shippable: number
   /** The primary has fallen back to async and no longer waits for acknowledgements. */
   isAsync: boolean
-  /** By replica: the highest sequence number of a handed-over write that is in the log. */
+  /** Maps each replica to the highest sequence number among its handed-over writes that are in the log. */
   integrating: Record<NodeId, number>
   /** For the observer: the number of authoritative replies sent, and the epoch of the last one. */
   answers: number
@@ -209,7 +209,7 @@ export function membersAfter({ members, shape }: Configuration, id: NodeId): rea
   return place === 0 ? [...members].slice(1) : []
 }
 
-/** All replicas to which this one sends entries: its downstream members and, on the primary or tail, the spares. */
+/** All replicas to which this replica sends entries: its downstream members and, on the primary or tail, the spares. */
 export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   const configuration = configurationOf(state)
   if (configuration === null) return []
@@ -220,7 +220,10 @@ export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
 
 // Authority to serve clients.
 
-/** The master promotes no other replica until this lease has expired. A lease does not survive a restart. */
+/**
+ * Whether the replica holds a valid lease. The master promotes no other replica until the lease has expired. A lease
+ * does not survive a restart.
+ */
 function hasLease(state: State, ctx: ReplicaCtx): boolean {
   return ctx.now() < state.memory.leaseUntilUs
 }

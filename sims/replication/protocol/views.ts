@@ -38,8 +38,8 @@ export function report(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Whether this is the primary of a pending configuration in which enough members have all the entries that it
- * inherited.
+ * Whether this replica is the primary of a pending configuration, and enough members have caught up with the log that
+ * it inherited.
  */
 function isReady(state: State, ctx: ReplicaCtx): boolean {
   const { memory } = state
@@ -52,14 +52,14 @@ function isReady(state: State, ctx: ReplicaCtx): boolean {
 
 /**
  * Whether the replica restarted in this epoch as the primary or tail, and so needs a new epoch. A primary may have sent
- * entries that it no longer has, and either may have served reads from a commit index that it has forgotten.
+ * entries that it no longer has. A primary or tail may also have served reads from a commit index that it has
+ * forgotten.
  */
 function cannotLead(state: State, ctx: ReplicaCtx): boolean {
   const { bootEpoch, configuration } = state.memory
   return bootEpoch === configuration?.epoch && (isFirst(state, ctx.id) || isReader(state, ctx.id))
 }
 
-/** Handles the heartbeat timer. */
 export function onTick(state: State, ctx: ReplicaCtx): void {
   sendAgain(state, ctx)
   report(state, ctx)
@@ -69,7 +69,8 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
   if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
-  // The first fence after a disk loss may be a repeat of one that the replica answered with its old log.
+  // After a disk loss, the first fence does not count for rejoining, because it may repeat a fence that the replica
+  // already answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
   acceptEpoch(state, m.epoch, ctx)
@@ -163,7 +164,10 @@ function activate(state: State, ctx: ReplicaCtx): void {
 
 // The lease.
 
-/** The lease is measured from when the report was sent, so it expires on the replica before it does on the master. */
+/**
+ * Extends the lease. It is measured from when the report was sent, so it expires on the replica before it does on the
+ * master.
+ */
 function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
   const { memory } = state
   const untilUs = m.sentUs + m.leaseUs
@@ -175,7 +179,7 @@ function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
   if (untilUs > ctx.now()) ctx.setTimer('lease', untilUs - ctx.now())
 }
 
-/** Records a note that the lease expired without word from the master, so the replica may have been replaced. */
+/** Records a note that the lease expired without a renewal from the master, so the replica may have been replaced. */
 export function noteLeaseExpired(state: State, ctx: ReplicaCtx): void {
   const acts = state.memory.isActive && (isFirst(state, ctx.id) || isReader(state, ctx.id))
   ctx.note(acts ? 'leaseOut' : 'cutOff', state.disk.epoch, ctx.now() - state.memory.masterHeardUs)

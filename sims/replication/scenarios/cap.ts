@@ -1,5 +1,5 @@
-// Lesson: the CAP choice. In the same partition, the isolated primary either rejects writes or, in the variant, accepts
-// them.
+// Lesson: the CAP choice. The isolated primary rejects writes during a partition. In the variant, it accepts them
+// during the same partition.
 
 import {
   between,

@@ -26,7 +26,7 @@ export function topology(replicas: number, clients: number): ScenarioNode[] {
 
 const LABELS: Readonly<Record<string, string>> = { c1: 'Alice', c2: 'Bob', m: 'Manager' }
 
-/** The same cluster, with the names that the first lessons use. */
+/** Like `topology`, with the node labels that the introductory lessons use. */
 export function labeledTopology(replicas: number, clients: number): ScenarioNode[] {
   return topology(replicas, clients).map((node) =>
     node.id in LABELS ? { ...node, label: LABELS[node.id]! } : node,
@@ -76,7 +76,7 @@ export function isRefused(story: Story, { row, fields }: StoryNote<'refused'>): 
   return story.history.some((one) => one.client === fields.client && isWaiting(one, row))
 }
 
-/** The first completion, from `fromUs` on, in which the client reads this value or has a write of it acknowledged. */
+/** The first completion, from `fromUs` on, in which the client either reads this value or successfully writes it. */
 export function completionWithValue(
   story: Story,
   client: string,
@@ -90,7 +90,6 @@ export function tookUs(one: Operation | null): number | null {
   return one === null || one.completedUs === null ? null : one.completedUs - one.invokedUs
 }
 
-/** The latency of each completed operation of a client. */
 export function latenciesUs(story: Story, client: string): readonly number[] {
   return story.history
     .filter((one) => one.client === client && one.completedUs !== null)

@@ -1,5 +1,5 @@
-// Lesson on "pick two of three, and we picked C and A". Without a partition, every system has both. Once the network
-// partitions, the run shows which one is given up, and by which operation.
+// Lesson on "pick two of three, and we picked C and A". Without a partition, every system is both consistent and
+// available. Once the network partitions, the run shows which property is given up, and by which operation.
 
 import {
   between,

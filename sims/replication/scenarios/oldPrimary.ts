@@ -1,5 +1,5 @@
-// Lesson: a primary is paused, replaced, and resumes unaware of the failover. Its expired lease and the fencing of the
-// other replicas stop it, without any notification.
+// Lesson: a primary is paused, is replaced, and resumes unaware of the failover. It needs no notification: its expired
+// lease and the fencing of the other replicas stop it from serving.
 
 import { breaks, clientRows, guaranteesHold, MS, operation, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

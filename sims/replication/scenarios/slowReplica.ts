@@ -32,7 +32,7 @@ const firstWriteLatenciesUs = (story: Story) => latenciesUs(story, 'c1').slice(0
 
 /** The primary's backups if it waits for all of them, otherwise an empty list. */
 function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
-  // In a modified run, the primary may be down by then.
+  // In a modified run, the primary may be down at this row.
   const configuration = story.node(primary, row, 'replica').memory?.configuration
   if (configuration?.members[0] !== primary) return []
   const others: readonly string[] = configuration?.members.filter((id: string) => id !== primary) ?? []

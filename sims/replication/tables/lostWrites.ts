@@ -21,7 +21,6 @@ const CRASH_US = READY_US + 500_000
 
 interface Memory {
   n: number
-  /** Ids of the writes that were acknowledged. */
   acked: string[]
 }
 
@@ -51,7 +50,7 @@ function pauseUs(ctx: Ctx<object, ReplicationMessage>): number {
   return Math.ceil((-ln(1 - ctx.random('pause')) * 1_000_000) / RATE)
 }
 
-/** Runs until another replica is primary, and returns the number of acknowledged writes that it lacks. */
+/** Runs until another replica is primary, and returns the number of acknowledged writes that the new primary lacks. */
 function countLostWrites(seed: string): number {
   const world = benchWorld({
     seed,

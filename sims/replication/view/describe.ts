@@ -6,7 +6,7 @@ import type { Append, Appended, ReplicationMessage, Reply, Request, View } from 
 import { valueText } from './keyPictures.ts'
 import { shortEntryText } from './logTable.ts'
 
-/** Pairs such as "prev=4/1" are index/epoch. */
+/** In message details, pairs such as "prev=4/1" are index/epoch. */
 export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
   {
     Report: {
@@ -117,7 +117,10 @@ function appendCaption({ entries }: Append): string {
   return `replicate ${entries.length > 1 ? `${entries.length} writes` : shortEntryText(entries[0]!)}`
 }
 
-/** A rejection with `match` 0 can mean an old epoch or an empty log, and the message does not say which. */
+/**
+ * Captions an ack or a rejection. A rejection with `match` 0 gets a generic caption, because it can mean either an old
+ * epoch or an empty log.
+ */
 function ackCaption({ success, match }: Appended): string | null {
   if (success) return match > 0 ? `ack #${match}` : null
   return match > 0 ? `resend from #${match + 1}` : 'entries rejected'

@@ -1,5 +1,5 @@
-// Each live replica's value of each key: which replicas agree, which lag, and which keys have diverged because both
-// sides of a partition accepted writes.
+// Draws each live replica's value of each key, showing which replicas agree, which lag, and which keys have diverged
+// because both sides of a partition accepted writes.
 
 import { agreementOn, type Copy, type Hue, hueOf, type KeyPicture } from '../../../src/kit/index.ts'
 import { localValueOf } from '../protocol/apply.ts'
@@ -10,7 +10,7 @@ import type { PictureView } from '../system.ts'
 
 export function keyPictures({ truth }: PictureView, replicas: readonly Replica[]): readonly KeyPicture[] {
   const live = replicas.filter((each): each is LiveReplica => each.memory !== null)
-  // Hues denote epochs in these pictures, so values use only hues that no current epoch has.
+  // Hues already denote epochs, so values are colored only with hues that no current epoch uses.
   const epochs = [...new Set(live.map(({ disk }) => hueOf(disk.epoch)))]
   return Object.keys(truth.versions).map((key) => keyPicture(key, live, epochs))
 }
@@ -42,7 +42,7 @@ export function valueText(value: Parameters<typeof displayValue>[0]): string {
     : String(displayValue(value))
 }
 
-/** The sum of the numbers in a write id such as "c1#3". */
+/** Derives a color index from a write id such as "c1#3" by summing the numbers in it. */
 function toneOf(id: string): number {
   return (id.match(/\d+/g) ?? []).reduce((sum, digits) => sum + (Number(digits) % 1000), 0)
 }
@@ -56,5 +56,4 @@ function writesSeen({ disk, memory }: LiveReplica, key: string): ReadonlySet<str
   return new Set([...ids, ...alone.map(idOf)])
 }
 
-/** Operations that affect all keys. */
 const ALL_KEYS_OPS: readonly Entry['op'][] = ['wipe', 'restore']

@@ -1,4 +1,5 @@
-// What the observer adds to the replicas' logs. It is the same for every card, so that the cards can be compared.
+// The observer's annotations on the displayed replica logs. All cards use the same annotations, so that they can be
+// compared.
 
 import { assignHues, type Hue, LOG_WINDOW } from '../../../src/kit/index.ts'
 import type { ReplicaMemo, Sighting } from '../observer/truth.ts'
@@ -8,7 +9,10 @@ import type { PictureView } from '../system.ts'
 
 const PINNED_US = 10_000_000
 
-/** The most urgent first: a stuck entry, a recent loss, a current or recently repaired divergence. */
+/**
+ * Chooses the log index to keep visible. In order of priority, it is that of a stuck entry, a recently lost write, or a
+ * current or recently repaired divergence.
+ */
 export function choosePinned(view: PictureView): number | null {
   const { chief, committed, loss, divergence } = view.truth
   const length = replicasIn(view).find(({ id }) => id === chief)?.disk.log.length ?? 0
@@ -17,7 +21,7 @@ export function choosePinned(view: PictureView): number | null {
   return length - uncommitted >= LOG_WINDOW ? uncommitted : (ifRecent(loss) ?? ifRecent(divergence))
 }
 
-/** The newest epoch on the stage keeps its hue. */
+/** Assigns hues to the visible epochs. If several epochs would share a hue, only the newest keeps it. */
 export function assignEpochHues(view: PictureView): (epoch: number) => Hue {
   const pinned = choosePinned(view) ?? 0
   const epochs = view.nodes.flatMap((node) => {

@@ -10,7 +10,7 @@ import type { Disk, IsolatedWrite } from '../protocol/state.ts'
 import { activePrimaryOf, type LiveReplica, type Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
-/** Earlier entries are hidden and shown only as a count. */
+/** The maximum number of log entries in the table. Earlier entries are shown only as a count. */
 const MAX_COLUMNS = 40
 
 export function logTable(view: PictureView, replicas: readonly Replica[]): TablePicture {

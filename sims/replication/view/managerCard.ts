@@ -1,4 +1,5 @@
-// The failover manager's card: the configuration that it announced, who has gone silent, and what a failover waits for.
+// The failover manager's card: the configuration that it announced, which replicas have missed heartbeats, and what a
+// failover is waiting for.
 
 import {
   counterPart,
@@ -20,7 +21,7 @@ export type Manager = PictureView['nodes'][number] & { readonly process: 'master
 export type LiveManager = Manager & { readonly memory: MasterMemory }
 type Settings = Pick<PictureView, 'settings' | 'nowUs'>
 
-/** Network jitter alone does not delay a heartbeat by this many intervals. */
+/** A heartbeat counts as late after this many intervals, which network jitter alone does not cause. */
 const LATE_HEARTBEATS = 2.5
 
 export function drawManager(node: Manager, view: Settings): DrawnNode {
@@ -58,7 +59,10 @@ export function lateAfterUs(view: Settings): number {
   return LATE_HEARTBEATS * view.settings.heartbeatUs
 }
 
-/** The timeout of the first member whose heartbeat is late, or else of the primary. The manager acts at its next check. */
+/**
+ * Draws the heartbeat timeout of the first late member, or of the primary if no member is late. The manager acts on an
+ * expired timeout at its next check.
+ */
 function drawTimer(node: Manager, current: Configuration | null, view: Settings): NodePart {
   const { memory, clock } = node
   if (memory === null || current === null) return timerPart('timeout', null)
@@ -81,7 +85,7 @@ function describeStatus(node: LiveManager, current: Configuration | null, view: 
   return late.length === 0 ? 'renews leases on heartbeats' : `removed the silent ${nameSome(late)}`
 }
 
-/** Follows the order of the checks in `decide`. */
+/** Describes what a configuration change is waiting for. The conditions are tested in the same order as in `decide`. */
 function describeChange(node: LiveManager, { fenced, why }: Change, view: Settings): string {
   const { disk, memory, clock } = node
   const { base } = disk

@@ -42,7 +42,7 @@ function answersOf({ history, nowUs }: PictureView, isRead: boolean): ResponseTi
   )
 }
 
-/** For each side of a partition, how many of the requests sent during it also succeeded during it. */
+/** For each side of a partition, how many of the requests sent during the partition succeeded before it healed. */
 function sides({ reached, cutOff }: Truth): readonly Metric[] {
   if (cutOff.asked === 0) return []
   return [

@@ -52,18 +52,24 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
   )
 }
 
-/** For a restarted replica that is still at the commit index on its disk, and has no primary to advance it. */
+/**
+ * Explains why a restarted replica has unapplied entries: it is still at the commit index stored on its disk, and no
+ * primary has advanced that index yet.
+ */
 function explainPartialReplay({ id, disk, memory }: LiveReplica, { truth }: PictureView): string | null {
   const { bootEpoch, matched, commitIndex } = memory
   if (bootEpoch === 0 || disk.verifiedEpoch > bootEpoch || matched >= 0) return null
   const next = disk.log[commitIndex]
   if (next === undefined || commitIndex !== disk.committed || memory.inherited > 0) return null
-  // No primary will ever confirm a lost write.
+  // Skip lost writes, because no primary will ever confirm them.
   if (isGone(truth, idOf(next))) return null
   return `${id} restarted, and the commit index on its disk is ${commitIndex}: it is saved only with the next write. So ${shortEntryText(next)} (#${commitIndex + 1}) stays unapplied until a primary confirms it`
 }
 
-/** For a write that the failover left behind on this replica, and that its client then sent to the new primary. */
+/**
+ * Explains a write that the new primary lacked at the failover, but later received from the client's retry. Shown on
+ * the replica that holds the original entry.
+ */
 function explainRetriedWrite({ id, disk }: Replica, view: PictureView): string | null {
   const { chief, divergence, promotedUs } = view.truth
   const { index } = divergence
@@ -193,7 +199,8 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
   const members = configurationOf(node)?.members
-  // Its status line already says that no client reaches it, and the stage has room for few callouts.
+  // Omit the callout: the replica's status line already says that no client can reach it, and the stage has room for
+  // only a few callouts.
   if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
   if (slowness === null && members?.includes(id) === false)
@@ -262,7 +269,10 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
   return null
 }
 
-/** The stage has room for few callouts, so those about what still works are suppressed after a stale read. */
+/**
+ * Whether a read was recently stale. The stage has room for only a few callouts, so callouts about what still works are
+ * then suppressed.
+ */
 export function hasRecentStaleRead(view: PictureView): boolean {
   return recentWrongAnswers(view, STALE_READ_NEWS_US).some(({ word }) => word === 'stale')
 }

@@ -38,12 +38,13 @@ const LETTERS: Readonly<Record<ReplicaRole, string>> = {
   spare: 'S',
 }
 
-/** `observed` is null when the card may show only what the replica itself knows. */
+/** Draws a replica's card. `observed` is null when the card may show only what the replica itself knows. */
 export function drawReplica(node: Replica, rules: Rules, observed: PictureView | null): DrawnNode {
   const { reads, applyDelayUs, whenCutOff } = rules.settings
   const hueFor = observed === null ? hueOf : assignEpochHues(observed)
   const [log, data] = [drawLog(node, observed, hueFor), dataItems(node, observed)]
-  // Compact cards show only the first part. Where replicas serve reads, what they return matters more than their log.
+  // Compact cards show only their first part. If replicas serve reads, put the data first, because it matters more than
+  // the log.
   const isDataFirst = reads === 'anywhere' || applyDelayUs > 0 || whenCutOff === 'answer'
   const parts = [log, queuePart('applied', 1, data)]
   const detail = describeStatus(node, rules, observed)
@@ -88,7 +89,9 @@ function drawRole(
   return { ...drawn, glyph: isFirst ? 'leader' : 'follower', caption: `${role}, epoch ${disk.epoch}` }
 }
 
-/** Whether this log is merely behind: the primary has the longest log, and this one has not diverged from it. */
+/**
+ * Whether this replica's log is merely behind: the primary has the longest log, and this log has not diverged from it.
+ */
 function isOnlyBehind({ disk: { log } }: Replica, longest: number, view: PictureView): boolean {
   const primaryLog = replicasIn(view).find(({ id }) => id === view.truth.chief)?.disk.log
   return primaryLog?.length === longest && primaryLog[log.length - 1]?.epoch === log.at(-1)?.epoch
@@ -119,7 +122,7 @@ function drawLog(node: Replica, observed: PictureView | null, hueFor: (epoch: nu
   )
 }
 
-/** A paused replica's timer has not fired, but its lease expires all the same. */
+/** Draws the lease timer. A paused replica's lease is shown as expired on time, even though its timer has not fired. */
 function drawLease(node: Replica): NodePart {
   const hadLease = node.memory !== null && node.memory.leaseUntilUs >= 0
   return timerPart('lease', isLeaseExpired(node) ? null : node.timers.lease, hadLease ? 'expired' : 'none')
@@ -130,7 +133,10 @@ interface DataItem extends PartValue {
   readonly value: string
 }
 
-/** The replica's key-value pairs, stale and lost ones first. A missing key that it should have also counts as stale. */
+/**
+ * The replica's key-value pairs, with stale and lost values first. A key that the replica should have but lacks also
+ * counts as stale.
+ */
 function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
   if (node.memory === null) return []
   const own = [...Object.keys(node.memory.machine.cells), ...node.disk.alone.map(({ key }) => key)]

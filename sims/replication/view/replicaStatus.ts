@@ -1,4 +1,4 @@
-// The last line of a replica's card: what it waits for, or why it refuses requests.
+// The status line of a replica's card: what the replica is waiting for, or why it refuses requests.
 
 import { describeCrashLoss, isCut, pluralize } from '../../../src/kit/index.ts'
 import { entryAt } from '../protocol/log.ts'
@@ -53,7 +53,7 @@ function describeCrash({ id, disk }: Replica, observed: PictureView | null): str
     : 'log on disk; applied state lost'
 }
 
-/** For a restarted replica that has applied less than it had before the crash. */
+/** The status text of a restarted replica that has applied fewer entries than it had before the crash. */
 function describeRestart({ id, disk, memory }: LiveReplica, observed: PictureView | null): string | null {
   const before = findCrash(id, observed)?.applied ?? 0
   return memory.commitIndex < before && disk.alone.length === 0
@@ -93,7 +93,7 @@ function describeConflict({ memory }: LiveReplica): string | null {
   return key === undefined ? null : `keeps conflicting values of ${key}`
 }
 
-// The primary, or the head of a chain.
+// Status of the primary, or of the head of a chain.
 
 function describeBlocked(node: LiveReplica, configuration: Configuration): string | null {
   const { disk, memory } = node
@@ -109,13 +109,14 @@ function describeBlocked(node: LiveReplica, configuration: Configuration): strin
     configuration.shape === 'chain'
       ? `the tail, ${readerOf(configuration)}`
       : missingAcks(node, configuration, index)
-  // Every write is unsynced at the instant of its append, so the disk is blamed only after that.
+  // Every write is unsynced at the instant it is appended, so report a wait for the disk only once some time has
+  // passed.
   const hasWaited = node.clock.monotonicUs > (memory.waiting[0]?.sinceUs ?? 0)
   if (index > memory.durable && (hasWaited || awaited === null)) return `${write} waits for its disk sync`
   return awaited && `${write} waits for ${awaited}`
 }
 
-/** "an ack from n2 or n3". Null if enough replicas have acknowledged the entry. */
+/** Describes the missing acks, such as "an ack from n2 or n3". Null if enough replicas have acknowledged the entry. */
 function missingAcks(
   { id, memory }: LiveReplica,
   configuration: Configuration,
@@ -142,7 +143,7 @@ function describePrimary(node: LiveReplica, configuration: Configuration, sole: 
     : `each write must reach ${pluralize(acks, 'replica')}`
 }
 
-// The other replicas.
+// Status of the other replicas.
 
 function describeBehind(
   node: LiveReplica,

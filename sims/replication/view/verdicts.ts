@@ -7,17 +7,25 @@ import { activePrimaryOf, type Replica, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 
-/** How long a new primary's card names a write that the failover lost. The old primary soon discards its copy. */
+/**
+ * How long a new primary's card reports a write that was lost in the failover. The old primary soon discards its copy
+ * of the write.
+ */
 const LOSS_SHOWN_US = 10_000_000
-/** The status line names only entries that the card shows. */
+/**
+ * The number of entries at the end of a log that are searched, so that the status line mentions only entries visible on
+ * the card.
+ */
 const RECENT_ENTRIES = 4
 
-/** Lost in a failover, or discarded by conflict resolution. */
+/** Whether the write was lost in a failover or discarded by conflict resolution. */
 export function isGone(truth: Truth, id: string): boolean {
   return isLost(truth, id) || truth.writes[id]?.isDropped === true
 }
 
-/** `id` names the write that a read of the key would return. */
+/**
+ * Whether a replica's value of a key is lost or stale. `id` identifies the write that a read of the key would return.
+ */
 export function judgeValue(truth: Truth, key: string, id: string): 'lost' | 'stale' | undefined {
   if (isGone(truth, id)) return 'lost'
   return versionNumber(truth, key, id) < latestSeenVersionNumber(truth, key) ? 'stale' : undefined
@@ -29,7 +37,10 @@ export function isReplaced({ disk }: Replica, view: PictureView): boolean {
   )
 }
 
-/** The acknowledged writes at the end of its log that no other replica has: "x=5", or "writes" for several. */
+/**
+ * Describes the acknowledged writes at the end of this replica's log that no other replica has: "x=5" for one write, or
+ * "writes" for several.
+ */
 export function describeSoleCopies(node: Replica, view: PictureView): string | null {
   const others = replicasIn(view).filter(({ id }) => id !== node.id)
   const isSoleCopy = (entry: Entry, i: number) =>
@@ -61,7 +72,7 @@ export function describeLoss(node: Replica, view: PictureView): string | null {
     : `took over without ${writes}`
 }
 
-/** The acknowledged writes that were recently lost in the same way as the latest one. */
+/** The recently lost acknowledged writes that have the same cause as the latest loss. */
 export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAnswers> {
   const losses = recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ word }) => word !== 'stale')
   const latest = losses.at(-1)

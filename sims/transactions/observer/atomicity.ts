@@ -18,7 +18,9 @@ import {
   type Truth,
 } from './truth.ts'
 
-/** Step records tracked per node. This is more than a crash can lose from one unfinished sync. */
+/**
+ * The number of step records tracked per node. It exceeds the number that a crash can lose from one unfinished sync.
+ */
 const MAX_STEPS = 512
 
 /**
@@ -127,7 +129,7 @@ function trackPartialCommit(truth: Truth, fate: Fate, nowUs: number): void {
   fate.movedUs = nowUs
 }
 
-/** AC3: commit only if all voted yes. */
+/** Checks AC3: a transaction commits only if all sites voted yes. */
 function checkAllYes({ tx, writers, yes }: Fate, node: string, report: Report): void {
   const missing = writers.find((site) => yes[site] !== true)
   if (missing !== undefined) report.violate('ac3', tx, node, missing)
@@ -205,7 +207,7 @@ function onDecided(
   checkNonTriviality(fate, world, report)
 }
 
-/** AC4: if nothing fails and all vote yes, the transaction commits. A timeout counts as a failure. */
+/** Checks AC4: if nothing fails and all sites vote yes, the transaction commits. A timeout counts as a failure. */
 function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void {
   const { coordinator, writers, yes, sinceUs, decidedUs, tx } = fate
   // A retry may abort because the first attempt has already committed.
@@ -217,8 +219,8 @@ function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void 
 }
 
 /**
- * The shortest timeout that can cause an abort. If other coordinators can finish a transaction, a participant's inquiry
- * can cause one too.
+ * The shortest timeout that can cause an abort. If other coordinators can finish a transaction, this includes the
+ * participants' inquiry timeout.
  */
 function shortestTimeoutUs({ voteTimeoutUs, inquireUs, place, protocol }: TransactionSettings): number {
   const isOpenToAll = place === 'replicated' || protocol === 'paxosCommit'

@@ -23,21 +23,21 @@ interface Logged extends LogChange {
 
 /** The effect of one part of a request at its site. */
 interface Effect {
-  /** Commits, and saga steps that were not compensated. */
+  /** The events that applied this part: commits, and saga steps that were not compensated. */
   readonly applied: readonly EventRef[]
-  /** Prepared on disk, so it can still commit. */
+  /** The part is prepared on disk, so it can still commit. */
   readonly isInDoubt: boolean
-  /** Applications whose new value was not computed from the value they replaced (lost updates). */
+  /** The events that caused a lost update, by writing a value that was not computed from the value it replaced. */
   readonly overwrites: readonly EventRef[]
   readonly last: Logged | undefined
 }
 
 interface Index {
   position: number
-  /** By site and row: the records that wrote it, oldest first. */
+  /** Maps each site and row to the records that wrote the row, oldest first. */
   readonly rows: Map<string, Logged[]>
   readonly records: Map<string, Logged[]>
-  /** Cached by request, until the request's records change. */
+  /** Caches each request's effects until its records change. */
   readonly effects: Map<string, { readonly id: number; readonly parts: readonly Effect[] }>
 }
 
@@ -51,7 +51,8 @@ export function auditRequests(
   const index = indexOf(view.truth.ledger.changes)
   const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
   const [lost, duplicated, aborted]: [EventRef[], EventRef[], EventRef[]] = [[], [], []]
-  // A client that crashes before its sync reuses the name of a request that it never sent.
+  // Keep only the last operation for each request id. A client that crashes before its sync reuses the id of a request
+  // that it never sent.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))
   const overwrites: EventRef[] = []
   for (const operation of operations.values()) {
@@ -142,7 +143,10 @@ function isOverwrite({ record, replaced }: Logged, { ops }: Part): boolean {
 
 const indexes = new WeakMap<readonly LogChange[], Index>()
 
-/** Changes are only appended, so the next frame continues where this one stopped. */
+/**
+ * Indexes the log changes incrementally. Changes are only appended, so each call continues where the previous call
+ * stopped.
+ */
 function indexOf(changes: readonly LogChange[]): Index {
   const index: Index = indexes.get(changes) ?? {
     position: 0,

@@ -10,8 +10,8 @@ import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'
 
 /**
- * Tracks an acceptor record until it is durable. For a transaction's latest record, the acceptor's memory says which
- * sync covers it. Earlier records from the same event are covered by the next sync.
+ * Tracks an acceptor record until it is durable. For a transaction's latest record, the acceptor's memory identifies
+ * the sync that makes it durable. Earlier records from the same event become durable with the next sync.
  */
 export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, record: AcceptorRecord): void {
   const { memory } = node

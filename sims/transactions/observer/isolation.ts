@@ -1,10 +1,11 @@
 // Checks serializability. Tracks which version of each row a transaction read and the order of versions, and tests
 // whether the most recent transactions have an equivalent serial order.
 //
-// Usually commit order is such an order, which each transaction can verify on its own rows: what it read is still
-// current when it commits, and no transaction that committed later has used a row that it writes. A transaction that
-// fails this test is a suspect. Every cycle contains a dependency against commit order, and every such dependency has a
-// suspect at one end, so the graph is built only while the window contains a suspect.
+// Commit order is usually an equivalent serial order. This can be tested for each transaction on its own rows: the
+// versions that it read are still current when it commits, and no transaction that committed later has used a row that
+// it writes. A transaction that fails this test is called a suspect. Every cycle contains a dependency that runs
+// against commit order, and every such dependency has a suspect at one end. The dependency graph is therefore built
+// only while the window of recent transactions contains a suspect.
 
 import type { Anomaly } from '../../../src/check/transactions/anomalies.ts'
 import { anomalyIn } from '../../../src/check/transactions/anomalies.ts'
@@ -35,7 +36,7 @@ interface RowUse {
 }
 
 export interface Isolation {
-  /** By transaction. */
+  /** The reads (`seen`) and writes (`wrote`) of each transaction. */
   seen: Record<string, RowRead[]>
   wrote: Record<string, Write[]>
   versions: number
@@ -43,7 +44,7 @@ export interface Isolation {
   latest: { readonly tx: string; readonly nth: number }[]
   commits: number
   rows: Record<string, RowUse>
-  /** The `nth` of the suspect that began last; -1 if there was none. */
+  /** The start position (`nth`) of the most recently started suspect, or -1 if there has been none. */
   lastSuspect: number
   isBroken: boolean
 }
@@ -175,7 +176,7 @@ function historyOf({ seen, wrote }: Isolation, names: readonly string[]): Transa
   return { transactions, installed }
 }
 
-/** By row: the indexes in `names` of its writers, oldest version first. */
+/** Maps each row to its writers, as indexes into `names`, oldest version first. */
 function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<string, number[]> {
   const installed = new Map<string, number[]>()
   for (const [i, name] of names.entries())
@@ -186,9 +187,9 @@ function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<st
 }
 
 /**
- * Whether the version written by `by`, which is outside the window, precedes the one written by `first`. Otherwise the
- * read is ignored: a long-running transaction's version may fall between those in the window, and a forgotten one's
- * position is unknown.
+ * Whether the version written by `by`, a transaction outside the window, precedes the version written by `first`. If it
+ * does not, the read is ignored: a long-running transaction's version may fall between the versions in the window, and
+ * the position of an evicted transaction's version is unknown.
  */
 function isBefore(wrote: Isolation['wrote'], by: string, first: string | undefined, key: string): boolean {
   if (by === '' || first === undefined) return true

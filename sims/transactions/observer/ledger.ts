@@ -1,4 +1,5 @@
-// Records each client request, every change to the participants' logs, and the first occurrence of each kind of harm.
+// Records each client request, every change to the participants' logs, and the first occurrence of a split outcome, a
+// double charge and an oversold item.
 
 import type { EventRef, NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -28,18 +29,18 @@ export interface Takeover {
   readonly tx: string
   readonly coordinator: NodeId
   readonly atUs: number
-  /** The first participant known to have the pre-commit, possibly the one taking over. */
+  /** The first participant known to have received the pre-commit. It may be the participant that is taking over. */
   readonly preCommitAt: NodeId | undefined
   /** The states that the peers reported. */
   readonly standings: Readonly<Record<NodeId, TerminationState>>
 }
 
 export interface Ledger {
-  /** By operation id. */
+  /** The client requests, indexed by operation id. */
   readonly requests: Requested[]
   readonly changes: LogChange[]
   readonly lengths: Record<NodeId, number>
-  /** By participant: the oldest transaction whose work its latest crash erased. */
+  /** Maps each participant to the oldest transaction whose work was lost in that participant's latest crash. */
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
   /** Each participant's latest takeover. */
   readonly takeovers: Record<NodeId, Takeover>

@@ -11,7 +11,7 @@ import { openSpans, type Span, type Truth } from './truth.ts'
 
 const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
-/** The provider calls that a charge with an unknown outcome may need: the charge, a lookup and a retry. */
+/** The number of provider calls that a charge with an unknown outcome may need: the charge, a lookup and a retry. */
 const CHARGE_TRIES = 3
 
 /**

@@ -1,5 +1,5 @@
 // Checks the payment guarantees against the provider's and the company's records: each order is charged at most once,
-// and the two agree whenever the system is idle.
+// and both sets of records agree whenever the system is idle.
 
 import { heldOn, takenFrom } from '../protocol/payment/provider.ts'
 import { isCard } from '../protocol/requests.ts'

@@ -6,7 +6,7 @@ import type { SagaRecord, StepRecord } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { type Fate, requestOf, type SagaFate, type Truth } from './truth.ts'
 
-/** Only finished sagas are evicted to stay within this limit. */
+/** The maximum number of sagas tracked. Only finished sagas are evicted to stay within it. */
 const MAX_SAGAS = 400
 
 function sagaOf(truth: Truth, tx: string, nowUs: number): SagaFate {
@@ -101,14 +101,17 @@ export function onSagaRecord(truth: Truth, world: WorldView, record: SagaRecord,
   checkEnd(saga, record.step, report)
 }
 
-/** Checks that a committed saga applied every step once, and that an aborted one left none uncompensated. */
+/** Checks that a committed saga applied every step once, and that an aborted saga left no step uncompensated. */
 function checkEnd({ tx, net, ended }: SagaFate, steps: number, report: Report): void {
   const wanted = ended === 'commit' ? 1 : 0
   for (let step = 1; step <= steps; step++)
     if ((net[`s${step}`] ?? 0) !== wanted) return report.violate('wholeOrUndone', tx, `${tx}/${step}`)
 }
 
-/** Records that the saga made progress, adding the time since its last progress if it was partially applied. */
+/**
+ * Records that the saga made progress. If the saga was partially applied, the time since its previous progress is added
+ * to its partial time.
+ */
 function recordSagaProgress(truth: Truth, saga: SagaFate, nowUs: number): void {
   if (isHalfDone(saga)) addPartialTime(truth, saga, nowUs)
   saga.movedUs = nowUs
@@ -124,7 +127,7 @@ export function isHalfDone({ net, ended }: SagaFate): boolean {
   return ended === null && Object.keys(net).some((step) => net[step]! > 0)
 }
 
-/** The longest time that any saga or transaction was partially applied, and whether it still is. */
+/** The longest time that any saga or transaction was partially applied, and whether that period is still ongoing. */
 export function longestPartialTime(
   { longestHalfUs, sagas, fates }: Truth,
   nowUs: number,

@@ -1,4 +1,5 @@
-// A coordinator forgets an aborted transaction at once. The stage still has to say whom it was waiting for.
+// Records which participants a coordinator was waiting for when a transaction aborted or timed out. The stage displays
+// this, but the coordinator itself forgets an aborted transaction immediately.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Memory, Transaction } from '../protocol/state.ts'
@@ -9,22 +10,22 @@ const MAX_SETBACKS = 12
 interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
   /** The participants that had not replied in this phase. */
   readonly silent: readonly NodeId[]
-  /** When the operations were sent to the first of them. */
+  /** When the operations were sent to the first participant in `silent`. */
   readonly sentUs: number
 }
 
-/** An abort, or a 3PC commit at the timeout of the pre-commit phase. */
+/** An abort, or a 3PC commit that was triggered by a timeout in the pre-commit phase. */
 export interface Setback extends Wait {
   readonly coordinator: NodeId
   readonly atUs: number
 }
 
 export interface Setbacks {
-  /** By coordinator and transaction. */
+  /** The current waits, keyed by coordinator and then by transaction. */
   readonly waits: Record<NodeId, Record<string, Wait>>
-  /** The oldest first. */
+  /** The most recent setbacks, oldest first. */
   readonly latest: Setback[]
-  /** Each site's latest downtime. `untilUs` is null while it lasts. */
+  /** Each site's latest outage. `untilUs` is null while the site is still down. */
   readonly outages: Record<NodeId, { readonly fromUs: number; readonly untilUs: number | null }>
 }
 
@@ -65,7 +66,10 @@ function isWaiting(open: Transaction | undefined): boolean {
   return open?.phase === 'works' || open?.phase === 'votes' || open?.phase === 'precommits'
 }
 
-/** The node's one timer moves past a deadline only by firing, so it tells a timeout from the last ack. */
+/**
+ * Whether the wait ended in an abort or a pre-commit timeout. The node's single timer moves past a deadline only by
+ * firing, which distinguishes a timeout from the arrival of the last ack.
+ */
 function isSetback({ request, phase, dueUs }: Wait, { requests, tickUs }: Memory): boolean {
   return phase === 'precommits' ? tickUs < 0 || tickUs > dueUs : requests[request]?.outcome === 'abort'
 }

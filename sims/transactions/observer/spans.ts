@@ -33,7 +33,7 @@ export function watchTasks(truth: Truth, node: SiteView, touched: readonly strin
 /** The order in which spans occur. A transaction's open spans at a node are stored in this order. */
 const KINDS: readonly SpanKind[] = ['waits', 'locks', 'doubts', 'unknown']
 
-/** A step holds no row locks while it waits for the provider. */
+/** The spans that are open for a pending saga step. A step holds no row locks while it waits for the provider. */
 function kindsOfPendingStep({ phase, payment }: PendingStep): readonly SpanKind[] {
   if (phase !== 'pays') return [phase === 'waits' ? 'waits' : 'locks']
   return payment?.isUnknown === true ? ['unknown'] : []
@@ -67,7 +67,7 @@ function close(truth: Truth, span: Span, nowUs: number): void {
 
 /**
  * Updates the spans of a node that has crashed. Unprepared work and its locks are lost. Prepared transactions stay in
- * doubt, even if the crash erased their outcome record, and logged charges stay unknown.
+ * doubt, even if the crash erased their outcome record, and the outcome of logged charges remains unknown.
  */
 export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
   const promised = inDoubtRowCounts(node.disk)

@@ -23,7 +23,10 @@ export interface Fate {
   /** The first outcome that each writer logged. `coordinator` holds the coordinator's. */
   ended: Record<NodeId, Outcome>
   coordinator: Outcome | null
-  /** The outcome under which the transaction is counted: the coordinator's or, until it decides, the sites'. */
+  /**
+   * The outcome used in the commit and abort counts: the coordinator's outcome or, until the coordinator decides, that
+   * of the sites.
+   */
   counted: Outcome | null
   readonly sinceUs: number
   /** When the coordinator decided, or -1 if it has not. */
@@ -36,11 +39,11 @@ export interface Fate {
 }
 
 export interface Instances {
-  /** By "site ballot vote": the acceptors that have that vote on disk. */
+  /** Maps the key "site ballot vote" to the acceptors that have that vote on disk. */
   readonly acceptors: Record<string, readonly NodeId[]>
   /** The chosen vote of each site's instance. */
   readonly chosen: Record<NodeId, Choice>
-  /** By acceptor: the highest ballot for which a leader has received its promise. */
+  /** Maps each acceptor to the highest ballot for which a leader has received its promise. */
   readonly promised: Record<NodeId, number>
 }
 
@@ -65,7 +68,7 @@ export interface Span {
 /** The observer's record of one saga. Steps are keyed s1, s2 and so on. */
 export interface SagaFate {
   readonly tx: string
-  /** By step: executions minus compensations. */
+  /** For each step, the number of executions minus the number of compensations. */
   net: Record<string, number>
   undone: Record<string, true>
   /** The saga's steps and their sites. Empty until known. */
@@ -87,8 +90,8 @@ export interface NodeMemo {
   /** The latest step records with their log positions, retained because a crash may erase them. */
   steps: { readonly at: number; readonly record: StepRecord }[]
   /**
-   * Acceptor records that are not durable yet: `at` is the log position, and `after` the sync count since boot at which
-   * the record is on disk.
+   * Acceptor records that are not durable yet. `at` is the log position. The record is on disk once `after` syncs have
+   * finished since boot.
    */
   accepting: { readonly at: number; readonly after: number; readonly record: AcceptorRecord }[]
 }
@@ -119,7 +122,7 @@ export interface Truth {
   sagaNames: string[]
   /** The longest time that any saga or transaction was partially applied. */
   longestHalfUs: number
-  /** By request: the transaction that committed it. */
+  /** Maps each request to the transaction that committed it. */
   done: Record<string, string>
   /** The initial value of each row. */
   initial: Readonly<Record<string, number>>
@@ -130,7 +133,10 @@ export interface Truth {
   isolation: Isolation
   /** The latest records of all logs. */
   logged: Logged[]
-  /** For closed spans, by kind: the total of duration in µs × rows (`spent`) and the longest duration (`longestUs`). */
+  /**
+   * Statistics of closed spans for each kind: the total of duration in µs × rows (`spent`) and the longest duration
+   * (`longestUs`).
+   */
   spent: Record<SpanKind, number>
   longestUs: Record<SpanKind, number>
   committed: number
@@ -141,7 +147,7 @@ export interface Truth {
   conflicts: number
   /** Cards are charged through an external payment provider. */
   hasProvider: boolean
-  /** By order: the idempotency key of its latest charge. */
+  /** Maps each order to the idempotency key of its latest charge. */
   charged: Record<string, string>
   doubleCharges: number
   /** The number of orders confirmed to their clients. */
@@ -152,7 +158,7 @@ export interface Truth {
   wrong: WrongResult[]
 }
 
-/** Only finished transactions are evicted to stay within this limit. */
+/** The maximum number of transactions tracked. Only finished transactions are evicted to stay within it. */
 const MAX_FATES = 400
 
 function isOver({ coordinator, writers, ended }: Fate): boolean {
@@ -184,7 +190,8 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   }
   truth.fates[tx] = fate
   truth.names.push(tx)
-  // An earlier record of this transaction may have been evicted, losing its position in commit order.
+  // If the request has already committed, an earlier record of this transaction may have been evicted. Its position in
+  // commit order is then unknown, so mark it as a suspect.
   if (truth.done[requestOf(tx)] !== undefined) markSuspect(truth.isolation, fate)
   while (truth.names.length > MAX_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!

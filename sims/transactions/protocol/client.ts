@@ -84,7 +84,8 @@ function begin(state: State, wish: TransactionRequest, ctx: ClientCtx): void {
 }
 
 /**
- * Picks the node that coordinates a request. Clients are spread over the coordinators, and retries go to the same one.
+ * Picks the node that coordinates a request. Clients are spread over the coordinators, and a client's retries go to the
+ * same coordinator.
  */
 function coordinatorFor(wish: TransactionRequest, ctx: ClientCtx): NodeId {
   const { settings } = ctx
@@ -155,7 +156,7 @@ function end(
 
 // Generated workload.
 
-/** Issues a random request. The random draws do not depend on which kind of request results. */
+/** Issues a random request. The same random numbers are drawn whichever kind of request is chosen. */
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workload, workloadReads, workloadKeys } = ctx.settings
   const isAudit = ctx.random('workload read') < workloadReads

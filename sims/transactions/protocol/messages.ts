@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ProviderMessage } from './payment/providerMessages.ts'
 
-/** The outcome presumed for a transaction of which the coordinator has no record. Lampson and Lomet 1993. */
+/** The outcome presumed for a transaction of which the coordinator has no record (Lampson and Lomet 1993). */
 export type Presumption = 'nothing' | 'abort' | 'commit'
 
 /** One operation on one row. */
@@ -30,7 +30,6 @@ export interface Part {
   readonly ops: readonly Op[]
 }
 
-/** A value that was read. */
 export interface ReadValue {
   readonly key: string
   readonly value: number
@@ -63,7 +62,7 @@ export interface Work {
   readonly ops: readonly Op[]
   /** All sites that write in this transaction. */
   readonly writers: readonly NodeId[]
-  /** All other sites have finished their work, so this one votes without waiting for a Prepare. */
+  /** All other sites have finished their work, so the receiver votes without waiting for a Prepare. */
   readonly isLast: boolean
   /** Set only under Paxos Commit. */
   readonly council?: AcceptorGroup

@@ -1,6 +1,6 @@
-// Crash recovery from a site's log. A participant redoes committed transactions, and first reacquires the locks of
-// those that it prepared without an outcome, which are in doubt. A coordinator resumes sending its logged decisions,
-// and aborts transactions that it began but did not decide.
+// Crash recovery from a site's log. A participant redoes committed transactions, and reacquires the locks of in-doubt
+// transactions (prepared, but with no logged outcome) before it takes new work. A coordinator resumes sending its
+// logged decisions, and aborts transactions that it began but did not decide.
 
 import { acceptanceFrom } from './paxosCommit/acceptor.ts'
 import { freshLead } from './paxosCommit/acceptorGroup.ts'
@@ -24,7 +24,7 @@ import {
   type Transaction,
 } from './state.ts'
 
-/** Rebuilds a site's memory from its disk. `isForgetful` is the broken rule that drops prepared transactions. */
+/** Rebuilds a site's memory from its disk. `isForgetful` enables the bug that drops prepared transactions. */
 export function recover(disk: Disk, nowUs: number, isForgetful: boolean): Memory {
   const memory = freshMemory({ ...disk.rows })
   const promised: Record<string, ParticipantRecord> = {}

@@ -24,8 +24,8 @@ export type TransactionRequest =
 const BUSINESS_REJECTIONS: readonly Json[] = ['tooFew', 'declined']
 
 /**
- * Whether the client got a real answer: a success or a business rejection, but not a transient abort such as a lock
- * timeout.
+ * Whether the client got a definitive result: a success or a business rejection, but not a transient abort such as a
+ * lock timeout.
  */
 export const isAnswered: IsAnswer = ({ outcome, result }) =>
   outcome === 'ok' || (outcome === 'fail' && BUSINESS_REJECTIONS.includes(result))
@@ -104,7 +104,7 @@ export function isAccount(key: string): boolean {
   return /^a\d+$/.test(key)
 }
 
-/** Whether the row is a client's card. Cards are keyed by client name, so any key without another meaning is one. */
+/** Whether the row is a client's card. Cards are keyed by client name, so any key without another meaning is a card. */
 export function isCard(key: string): boolean {
   return key !== ITEM && key !== 'slot' && key !== 'shop' && !isAccount(key)
 }

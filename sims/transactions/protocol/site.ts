@@ -7,18 +7,19 @@
 // participant locks its rows, reads them and computes their new values. Up to this point, any node may abort.
 //
 // In phase one, the coordinator asks all participants to prepare. A participant that can commit forces a prepare record
-// to disk and votes yes. One that cannot votes no. A read-only one votes "read" and is done. In phase two, the
-// coordinator decides to commit if no participant voted no, forces the decision to its log, and sends it out. The
-// participants apply it, release their locks and acknowledge. Once all have, the coordinator may forget the
-// transaction.
+// to disk and votes yes; otherwise it votes no. A read-only participant votes "read" and skips phase two (the read-only
+// optimization). In phase two, the coordinator decides to commit if no participant voted no, forces the decision to its
+// log, and sends it out. The participants apply it, release their locks and acknowledge. Once all have acknowledged,
+// the coordinator may forget the transaction.
 //
 // Between its yes vote and the outcome, a participant is in doubt: it may neither commit nor abort, and must hold its
 // locks. If the coordinator crashes then, all participants that voted yes are blocked until it restarts. Three-phase
-// commit avoids this as long as the network never partitions, and Paxos Commit as long as a majority of acceptors is
-// reachable. Sagas use compensations instead of a commit protocol.
+// commit avoids this as long as the network never partitions, and Paxos Commit avoids it as long as a majority of
+// acceptors is reachable. Sagas use compensations instead of a commit protocol.
 //
 // A coordinator must reply to inquiries about transactions of which it has no record. It presumes abort, unless it has
-// ensured that only commits are ever forgotten. Each presumption saves different messages and forced writes.
+// ensured that only commits are ever forgotten (presumed commit). Each presumption saves different messages and forced
+// writes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'

@@ -149,11 +149,11 @@ export interface Task {
   phase: 'waits' | 'worked' | 'prepared'
   effects: readonly Effect[]
   values: readonly ReadValue[]
-  /** Under optimistic concurrency control: the version read of each row. */
+  /** Under optimistic concurrency control: the version of each row that the task read. */
   versions?: Readonly<Record<string, string>>
   /**
-   * Set only under Paxos Commit. `heard` holds the acceptors that have reported accepting all votes directly to this
-   * site.
+   * Set only under Paxos Commit. `heard` holds the acceptors that have told this site directly that they accepted all
+   * votes.
    */
   readonly council?: AcceptorGroup
   heard?: Record<NodeId, true>
@@ -195,14 +195,16 @@ export interface Transaction {
 
 /** A Paxos Commit leader's ballot and the replies that it has from acceptors. */
 export interface Lead {
-  /** The leader's ballot, or 0 while it only waits for the participants' ballot. */
+  /**
+   * The leader's current ballot, or 0 while the leader is only waiting for the results of the participants' ballot 0.
+   */
   ballot: number
   /** The number of ballots started (`tries`), and the highest ballot heard of (`seen`). */
   tries: number
   seen: number
-  /** By acceptor: the phase 1b replies for the current ballot. */
+  /** Maps each acceptor to its phase 1b reply for the current ballot. */
   promised: Record<NodeId, readonly AcceptedVote[]>
-  /** By acceptor: the latest phase 2b message, in any ballot. */
+  /** Maps each acceptor to its latest phase 2b message, in any ballot. */
   accepted: Record<NodeId, { readonly ballot: number; readonly kept: readonly AcceptedVote[] }>
 }
 
@@ -212,11 +214,11 @@ export interface Acceptance {
   readonly council: AcceptorGroup
   /** The promised ballot. The acceptor rejects lower ones. */
   promised: number
-  /** By site: the vote accepted in that site's instance. */
+  /** Maps each site to the vote accepted in its Paxos instance. */
   kept: Record<NodeId, AcceptedVote>
   /** The ballot in which the votes of all instances were accepted and logged, or -1 while votes are missing. */
   whole: number
-  /** The sync count since boot at which the latest record is on disk. */
+  /** The latest record is on disk once this many syncs have finished since boot. */
   after: number
   /** The outcome, if this node determined it as the leader. */
   outcome?: Outcome
@@ -318,10 +320,10 @@ export interface Memory {
   ready: string[]
   /** Messages to this site itself, each with the number of syncs that must finish before it is delivered. */
   own: { readonly message: TransactionMessage; readonly after: number }[]
-  /** The number of writes so far, and how many of them a sync has been requested for (`asked`). */
+  /** The number of writes so far (`writes`), and the number of writes for which a sync has been requested (`asked`). */
   writes: number
   asked: number
-  /** The number of finished syncs, and of those running or queued (`pending`). */
+  /** The number of finished syncs (`syncs`), and the number of running or queued syncs (`pending`). */
   syncs: number
   pending: number
   /** When the deadline timer fires, or -1 if it is not set. */
@@ -334,7 +336,6 @@ export interface Memory {
 export type State = NodeState<Disk, Memory>
 export type SiteCtx = Ctx<Disk>
 
-/** Whether the node is a participant or a coordinator. */
 export function isSite<N extends { readonly process: string }>(
   node: N,
 ): node is N & { readonly process: 'participant' | 'coordinator' } {

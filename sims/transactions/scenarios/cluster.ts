@@ -49,13 +49,19 @@ export function shop(items: number): Readonly<Record<string, Rows>> {
   }
 }
 
-/** The shop's databases under other labels, for lessons about transfers. Their ids are part of released runs. */
+/**
+ * The shop's topology with its databases relabeled, for lessons about transfers. The node ids cannot change, because
+ * released runs refer to them.
+ */
 export function accountsTopology(noun: 'Bank' | 'DB', clients: number, coordinators: number): ScenarioNode[] {
   const labels: Record<string, string> = { stock: `${noun} A`, card: `${noun} B`, courier: `${noun} C` }
   return withLabels(topology(shop(5), clients, coordinators), labels)
 }
 
-/** Every node's plan gets all labels, so that a card names other nodes as the stage does. */
+/**
+ * Labels the nodes. Every node's plan gets all the labels, so that its card refers to other nodes by the same names as
+ * the stage.
+ */
 export function withLabels(
   nodes: readonly ScenarioNode[],
   labels: Readonly<Record<string, string>>,
@@ -120,7 +126,6 @@ export function lastOf(
   return story.count(code, isOf(tx)) === sites ? story.last(code, isOf(tx)) : null
 }
 
-/** Restricts lesson steps to runs that satisfy the predicate. */
 export function beatsOnlyIf(isSo: (story: Story) => boolean, beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({ ...beat, at: (story) => (isSo(story) ? beat.at(story) : null) }))
 }

@@ -167,7 +167,10 @@ function isExpectedToBlock({ inDoubt }: CrashPoint, site: string): boolean {
   return inDoubt === 'itself' && site === SHOP[1]
 }
 
-/** The event to show while the node is down: the first inquiry or, where there is none, the first commit or resend. */
+/**
+ * The event to show while the node is down: the first inquiry or, if the crash point causes no inquiry, the first
+ * commit or resend.
+ */
 function meanwhileOf(
   story: Story,
   { id, inDoubt }: CrashPoint,

@@ -31,7 +31,7 @@ function firstVote(story: Story): StoryNote | null {
 }
 const countOutcomes = (story: Story, outcome: string) =>
   CLIENTS.filter((client) => operation(story, client, 0)?.outcome === outcome).length
-/** The highest latency of the four first transfers. NaN if any has not completed. */
+/** The highest latency among the four clients' first transfers. NaN if any of them has not completed. */
 const slowestUs = (story: Story) =>
   Math.max(...CLIENTS.map((client) => tookUs(operation(story, client, 0)) ?? Number.NaN))
 

@@ -1,5 +1,5 @@
 // Lesson: a coordinator crash under Paxos Commit. The three coordinators act as acceptors and store the votes, so
-// another one finishes the transaction.
+// another coordinator can finish the transaction.
 
 import { by, count, crash, guaranteesHold, isOk, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

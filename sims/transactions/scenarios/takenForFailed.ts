@@ -1,5 +1,5 @@
-// Lesson: a timeout is not a failure. In the variant, the shop treats it as one and aborts the saga without refunding a
-// charge that succeeded.
+// Lesson: a timeout is not a failure. In the variant, the shop treats a timeout as a failure and aborts the saga
+// without refunding a charge that succeeded.
 
 import { breaks, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -7,7 +7,10 @@ import { beatsOnlyIf, isQuiet, order, requestSentBy, shop, topology } from './cl
 import { longestInDoubt, splitDecisions, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** At this time all participants have voted, and the pre-commit is less than halfway to card and courier. */
+/**
+ * At this time all participants have voted, and the pre-commit messages to the card and courier sites are less than
+ * halfway along their links.
+ */
 const CUT_MS = ORDER_MS + 55
 const HEAL_MS = 1_500
 const COORDINATOR_SIDE = ['k1', 'stock', 'c1']

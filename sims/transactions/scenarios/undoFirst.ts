@@ -1,4 +1,5 @@
-// Lesson: a compensation overtakes its step. It must leave a tombstone, although there is nothing to undo yet.
+// Lesson: a compensation overtakes its step. The compensation must leave a tombstone, although there is nothing to undo
+// yet.
 
 import { guaranteesHold, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -22,7 +22,7 @@ export const commitCosts: Table = {
 }
 
 /**
- * Published costs by presumption and outcome: messages, the coordinator's forced writes, and those of all n
+ * Published costs by presumption and outcome: messages, the coordinator's forced writes, and the forced writes of all n
  * participants. In the abort cases, the last participant votes no.
  */
 const PUBLISHED: readonly (readonly [

@@ -78,12 +78,15 @@ function raftCard(node: RaftNode): DrawnNode {
   }
 }
 
-/** A compare-and-set that expects a value only reads the decision. */
+/** Whether the entry proposes a decision. A compare-and-set with an expected value only reads the decision. */
 function isProposal({ op, expect }: RaftEntry): boolean {
   return op === 'cas' && expect == null
 }
 
-/** The first proposal in the log wins. The log is searched only until the proposal has been applied. */
+/**
+ * Draws a transaction's decision, which is the first proposal for it in the log. The log is searched only while that
+ * proposal has not been applied.
+ */
 function drawDecision({ disk, memory }: RaftNode, key: string): RowPicture {
   const applied = memory?.machine.values[key]
   const value = applied ?? disk.log.find((entry) => isProposal(entry) && entry.key === key)!.value

@@ -43,8 +43,8 @@ function findOpen(site: Site): Transaction | undefined {
 }
 
 /**
- * Picks the transaction to show: one that the coordinator has taken over or that a participant waits for, else the
- * oldest open one, else the latest.
+ * Picks the transaction to show. A transaction that the coordinator has taken over or that a participant is waiting for
+ * comes first, then the oldest open transaction, then the latest.
  */
 function findSubject(site: Site): string | undefined {
   const { state, node, awaited, settings } = site
@@ -77,8 +77,8 @@ function findLatest({ state, recent, requests }: Site): string | undefined {
 }
 
 /**
- * The latest transaction known to this acceptor. Its first votes are only in memory, under the id of a request that the
- * node never received.
+ * The latest transaction known to this acceptor. The acceptor never receives the request itself and at first holds the
+ * votes only in memory, so they are looked up by request id.
  */
 function findAccepted({ state, requests }: Site): string | undefined {
   const request = requests.find((each) => each in state.acceptances || each in state.requests)
@@ -89,7 +89,7 @@ function findRecord({ recent, node, state }: Site, tx: string | undefined) {
   const isIts = ({ role, kind, tx: each }: (typeof node.disk.log)[number]) =>
     role === 'coordinator' && kind !== 'end' && each === tx
   const found = recent.find(({ record }) => isIts(record))
-  // A transaction that stays open can be older than the recent records.
+  // Fall back to the whole log, because a long-open transaction's record may be older than the recent records.
   const old =
     found === undefined && tx !== undefined && state.deals[tx]?.outcome != null
       ? node.disk.log.findLast(isIts)
@@ -179,7 +179,10 @@ function drawVote(site: Site, open: Transaction, key: NodeId): RowPicture {
   return vote === undefined ? { key, text, state: 'pending' } : { key, text, isVolatile: outcome === null }
 }
 
-/** An acceptor writes the votes of ballot 0 to disk only when it has all of them. */
+/**
+ * Lists the votes that an acceptor has accepted. Votes in ballot 0 are volatile until all have arrived, because only
+ * then are they written to disk.
+ */
 function listAcceptedVotes(
   { recent }: Site,
   { tx, council, kept, whole, promised }: Acceptance,

@@ -1,4 +1,5 @@
-// Explains lasting damage and its cause. No node knows about it, so these reasons come from the observer.
+// Explains lasting inconsistencies and their causes. No node knows about them, so the explanations come from the
+// observer.
 
 import { listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
@@ -8,9 +9,9 @@ import type { PictureView } from '../system.ts'
 import { failureText, opText } from './names.ts'
 import { nodeName, type Site } from './siteState.ts'
 
-/** How long damage is explained after it was done or repaired. */
+/** How long the explanation of an inconsistency is shown after it occurs or is repaired. */
 const SHOWN_US = 10_000_000
-/** Bounds the search for recent compensations. */
+/** The number of recent log changes that are searched for compensations. */
 const RECENT_CHANGES = 120
 
 export function isRecent(atUs: number, nowUs: number): boolean {
@@ -51,8 +52,8 @@ export function explainDamage(view: PictureView, sites: readonly Site[]): Map<No
 }
 
 /**
- * Explains why this participant aborted a transaction that others committed, while the abort is among its recent
- * records.
+ * Explains why this participant aborted a transaction that others committed. Shown while the abort is among the
+ * participant's recent records.
  */
 function explainSplit(site: Site, split: Fate | undefined): string | undefined {
   const abort = site.recent.find(({ record }) => record.tx === split?.tx && record.kind === 'abort')?.record
@@ -81,8 +82,8 @@ function explainWipe(site: Site, total: string | undefined): string {
 }
 
 /**
- * Explains a compensation that undid nothing. A service that has lost a step's record cannot tell it from a step that
- * never arrived.
+ * Explains a compensation that undid nothing. A service that has lost a step's record cannot distinguish that step from
+ * one that never arrived.
  */
 function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const own = truth.ledger.changes.slice(-RECENT_CHANGES).filter((change) => change.site === site.node.id)
@@ -121,7 +122,7 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
   return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatTime(atUs)}. ${ending}`
 }
 
-/** Describes each service's latest compensation, which newer steps soon push off its card. */
+/** Describes each service's latest compensation, because newer steps soon push it off the service's card. */
 export function explainCompensations(
   { truth, nowUs }: PictureView,
   sites: readonly Site[],
@@ -157,7 +158,7 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   return `, because ${name(step + 1)} refused step ${step + 2} (${opText(parts[step + 1]!.ops[0]!)})${detail}`
 }
 
-/** Half-done sagas that no orchestrator knows of any more. */
+/** Lists the partially applied sagas that no orchestrator has a record of any more. */
 function listOrphans(sites: readonly Site[], { sagaNames, sagas }: Truth): string[] {
   if (sites[0]!.settings.protocol !== 'orchestrated') return []
   return sagaNames.filter((tx) => isHalfDone(sagas[tx]!) && sites.every(({ state }) => !(tx in state.sagas)))
@@ -210,7 +211,7 @@ function describeCause(
   return `${split.tx} committed at ${at('commit')} but aborted at ${at('abort')}`
 }
 
-/** By how much the total changes if half-applied commits finish and open sagas are compensated. */
+/** The amount by which the total balance will change once partial commits finish and open sagas are compensated. */
 function sumUnsettled(
   participants: readonly Site[],
   { fates, sagas }: Truth,

@@ -65,7 +65,7 @@ export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   'proposesAgain',
   'outbids',
   'knowsAlready',
-  // Not a late cancel, which follows every lock timeout.
+  // Late messages that are ignored. A late cancel is not listed, because one follows every lock timeout.
   'notMine:worked',
   'notMine:vote',
   'notMine:ack',

@@ -1,4 +1,4 @@
-// How each message is described and drawn.
+// Captions and appearance of each message type.
 
 import { describeMessages, type Message, type NodeId } from '../../../src/kit/index.ts'
 import type { Ack, Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../protocol/messages.ts'
@@ -34,11 +34,13 @@ function answerCaption({ outcome, why, values }: Answer): string {
   if (why === 'noVote') return 'aborted: missing vote'
   if (why === 'noStep') return 'undone: timeout'
   if (outcome === 'abort') return why === 'duplicate' ? 'duplicate ID' : failureText(why)
-  // A saga that changes a row reads at most that one.
+  // Only an audit returns several values, because a saga that writes reads at most one row.
   return values.length > 1 ? `total $${total(values)}` : 'OK'
 }
 
-/** An ack does not carry the decision, so it is named after the message that it answers. */
+/**
+ * Captions an ack. An ack does not carry the decision, so the caption is derived from the message that it acknowledges.
+ */
 function ackCaption({ tx, outcome }: Ack, trigger?: Message): string {
   if (outcome === 'commit' || trigger?.type === 'Commit') return `commit ack ${tx}`
   return trigger?.type === 'Abort' ? `abort ack ${tx}` : `ack ${tx}`
@@ -189,7 +191,10 @@ const own = describeMessages<TransactionMessage>(
 
 const isRaft = ({ type }: Message) => /^(?:Append|Request|Client)/.test(type)
 
-/** Starts with the label, because some released type names are not the standard terms. */
+/**
+ * Describes a message, using its display label instead of its type name, because some released type names are not the
+ * standard terms.
+ */
 export const describe = (m: Message) =>
   isRaft(m) ? raft.describe(m) : own.describe(m).replace(m.type, own.look(m).label)
 export const look = (m: Message) => (isRaft(m) ? raft.look(m) : own.look(m))

@@ -5,7 +5,10 @@ import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
 
-/** Applies only with a single, separate coordinator. With several, another one may take over. */
+/**
+ * Explains faults only if there is a single, separate coordinator. With several coordinators, another one may take
+ * over.
+ */
 export function explainFaults(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
   const participants = sites.filter(({ node }) => node.process === 'participant')
   const [coordinator, ...others] = sites.filter((site) => !participants.includes(site))
@@ -89,7 +92,8 @@ export function isOnlyReceiving(view: PictureView, id: NodeId, other: NodeId): b
 }
 
 /**
- * Explains a partition between two participants that both reach the coordinator. Shown only on the first of the two.
+ * Explains a partition between two participants that can both reach the coordinator. Shown on only the first of the two
+ * participants.
  */
 function explainPeerCut(
   view: PictureView,

@@ -34,7 +34,7 @@ export function isRequestLost(tx: string, id: NodeId, view: PictureView): boolea
   if (outage === undefined || wait?.phase !== 'works') return false
   const { latencyMaxUs, workOrder } = view.settings
   const { silent, sentUs } = wait
-  // With work in order, only the first silent participant has been sent its request.
+  // If sites execute sequentially, only the first participant without a reply has been sent its request.
   if (!(workOrder === 'inOrder' ? silent[0] === id : silent.includes(id))) return false
   return (
     outage.fromUs <= sentUs + latencyMaxUs &&

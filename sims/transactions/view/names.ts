@@ -1,11 +1,14 @@
-// How rows, changes and failures are named on screen.
+// Display names for rows, changes and failures.
 
 import type { Op } from '../protocol/messages.ts'
 import { ITEM, isAccount } from '../protocol/requests.ts'
 
 const OWNERS = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan']
 
-/** Accounts are shown by their owners. Their keys, a1, a2 and so on, are part of released runs. */
+/**
+ * The display name of a row. Accounts are shown under their owners' names. Their keys (a1, a2 and so on) cannot change,
+ * because released runs refer to them.
+ */
 export function rowName(key: string): string {
   return isAccount(key) ? (OWNERS[Number(key.slice(1)) - 1] ?? key) : key
 }

@@ -10,13 +10,16 @@ import { abortCause, overviewParts, withSubject } from './overview.ts'
 import { deadlinePart, hueAt, nodeName, type Site } from './siteState.ts'
 
 interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
-  /** The step or compensation in progress. It is past either end once the saga has finished. */
+  /** The index of the step or compensation in progress. It is out of range once the saga has finished. */
   readonly step: number
   /** The last step that needs a compensation; −1 if none does. */
   readonly lastToUndo: number
 }
 
-/** A deposit has three steps, however few participants there are. */
+/**
+ * The range of step lines on the card. The minimum is three because a deposit has three steps, even with fewer
+ * participants.
+ */
 const STEP_LINES = { least: 3, most: 4 }
 
 export function orchestratorParts(site: Site): NodePart[] {
@@ -36,7 +39,7 @@ export function orchestratorParts(site: Site): NodePart[] {
   ]
 }
 
-/** The open saga to show: the oldest one that is compensating, else the oldest that writes, else an audit. */
+/** The open saga to show: the oldest saga that is compensating, or else the oldest that writes, or else an audit. */
 function findOpen({ state }: Site): Saga | undefined {
   const open = Object.values(state.sagas)
   return (

@@ -1,4 +1,5 @@
-// One line for each transaction or saga besides the one that a coordinator's card shows in detail.
+// Draws the overview list on a coordinator's card: one line for each transaction or saga other than the one shown in
+// detail.
 
 import { type NodeId, type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import { listSilent } from '../observer/setbacks.ts'
@@ -12,12 +13,15 @@ const LINES = { transactions: 3, sagas: 2 }
 
 const MAX_STATUS_LENGTH = 34
 
-/** Without a workload, requests rarely overlap, and a lesson needs the room. */
+/** Whether the card has an overview list. Without a workload, requests rarely overlap, and lessons need the space. */
 function hasOverview({ settings }: Site): boolean {
   return settings.workloadEveryUs > 0
 }
 
-/** The status line is drawn below the list, so it names its transaction where that fits. */
+/**
+ * Prefixes the status with its transaction id if there is room, because the status line appears below a list of other
+ * transactions.
+ */
 export function withSubject(site: Site, tx: string, status: string): string {
   const named = `${tx}: ${status}`
   return hasOverview(site) && !status.includes(tx) && named.length <= MAX_STATUS_LENGTH ? named : status
@@ -73,7 +77,10 @@ function describeSaga(site: Site, { direction, step, parts, attempts }: Saga): s
   return attempts > 1 ? `${action}, ${service}, try ${attempts}` : `${action} at ${service}`
 }
 
-/** Under 2PC, a participant that asks about one of these gets the presumed outcome. */
+/**
+ * Lists the pinned transactions of which the coordinator has no record. Under 2PC, a participant that inquires about
+ * them gets the presumed outcome.
+ */
 function listForgotten({ settings, pinned = [], state, recent }: Site): RowPicture[] {
   if (settings.protocol !== 'twoPhase' || settings.place === 'replicated') return []
   return [...new Set(pinned)]
@@ -82,7 +89,7 @@ function listForgotten({ settings, pinned = [], state, recent }: Site): RowPictu
     .map((key) => ({ key, text: 'no record' }))
 }
 
-/** The newest first. A successful audit leaves nothing to show. */
+/** Lists the finished transactions, newest first. Successful audits are omitted, because they leave nothing to show. */
 function listFinished(site: Site): RowPicture[] {
   const { requests, deals, sagas } = site.state
   return site.requests.flatMap((request): RowPicture[] => {
@@ -98,7 +105,10 @@ function listFinished(site: Site): RowPicture[] {
   })
 }
 
-/** After a timeout, it names the participant that the coordinator was waiting for. */
+/**
+ * Describes why a transaction aborted. After a timeout, the text names the participant that the coordinator was waiting
+ * for.
+ */
 export function abortCause(site: Site, { tx, why }: Pick<RequestRecord, 'tx' | 'why'>): string {
   const silent = why === 'noStep' ? listSilentService(site, tx) : findSetback(site, tx)?.silent
   if (!silent?.length || !['tooSlow', 'noVote', 'noStep'].includes(why)) return failureText(why)

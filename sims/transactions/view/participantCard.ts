@@ -1,4 +1,5 @@
-// A participant's card under a commit protocol: its rows, who holds or waits for their locks, and recent outcomes.
+// A participant's card under a commit protocol: its rows, the transactions that hold or wait for locks on them, and
+// recent outcomes.
 
 import {
   type DrawnNode,
@@ -97,7 +98,9 @@ function listOutcomes(site: Site, lines: number, taken: number): RowPicture[] {
   return takeWithPinned([...rows, ...listRolledBack(site, pinned, rows)], count, pinned, ({ key }) => key)
 }
 
-/** An abort before the vote leaves no log record. */
+/**
+ * Lists the pinned transactions that aborted here without a log record, which happens if they abort before the vote.
+ */
 function listRolledBack(site: Site, pinned: readonly string[], logged: readonly RowPicture[]): RowPicture[] {
   return [...new Set(pinned)]
     .filter((tx) => site.state.decided[tx] === 'abort' && logged.every(({ key }) => key !== tx))
@@ -138,7 +141,10 @@ function describeOtherWork(site: Site): string | null {
   return Object.keys(sagas).length > 0 ? describeOrchestrator(site) : describeService(site)
 }
 
-/** A request that the latest change applied for the second time, under a new transaction id or the same one. */
+/**
+ * Returns the request id if the latest change applied that request a second time, under the same transaction id or a
+ * new one. Otherwise returns null.
+ */
 function findDuplicate({ recent, state }: Site): string | null {
   const applied = recent.flatMap(({ record }) => {
     const request = requestOf(record.tx)

@@ -28,12 +28,12 @@ import { transactionsOf } from './transactionsPicture.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** Earlier records are hidden and shown only as a count. */
+/** The maximum number of log records in the table. Earlier records are shown only as a count. */
 const MAX_COLUMNS = 40
 export const MAX_RECENT_REQUESTS = 12
 /** How many of the latest transactions are searched for a split decision. */
 const RECENT_VERDICTS = 40
-/** A split decision among this many latest transactions stays on the cards, however old it is. */
+/** A split decision stays on the cards, regardless of its age, while it is among this many most recent transactions. */
 const LATEST_VERDICTS = 3
 
 export function picture(view: PictureView) {
@@ -99,7 +99,10 @@ function contextOf(view: PictureView): Context {
   }
 }
 
-/** No participant knows that another one decided the opposite, so this verdict comes from the observer. */
+/**
+ * Marks a split decision on a participant's card. The verdict comes from the observer, because no participant knows
+ * that another reached the opposite outcome.
+ */
 function splitVerdict({ id }: Node, { truth, nowUs }: PictureView): Partial<DrawnNode> {
   if (truth.parted === 0) return {}
   const fate = truth.names

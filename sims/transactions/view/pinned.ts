@@ -6,11 +6,11 @@ import type { PictureView } from '../system.ts'
 import { isRecent } from './damage.ts'
 import type { Site } from './siteState.ts'
 
-/** Bounds the cost of a frame. */
+/** The number of recent transactions and sagas searched, which bounds the cost of drawing a frame. */
 const MAX_SEARCHED = 40
-/** A healthy transaction is over well before this. */
+/** A transaction counts as stuck after this long. A healthy transaction finishes much sooner. */
 const STUCK_US = 1_000_000
-/** How long an abort is explained. Long enough to span a restart and the timeout that follows it. */
+/** How long the explanation of an abort is shown. It is long enough to span a restart and the timeout that follows. */
 export const ABORT_SHOWN_US = 5_000_000
 
 /** The ids of the transactions to pin, the most important first. */
@@ -32,12 +32,15 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
   ].map(({ tx }) => tx)
 }
 
-/** A table with a single line shows only the latest transaction. */
+/**
+ * The transactions to pin in a table with this many lines. A single-line table pins none, and shows only the latest
+ * transaction.
+ */
 export function pinnedFor({ pinned = [] }: Site, lines: number): readonly string[] {
   return lines > 1 ? pinned : []
 }
 
-/** The first `count` items. If the most important pinned one is not among them, it takes the last place. */
+/** Returns the first `count` items. If the most important pinned item is not among them, it replaces the last item. */
 export function takeWithPinned<T>(
   items: readonly T[],
   count: number,

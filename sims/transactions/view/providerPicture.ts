@@ -28,7 +28,7 @@ const STANDINGS: Readonly<Record<ChargeStatus, Pick<RowPicture, 'text' | 'state'
   cancelled: { text: 'cancelled', state: 'stale' },
 }
 
-/** The provider's ledger is on disk, so a crash removes only the unsynced entries from this card. */
+/** Draws the provider's card. Its ledger is on disk, so a crash removes only the unsynced entries from the card. */
 export function providerCard({ disk: { log }, memory, syncedLengths }: Node): DrawnNode {
   const rows: RowPicture[] = []
   for (
@@ -100,7 +100,6 @@ function cellOf({ key, standing }: ProviderRecord, isOnDisk: boolean): CellPictu
   }
 }
 
-/** The provider's row in the ledger picture. */
 export function providerLedgerRow({ id, memory }: Node): LedgerPicture['rows'][number] {
   return { node: id, cells: [memory === null ? 'down' : cardTotalsText(memory), 'nobody'], isHalf: false }
 }

@@ -18,7 +18,8 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   const { tasks, deals, sagas } = site.state
   return [
     ...Object.values(tasks).map((task) => explainDoubt(site, task, view)),
-    // A decided transaction can wait for an ack indefinitely, and would hide the others.
+    // Put undecided transactions first. A decided transaction can wait for an ack indefinitely, and its explanation
+    // would hide the others.
     ...Object.values(deals)
       .sort((a, b) => Number(a.outcome !== null) - Number(b.outcome !== null))
       .map((transaction) => explainCoordinator(site, transaction, view)),
@@ -113,7 +114,7 @@ function explainSaga(site: Site, saga: Saga): string | undefined {
     return `Only ${self}’s log knows how far ${tx} got. Its finished steps stay visible until ${self} restarts and resumes it`
   if (site.node.paused)
     return `Only ${self} starts the next step, so ${tx} waits until ${self} resumes. Its finished steps stay visible`
-  // Shorter waits, as for a lock, are routine.
+  // Do not explain waits within the lock timeout, because they are routine.
   if (site.node.clock.monotonicUs - sinceUs <= settings.lockTimeoutUs) return undefined
   if (direction === 'back')
     return step > 0 && isUndoingTimeout(site, saga)

@@ -89,7 +89,10 @@ const ACCEPTOR = {
   promised: 'Promised',
 }
 
-/** The state is 'accepted' only if the acceptor has accepted in the ballot that it last promised. */
+/**
+ * The acceptor's chart state. It is 'accepted' only if the acceptor has accepted the votes in the ballot that it last
+ * promised.
+ */
 function acceptorRole({ acceptances }: Memory, tx: string): string {
   const acceptance = acceptances[tx]
   if (acceptance === undefined) return 'none'
@@ -145,7 +148,7 @@ export const CHARTS: Readonly<Record<ChartName, RoleChart>> = {
     moves: moves(Object.keys(COORDINATOR), [
       ['none', 'works', 'ORDER', 'sends out the work'],
       ['works', 'votes', 'WORKED', 'all work is done'],
-      // These occur when all the work is on the coordinator's own site.
+      // These transitions occur when all the work is on the coordinator's own site.
       ['none', 'votes', 'WORKED_AT_ONCE'],
       ['none', 'tells', 'NO_AT_ONCE'],
       ['votes', 'decides', 'VOTED', 'all voted yes, or one no'],

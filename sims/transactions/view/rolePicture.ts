@@ -1,5 +1,5 @@
-// Draws the state charts with the current states highlighted, for the transaction that the latest event touched or else
-// the newest one.
+// Draws the state charts with the current states highlighted. They show the transaction that the latest event touched,
+// or else the newest transaction.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { stepName } from '../protocol/site/step.ts'
@@ -7,12 +7,11 @@ import { isProvider, isSite, type Memory } from '../protocol/state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 import { CHARTS, CHARTS_OF, type ChartName, OPTIONAL_STATES, roleOf } from './roleChart.ts'
 
-/** States that exist only in three-phase commit. */
 const THREE_PHASE_STATES = ['precommits', 'warned']
 /** States that exist only with a payment provider. */
 const PROVIDER_STATES = ['pays', 'unknown']
 
-/** A node that takes part in a transaction, with the transaction id or step name under which it does. */
+/** A node that takes part in a transaction, and the transaction id or step name that it uses for its part. */
 interface Party {
   readonly node: SiteView
   readonly name: string

@@ -36,7 +36,7 @@ export function eventText({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'
 // Steps.
 
 function listSteps(site: Site, lines: number): RowPicture[] {
-  // A step that is being written already has its record.
+  // Skip steps that are waiting for the disk, because they are already listed through their log records.
   const running = Object.values(site.state.errands)
     .filter(({ phase }) => phase !== 'writes')
     .map((step): RowPicture => {
@@ -116,7 +116,10 @@ function listEvents(site: Site, lines: number): RowPicture[] {
   return rows
 }
 
-/** The disk records only the acknowledgement, so after a crash every other event counts as unsent. */
+/**
+ * Draws an outbox event. Only acknowledgements are logged, not sends, so after a crash every unacknowledged event is
+ * shown as unsent.
+ */
 function drawOutgoing({ isUp, recent, broken }: Site, { event, dueUs }: Outgoing): RowPicture {
   const name = outboxKey(event)
   const stored = recent.find(
@@ -153,7 +156,7 @@ export function describeCompensation(site: Site): string | null {
     : `compensated ${record.tx}${change && `: ${change}`}`
 }
 
-/** Without an outbox, an event that is neither in memory nor acknowledged is gone. */
+/** Describes an event that was lost in a crash. Without an outbox, an unacknowledged event exists only in memory. */
 function describeLostEvent({ recent, broken, settings }: Site): string | null {
   if (!broken.noOutbox || settings.protocol !== 'choreographed') return null
   const last = recent.find(({ record }) => record.role === 'step')?.record

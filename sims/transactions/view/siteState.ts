@@ -11,7 +11,10 @@ import { hueOfFinished, hueOfName } from './hue.ts'
 
 export type SiteNode = PictureView['nodes'][number] & SiteView
 
-/** What a card needs besides its node. It selects what is shown and explains aborts, but never supplies state. */
+/**
+ * The data that a card needs in addition to its node. It is used to select what is shown and to explain aborts, never
+ * as a source of node state.
+ */
 export interface Context {
   readonly settings: TransactionSettings
   readonly broken: PictureView['broken']
@@ -24,7 +27,7 @@ export interface Context {
   readonly requests: readonly string[]
   /** Each participant's last record, if it is a yes vote or an abort. The coordinator's card shows that transaction. */
   readonly awaited: readonly ParticipantRecord[]
-  /** Transactions that keep a line on the cards, the most important first. */
+  /** Transactions that remain listed on the cards, the most important first. */
   readonly pinned?: readonly string[]
   readonly setbacks?: readonly Setback[]
   /** Whether a transaction's request to a participant was dropped while that participant was down. */
@@ -45,12 +48,12 @@ export interface Site extends Context {
   readonly recent: readonly RecentRecord[]
 }
 
-/** Bounds the cost of a card, however long the log is. */
+/** The number of recent log records that a card reads, which bounds its cost however long the log is. */
 const RECENT_RECORDS = 60
 
 /**
- * Caches recovered state by the log's last record, which is immutable and shared only by logs that are identical up to
- * it.
+ * Caches recovered state, keyed by the log's last record. Records are immutable, and two logs share a record only if
+ * they are identical up to that record.
  */
 const replays = new WeakMap<LogRecord, Memory>()
 
@@ -93,8 +96,8 @@ export function nodeNames(site: Site, ids: readonly NodeId[]): string {
 }
 
 /**
- * Draws a countdown to `dueUs`, which is on the node's own clock. The site's single timer gives the offset to simulated
- * time.
+ * Draws a countdown to `dueUs`, which is on the node's own clock. The offset from that clock to simulated time is
+ * derived from the site's single timer.
  */
 export function deadlinePart(
   site: Site,

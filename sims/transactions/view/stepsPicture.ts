@@ -9,7 +9,7 @@ import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 import { opText } from './names.ts'
 
-/** Sagas in progress take priority over finished ones. */
+/** The maximum number of sagas drawn. Sagas in progress take priority over finished ones. */
 const MAX_SAGAS_SHOWN = 3
 
 export function stepsOf(view: PictureView): readonly StepsPicture[] {

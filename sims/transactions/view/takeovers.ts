@@ -6,7 +6,10 @@ import type { PictureView } from '../system.ts'
 import { formatTime, isRecent } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'
 
-/** Shown while the takeover is recent, and for as long as its outcome is the participant's last record. */
+/**
+ * Explains the participant's latest takeover. The text is shown while the takeover is recent, or while its outcome is
+ * the participant's last log record.
+ */
 export function explainTakeover(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const takeover = truth.ledger.takeovers[site.node.id]
   if (takeover === undefined) return undefined
@@ -22,8 +25,8 @@ export function explainTakeover(site: Site, { truth, nowUs }: PictureView): stri
 }
 
 /**
- * Returns undefined if the outcome does not follow from what the participant knew, as when the coordinator replied
- * after all.
+ * Describes why the takeover reached its outcome. Returns undefined if the outcome does not follow from what the
+ * participant knew, for example because the coordinator replied after all.
  */
 function describeGrounds(
   site: Site,

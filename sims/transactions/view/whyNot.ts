@@ -127,7 +127,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
   return { say: blocked?.text ?? `${silent[0]} ${what} yet`, facts, rule: null }
 }
 
-/** Whether the leader is past waiting for votes, so that the delay lies with the acceptors. */
+/** Whether the leader is no longer waiting for votes, in which case any delay is caused by the acceptors. */
 function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boolean {
   return phase !== 'votes' || members.every((site) => votes[site] !== undefined)
 }

@@ -17,7 +17,7 @@ import type { PictureView } from '../system.ts'
 
 type Answer = WhyNotQuestion['answer']
 
-/** Returns null if no saga for this request is in progress. */
+/** Explains what the request's saga is waiting for. Returns null if no saga for this request is in progress. */
 export function sagaAnswer(view: PictureView, coordinator: NodeId, request: string): Answer | null {
   const saga = Object.values(memoryOf(view, coordinator)?.sagas ?? {}).find(
     ({ tx }) => requestOf(tx) === request,

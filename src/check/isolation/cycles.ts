@@ -10,7 +10,10 @@ import { ANOMALY_NAMES, anomalyNamed, type Violation } from './levels.ts'
 
 export type Cycle = readonly Dependency[]
 
-/** Bounds the quadratic search for G-single. Past it, the general search still finds a forbidden cycle. */
+/**
+ * Limits the quadratic search for G-single cycles. If the limit is reached, the general search still finds a forbidden
+ * cycle.
+ */
 const MAX_EDGE_VISITS = 10_000_000
 
 const REASONS = { ww: 'wroteFirst', wr: 'wasRead', rw: 'readBefore', realtime: 'endedBefore' } as const
@@ -70,8 +73,8 @@ export function explainCycle(found: Cycle, history: History): Violation {
 }
 
 /**
- * Explains a set of cycles of which every version order has at least one. The history proves only the mildest anomaly,
- * so that one is reported.
+ * Explains a set of alternative cycles, where every possible version order contains at least one of them. The history
+ * proves only the least severe of their anomalies, so that anomaly is reported.
  */
 export function explainAlternatives(cycles: readonly Cycle[], history: History): Violation {
   const rank = ({ anomaly }: Violation): number => ANOMALY_NAMES.indexOf(anomaly.name)

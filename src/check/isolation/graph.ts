@@ -31,7 +31,10 @@ export interface Graph {
   readonly unordered: UnorderedWrites[]
 }
 
-/** Linking every base reader to every writer is quadratic. The version order search adds the rest on demand. */
+/**
+ * Limits the edges from each reader of the base version to the writers, because linking all pairs is quadratic. The
+ * version order search adds the remaining edges on demand.
+ */
 const MAX_EDGES_PER_BASE_READER = 16
 
 export function buildGraph({ keys, isCommitted }: Transactions): Graph {
@@ -87,7 +90,10 @@ function longestList({ reads }: KeyHistory, isCommitted: readonly boolean[]): re
   return longest
 }
 
-/** With `slack`, each transaction counts as having started that many invocations earlier. */
+/**
+ * Builds the real-time edges between committed transactions. With `slack`, each transaction is treated as having
+ * started that many invocations earlier.
+ */
 export function realTimeEdges({ history, isCommitted }: Transactions, slack = 0): readonly Dependency[] {
   const committed = [...history.keys()].filter((index) => isCommitted[index])
   const intervals = committed.map((index) =>

@@ -25,7 +25,10 @@ type Finding = Violation | Ambiguity | null
 
 /** How far snapshots may lag real time in successive search attempts, in transactions. */
 const SLACKS = [0, 4, 16, 64]
-/** A slack of n adds about n edges per transaction, so this memory limit restricts the slack on large histories. */
+/**
+ * Memory limit on the edges added for slack. A slack of n adds about n edges per transaction, so large histories use
+ * less slack.
+ */
 const MAX_SLACK_EDGES = 2_000_000
 
 export function isolation(level: IsolationLevel): Checker {
@@ -56,7 +59,10 @@ export function isolation(level: IsolationLevel): Checker {
   }
 }
 
-/** An indeterminate transaction must have committed if its write was read, unless the level allows dirty reads. */
+/**
+ * Determines which transactions committed. A transaction with an unknown outcome must have committed if its write was
+ * read, unless the level allows dirty reads.
+ */
 function inferCommitted(history: History, keys: readonly KeyHistory[], level: IsolationLevel): boolean[] {
   const isCommitted = history.map(({ outcome }) => outcome === 'ok')
   if (level === 'read-uncommitted') return isCommitted
@@ -131,7 +137,10 @@ class LevelCheck {
     return cycle && explainCycle(cycle, history)
   }
 
-  /** A violation that does not depend on real time is more severe, so it is preferred as evidence. */
+  /**
+   * Checks that a valid order of the transactions exists. A violation that does not depend on real time is more severe,
+   * so it is preferred as evidence.
+   */
   private checkOrder(): Finding {
     if (this.level !== 'strict-serializable') return this.searchWithoutRealTime()
     const edges = [...this.graph.edges, ...realTimeEdges(this.transactions)]
@@ -141,7 +150,10 @@ class LevelCheck {
     return relaxed !== null && 'anomaly' in relaxed ? relaxed : strict
   }
 
-  /** Orders close to real time are far easier to find, so they are tried first. Only the last search can refute. */
+  /**
+   * Searches for an order without real-time constraints. Orders close to real time are far easier to find, so they are
+   * tried first. Only the final, unconstrained search can prove that no order exists.
+   */
   private searchWithoutRealTime(): Finding {
     const { graph, budget, transactions, events } = this
     const size = transactions.history.length

@@ -3,7 +3,7 @@
 import type { CheckMessage } from '../messages.ts'
 import type { Anomaly, CitedOperation } from '../verdict.ts'
 
-/** Weakest first. Each level forbids everything that the previous one forbids. */
+/** The isolation levels, weakest first. Each level forbids everything that the previous one forbids. */
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
   'read-committed',
@@ -41,7 +41,7 @@ const COMMON_NAMES = {
 
 export type AnomalyName = keyof typeof COMMON_NAMES
 
-/** Most severe first. */
+/** The anomaly names, most severe first. */
 export const ANOMALY_NAMES: readonly string[] = Object.keys(COMMON_NAMES)
 
 export function anomalyNamed(name: AnomalyName, commonName: string = COMMON_NAMES[name]): Anomaly {
@@ -56,7 +56,7 @@ export function describeAnomaly({ name, commonName }: Anomaly): string {
 export interface Violation {
   readonly anomaly: Anomaly
   readonly operations: readonly CitedOperation[]
-  /** Replaces the level's general claim. */
+  /** A specific description of the violation, shown instead of the isolation level's generic message. */
   readonly claim?: CheckMessage
   /** The evidence comes from a search, and may include more transactions than necessary. */
   readonly isFromSearch?: boolean

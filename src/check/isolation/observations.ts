@@ -1,4 +1,5 @@
-// Traces every value read back to the write that produced it. This needs each value to be written to its key only once.
+// Traces every value read back to the write that produced it. This requires that each value is written to its key only
+// once.
 
 import type { History } from '../history.ts'
 import { type CheckMessage, checkMessage } from '../messages.ts'
@@ -6,7 +7,7 @@ import { isEmpty, isList, textOf, type Value } from '../values.ts'
 import { type AnomalyName, anomalyNamed, type Violation } from './levels.ts'
 import { type Step, stepsOf } from './steps.ts'
 
-/** Transactions are identified by their index in the history. */
+/** A write to a key. Transactions are identified by their index in the history. */
 export interface Write {
   readonly writer: number
   readonly text: string
@@ -28,9 +29,9 @@ export interface Read {
 export interface KeyHistory {
   readonly key: string
   readonly initial: Value
-  /** null if the key is never written. */
+  /** How the key is updated, or null if it is never written. */
   writeKind: 'write' | 'append' | null
-  /** Keyed by the serialized value. */
+  /** The writes to the key, indexed by serialized value. */
   readonly writes: Map<string, Write>
   /** Reads by successful transactions. Excludes register reads of the reader's own write. */
   readonly reads: Read[]
@@ -43,7 +44,10 @@ export interface Ambiguity {
 
 export class Observations {
   readonly keys = new Map<string, KeyHistory>()
-  /** Why the reads cannot be traced, or a read that no isolation level allows. */
+  /**
+   * Either the reason why the reads cannot be traced to writes, or a violation for a read that no isolation level
+   * allows. Null if there is no problem.
+   */
   readonly problem: Ambiguity | Violation | null = null
   private readonly history: History
 

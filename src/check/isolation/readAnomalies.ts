@@ -23,7 +23,7 @@ export function findInAnyKey(transactions: Transactions, check: KeyCheck): Viola
   return null
 }
 
-/** Ignoring aborted appends, all reads of a list must be prefixes of one order. */
+/** Checks that all reads of a list are prefixes of a single order, ignoring aborted appends. */
 export const incompatibleOrder: KeyCheck = ({ key, writeKind, reads }, { history, isCommitted }) => {
   if (writeKind !== 'append' || reads.length === 0) return null
   const anomaly = anomalyNamed('incompatible-order')
@@ -81,7 +81,7 @@ export const nonRepeatableRead: KeyCheck = ({ key, reads }, { history }) => {
   return null
 }
 
-/** Two transactions read the same version of a key, and both wrote the key. */
+/** Detects a lost update: two transactions read the same version of a key, and both wrote the key. */
 export const lostUpdate: KeyCheck = ({ key, reads, writes }, { history }) => {
   const writers = new Set([...writes.values()].map(({ writer }) => writer))
   const updates = new Map<Write | null, Read>()

@@ -4,7 +4,7 @@ import type { Budget } from '../checkContext.ts'
 import { postorder } from '../components.ts'
 import type { Edge } from '../cycle.ts'
 
-/** Moving a node is much cheaper than visiting its edges. */
+/** The number of node moves that cost one budget step. Moving a node is much cheaper than visiting its edges. */
 const MOVES_PER_STEP = 64
 
 export class TopologicalOrder<E extends Edge> {
@@ -50,7 +50,10 @@ export class TopologicalOrder<E extends Edge> {
     edges.splice(edges.lastIndexOf(edge), 1)
   }
 
-  /** The edge's source and its ancestors that do not yet precede the target, each with its next edge toward the source. */
+  /**
+   * Finds the edge's source and those of its ancestors that do not yet precede the edge's target. Maps each of these
+   * nodes to the next edge on its path toward the source.
+   */
   private findAncestors(edge: E): ReadonlyMap<number, E> {
     const ancestors = new Map([[edge.from, edge]])
     for (const node of ancestors.keys()) {

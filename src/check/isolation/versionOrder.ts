@@ -21,7 +21,7 @@ export type SearchResult = 'found' | 'out-of-steps' | readonly Cycle[]
 
 interface Ordering {
   readonly key: string
-  /** null for the base version, which always comes first. */
+  /** The writer of the earlier version, or null for the base version, which always comes first. */
   readonly earlier: number | null
   readonly readers: readonly number[]
   readonly later: Version
@@ -50,7 +50,10 @@ interface SearchEdge extends EventEdge {
   readonly choice?: Choice
 }
 
-/** Checking a version against its neighbor is much cheaper than a graph search. */
+/**
+ * The number of version comparisons that cost one budget step. Checking a version against its neighbor is much cheaper
+ * than a graph search.
+ */
 const SCANS_PER_STEP = 8
 
 export class VersionOrderSearch {
@@ -92,7 +95,7 @@ export class VersionOrderSearch {
     return this.order.positions[this.events.commitOf(writer)]!
   }
 
-  /** Consecutive versions whose dependencies the current order contradicts. */
+  /** Finds the pairs of consecutive versions whose dependencies contradict the current topological order. */
   private findViolated({ key, baseReaders, versions }: UnorderedWrites): Ordering[] {
     this.budget.used += Math.ceil(versions.length / SCANS_PER_STEP)
     const sorted = [...versions].sort((a, b) => this.positionOf(a) - this.positionOf(b))
@@ -112,7 +115,10 @@ export class VersionOrderSearch {
     )
   }
 
-  /** Returns a conflict only if no decision is left to reverse. */
+  /**
+   * Adds an ordering, and backtracks over earlier decisions if it causes a conflict. Returns a conflict only if no
+   * decision is left to reverse.
+   */
   private decide(ordering: Ordering): Conflict | null {
     let conflict = this.choose(ordering, null)
     while (conflict !== null && conflict.decisions.size > 0) {

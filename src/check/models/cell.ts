@@ -56,7 +56,6 @@ export function cellText(cell: Cell): string {
   return typeof cell === 'string' ? cell : cell.show()
 }
 
-/** Formats a value for display. */
 export function displayValue(value: Value): string {
   return cellText(cellOf(value, new List()))
 }

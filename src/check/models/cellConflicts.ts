@@ -1,5 +1,5 @@
-// Finds violations without searching. Either an operation saw a value that had certainly been overwritten after every
-// write of it, or a value was replaced more often than it was written.
+// Finds violations without searching. It detects two cases: an operation saw a value although every write of that value
+// had certainly been overwritten, or a value was replaced more often than it was written.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -82,8 +82,8 @@ function findStaleObservation(
 }
 
 /**
- * Adds an operation and keeps at most two observations: the latest invoked, and the latest invoked with a different
- * value.
+ * Adds an operation's observation and keeps at most two: that of the most recently invoked operation, and the most
+ * recent one with a different value.
  */
 function addObservation(
   latest: readonly ValueObservation[],
@@ -107,7 +107,7 @@ function cellTagOf(cell: Cell): CellTag {
   return cell instanceof List ? listTagOf(cell.item) : cell
 }
 
-/** The prefix ensures that this cannot collide with a serialized value. */
+/** The tag of a list that ends in `item`. The prefix ensures that the tag cannot collide with a serialized value. */
 function listTagOf(item: Item): CellTag {
   return `…${item}`
 }

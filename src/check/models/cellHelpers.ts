@@ -1,5 +1,6 @@
-// Finds the open operations (those with unknown outcomes) that could explain a few completed ones. They are indexed by
-// the value that they write, so the cost of a lookup does not depend on the length of the history.
+// Finds the open operations (those with unknown outcomes) that could explain the results of a few completed operations.
+// Open operations are indexed by the value that they write, so the cost of a lookup does not depend on the length of
+// the history.
 
 import type { HistoryOperation } from '../history.ts'
 import { isList } from '../values.ts'

@@ -107,7 +107,6 @@ const release = mutexTransition(HELD, FREE)
 const CELL_OPERATIONS = { read, write, cas, append, delete: remove, acquire, release }
 export type CellOperationName = keyof typeof CELL_OPERATIONS
 
-/** Looks up an operation. `name` must be a valid CellOperationName. */
 export function cellOperation(name: string): CellOperation {
   return CELL_OPERATIONS[name as CellOperationName]
 }

@@ -1,6 +1,6 @@
-// Search pruning for keys that hold a value or a list. A value that an unplaced operation must still observe cannot be
-// overwritten unless another operation can write it again in time. A write that no operation observes can be placed
-// just before any other write.
+// Search pruning for keys that hold a value or a list. If an unplaced operation still has to observe a value, that
+// value must not be overwritten unless another operation can write it again in time. A write that no operation observes
+// can be placed just before any other write.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -13,10 +13,11 @@ export class CellPruner implements Pruner<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isInTime: boolean
   private readonly isPlaced: Uint8Array
-  /** Completed operations by the cell that they must observe, in completion order. */
+  /** Completed operations, grouped by the cell that they must observe, in completion order. */
   private readonly needers = new Queues<Cell>()
   /**
-   * Operations by the cell that they write (`givers`) or the item that they append (`appenders`), in invocation order.
+   * Operations grouped by the cell that they write (`givers`) or the item that they append (`appenders`), in invocation
+   * order.
    */
   private readonly givers = new Queues<Cell>()
   private readonly appenders = new Queues<Item>()

@@ -51,8 +51,8 @@ function orderOfWrites(
 }
 
 /**
- * Sorts writes by the lower bound of their zones. A write that has a choice can take effect at that bound, or just
- * after the zone that it would otherwise split.
+ * Sorts writes by the lower bound of their zones. A write whose zone allows a choice of time can take effect at that
+ * bound, or just after another zone that it would otherwise split.
  */
 function writesByZone(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)

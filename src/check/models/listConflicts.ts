@@ -1,5 +1,5 @@
-// Finds violations in an append-only list without searching: two reads of which neither is a prefix of the other, a
-// shorter list read after a longer one, or a read that misses an earlier append.
+// Finds violations in an append-only list without searching: two reads where neither result is a prefix of the other, a
+// read that returns a shorter list than an earlier read, or a read that misses an earlier append.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Item, itemOf, List } from './cell.ts'

@@ -6,7 +6,6 @@ import type { Value } from '../values.ts'
 
 export interface Model {
   readonly name: string
-  /** Names of the supported operations. */
   readonly operations: readonly string[]
   /** The default initial value of a key. */
   readonly initial: Value
@@ -20,7 +19,7 @@ export interface Model {
   start(): Machine
   /**
    * The only order of one part's updates that can be linearizable, or null if there may be several. Read-only
-   * operations are not included. Callers pass open operations only if they can affect a completed one.
+   * operations are not included. Callers pass only those open operations that can affect a completed operation.
    */
   forced(operations: readonly HistoryOperation[], initial: Value): readonly HistoryOperation[] | null
 }
@@ -39,8 +38,8 @@ export interface Machine<S = unknown> {
    */
   seenAtOnce(operations: readonly HistoryOperation[], state: S): readonly HistoryOperation[] | null
   /**
-   * Indexes the open operations and returns a lookup function. Given a few completed operations, the function returns a
-   * superset of the open ones that could affect them, or null if that would take a full scan.
+   * Indexes the open operations and returns a lookup function. Given a few completed operations, that function returns
+   * a superset of the open operations that could affect them, or null if finding them would take a full scan.
    */
   helpers(
     open: readonly HistoryOperation[],
@@ -75,8 +74,8 @@ export interface Pruner<S = unknown> {
   /** True if, starting from this initial state, some operation can never be placed. */
   isHopeless(state: S): boolean
   /**
-   * True if this transition makes some completed operation impossible to place, or if the operation is open and nothing
-   * needs it.
+   * True if this transition makes some completed operation impossible to place, or if the operation is open and no
+   * other operation needs its effect.
    */
   isVain(index: number, before: S, after: S): boolean
   /** True if the operation is a blind write that no unplaced operation could observe. */

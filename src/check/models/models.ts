@@ -6,13 +6,11 @@ import type { Model } from './model.ts'
 /** A read/write register. */
 const register = cellModel('register', ['read', 'write'], null)
 
-/** A register with compare-and-set. */
 const cas = cellModel('cas', ['read', 'write', 'cas'], null)
 
 /** A key of a key-value store. */
 const kv = cellModel('kv', ['read', 'write', 'delete', 'cas', 'append'], null)
 
-/** An append-only list. */
 const append = cellModel('append', ['read', 'append'], [])
 
 /** A lock with at most one holder. Any process may release it. */

@@ -36,7 +36,7 @@ export class Queues<Name> {
     return -1
   }
 
-  /** Call this when an operation is removed from the order again. */
+  /** Marks an operation as unplaced again. Call it when the search backtracks over the operation. */
   returned(index: number): void {
     const queue = this.queueOf[index]
     if (queue !== undefined) queue.from = Math.min(queue.from, this.indexInQueue[index]!)

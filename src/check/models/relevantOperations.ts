@@ -31,8 +31,8 @@ function relevantOpenOperations(
 }
 
 /**
- * The open operations that write a value which some operation needs. The expected value of a retained cas is needed in
- * turn.
+ * The open operations that write a value which some operation needs. If an open cas is retained, its expected value
+ * becomes needed too.
  */
 function neededWrites(
   open: readonly HistoryOperation[],

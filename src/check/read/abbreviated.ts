@@ -6,7 +6,7 @@ import { NO_PROCESS, type ParsedOp } from './parseOps.ts'
 
 export interface Expanded {
   readonly ops: readonly ParsedOp[]
-  /** If false, each operation was given a process of its own. */
+  /** Whether the history names its processes. If it does not, each operation was assigned a process of its own. */
   readonly hasProcesses: boolean
   /** Why the real-time order of operations is unknown; null if it is known. */
   readonly realTimeGap: string | null

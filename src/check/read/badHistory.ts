@@ -9,7 +9,6 @@ export class BadHistory extends Error {
 
 const MAX_SHOWN = 40
 
-/** Truncates a piece of the input for use in an error message. */
 export function inputExcerpt(text: string): string {
   return text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN - 1)}…` : text
 }

@@ -37,7 +37,10 @@ export function pairInvocations(ops: Iterable<ParsedOp>): readonly Pair[] {
   return pairs
 }
 
-/** An unsuccessful transaction need not repeat its steps, so it is not unwrapped along with its invocation. */
+/**
+ * Whether the line is an unsuccessful transaction's completion that omits its steps. Such a line keeps the function
+ * `txn` even if its invocation was converted to a plain operation.
+ */
 function isBareFailure({ f, type, value }: ParsedOp): boolean {
   return f === 'txn' && type !== 'ok' && value === null
 }

@@ -18,7 +18,7 @@ export interface ParsedOp {
   readonly key: string | null
   /** The result, for operations whose `value` holds only the request. Null if none was recorded. */
   readonly answer: Value
-  /** null if the history has no times. */
+  /** The line's timestamp, or null if the history has no timestamps. */
   readonly time: Nanoseconds | null
   /** The line's `:index` field, or null if it has none. */
   readonly index: number | null
@@ -54,7 +54,7 @@ export function* parseOps(forms: Iterable<Form>, onLeftOut: () => void): Generat
   }
 }
 
-/** The nemesis is Jepsen's fault injector. Every other process is a client. */
+/** Whether the process is the nemesis, Jepsen's fault injector. Every other process is a client. */
 function isNemesis(process: Value | undefined): boolean {
   return typeof process === 'string' && /^:?nemesis\b/i.test(process)
 }
@@ -108,7 +108,10 @@ export function unwrapSingleSteps(ops: readonly ParsedOp[]): readonly ParsedOp[]
   return transactions.every(isAlone) ? ops.map(unwrap) : ops
 }
 
-/** Malformed steps stay wrapped, so that the transaction checker reports them. */
+/**
+ * Whether a step is well formed. Malformed steps are not converted to plain operations, so that the transaction checker
+ * reports them.
+ */
 function isFullStep(step: Value): boolean {
   return (
     isList(step) &&

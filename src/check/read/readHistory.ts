@@ -29,7 +29,7 @@ export interface ReadHistory extends Omit<Expanded, 'ops'> {
   readonly leftOut: number
 }
 
-/** Two lines each for a million operations, which take about 2 GB of memory. */
+/** The line limit allows a million operations at two lines each, which take about 2 GB of memory. */
 const MAX_LINES = 2_000_000
 const TOO_LONG = 'a history of more than 1,000,000 operations; split it by key'
 const PROGRESS_INTERVAL = 50_000
@@ -73,7 +73,7 @@ export function readHistory(
   }
 }
 
-/** A quick size check before parsing, which would take a minute on an oversized history. */
+/** Checks the size quickly before parsing, because parsing an oversized history would take a minute. */
 function hasTooMany(text: string): boolean {
   let count = 0
   for (let at = text.indexOf('invoke'); at >= 0 && count <= MAX_LINES / 2; count++)

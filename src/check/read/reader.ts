@@ -35,7 +35,7 @@ const TOO_LONG = 'a string of more than 1,000,000 characters'
 /** Marks a form that was discarded with `#_`. */
 const NOTHING = Symbol('nothing')
 
-/** Throws `BadHistory`. */
+/** Yields each top-level value, or each item of a top-level list. Throws `BadHistory` on a syntax error. */
 export function* readForms(text: string, notation: Notation): Generator<Form> {
   const reader = new Reader(text, notation)
   let list: { readonly line: number; readonly opening: string } | null = null

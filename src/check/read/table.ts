@@ -1,4 +1,5 @@
-// The history.txt of Jepsen and Maelstrom: process, type, function, value and an optional error, one operation per line.
+// Parses the history.txt format of Jepsen and Maelstrom. Each line is one operation: process, type, function, value and
+// an optional error.
 
 import { BadHistory, inputExcerpt } from './badHistory.ts'
 import { EDN } from './notations.ts'
@@ -10,13 +11,14 @@ export function isTable(text: string): boolean {
   return /^\s*[\w:.-]+[ \t]+:?(?:invoke|ok|fail|info)[ \t]/.test(text)
 }
 
-/** Throws `BadHistory`. */
+/** Yields one form for each client line. Throws `BadHistory` on a malformed line. */
 export function* readTable(text: string): Generator<Form> {
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const row = untrimmed.trim()
     if (row === '' || /^:?nemesis\b/.test(row)) continue
     const [, process = '', type = '', f = '', rest = ''] = ROW.exec(row) ?? []
-    // Only unsuccessful operations are followed by an error. Copying from a terminal may have replaced its tab with spaces.
+    // Only unsuccessful operations have an error after the value. Copying from a terminal may have replaced the tab
+    // before the error with spaces.
     const value = readValue(rest.split('\t')[0]!, EDN, type === 'fail' || type === 'info')
     if (value === undefined)
       throw new BadHistory(

@@ -6,7 +6,7 @@ import type { Value } from '../values.ts'
 const STAMP =
   /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,9})\d*)?)?\s*(?:Z|([+-])(\d\d):?(\d\d))?$/i
 
-/** A `bigint` if the value is too large for a number. */
+/** A timestamp in nanoseconds. It is a `bigint` if the value is too large for a number. */
 export type Nanoseconds = number | bigint
 
 /** Parses a number or an ISO 8601 timestamp. Returns null for anything else. */

@@ -5,7 +5,10 @@ import { endOf, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
 
 export interface Placement {
-  /** The order. If `isWhole` is false, it stops where real time or a result contradicts the order of updates. */
+  /**
+   * The resulting order. If `isWhole` is false, it ends where real time or a result contradicts the given order of
+   * updates.
+   */
   readonly order: readonly HistoryOperation[]
   readonly isWhole: boolean
 }

@@ -1,5 +1,4 @@
-// For operations without a complete legal order, finds the longest partial order and the operations that cannot follow
-// it.
+// When no complete legal order exists, finds the longest partial order and the operations that cannot follow it.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import type { LongestOrder } from '../verdict.ts'
@@ -39,8 +38,8 @@ export function missingFrom(
 
 /**
  * Binary-searches for the longest prefix of the operations, in completion order, that has a legal order, and returns
- * that order. A prefix that includes all of `broken` has none. The next shorter prefix usually has one, so it is tried
- * first.
+ * that order. A prefix that includes all of `broken` has no legal order. The next shorter prefix usually does, so it is
+ * tried first.
  */
 export function orderOfLongestPrefix(
   operations: readonly HistoryOperation[],

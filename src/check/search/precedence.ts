@@ -1,5 +1,5 @@
 // Precedence constraints between operations, as successor lists. Transitive edges are omitted, so with c concurrent
-// operations each has at most about c successors.
+// operations, each operation has at most about c successors.
 
 import { endOf, groupOperations, type HistoryOperation, isBefore, isOpen, precedes } from '../history.ts'
 
@@ -38,7 +38,10 @@ function sessionsOf(operations: readonly HistoryOperation[]): number[][] {
   return sessions.map((session) => session.map((operation) => numbers.get(operation)!))
 }
 
-/** Within each group, links every operation from its direct real-time predecessors (the transitive reduction). */
+/**
+ * Within each group, adds an edge to every operation from each of its direct real-time predecessors (the transitive
+ * reduction).
+ */
 function intervalEdges(
   operations: readonly HistoryOperation[],
   groups: readonly (readonly number[])[],

@@ -8,14 +8,10 @@ import { type Precedence, realTime } from './precedence.ts'
 
 export class Rules {
   readonly model: Model
-  /** The initial value of a part. */
   readonly initialOf: (part: string) => Value
   readonly precedence: Precedence
   readonly machine: Machine
-  /**
-   * By operation id, the position in the order in which operations are known to have taken effect. May be partial or
-   * empty.
-   */
+  /** Maps each operation id to its position in the known execution order. May be partial or empty. */
   readonly known: ReadonlyMap<number, number>
   private readonly kinds = new Map<HistoryOperation, number>()
   private readonly kindsByText = new Map<string, number>()

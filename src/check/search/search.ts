@@ -28,8 +28,8 @@ export interface Problem {
   /** The completion position of each operation, or Infinity if it is open. */
   readonly ends: Float64Array
   /**
-   * The pruner for each part, or null to explore dead ends too. `placeInPart` is each operation's index within its
-   * part.
+   * `watches` holds each part's pruner, or null if dead ends should be explored too. `placeInPart` is each operation's
+   * index within its part.
    */
   readonly watches: readonly (Pruner | null)[]
   readonly placeInPart: Int32Array
@@ -76,8 +76,8 @@ export class Search {
   /** The next candidate to try, or a ring's sentinel once that ring is exhausted. */
   private cursor: number
   /**
-   * The available required operation that completes first. While `isAiming`, only it and the candidates that enable it
-   * are tried.
+   * `goal` is the available required operation that completes first. While `isAiming` is true, only the goal and the
+   * candidates that enable it are tried.
    */
   private goal = -1
   private isAiming = false
@@ -188,8 +188,8 @@ export class Search {
   }
 
   /**
-   * True if an available equivalent operation should be tried instead: one that blocks more successors or, for an
-   * optional operation, any required one.
+   * True if an available equivalent operation should be tried instead of this one. An equivalent is preferred if it
+   * blocks more successors, or if it is required and this operation is optional.
    */
   private hasBetter(index: number): boolean {
     const { mustPlace, twins } = this.problem
@@ -217,7 +217,7 @@ export class Search {
     return !watch?.isVain(placeInPart[index]!, this.values[before], this.values[after])
   }
 
-  /** True if some available operation that depends on the state would be legal directly after this one. */
+  /** True if some available operation that depends on the state would be legal directly after the given operation. */
   private isSeen(index: number, after: number): boolean {
     const { partOf, steps } = this.problem
     const { available } = this

@@ -35,8 +35,9 @@ export function quickXplain<T>(all: readonly T[], isBroken: (chosen: readonly T[
 
 /**
  * Looks for a failing set smaller than `chosen`, using implicit hitting sets. Each set that passes is grown to a
- * maximal passing set, and every failing set must intersect its complement. The smallest set that intersects all such
- * complements either fails, and is then the minimum, or yields another complement.
+ * maximal passing set, and every failing set must intersect the complement of that maximal set. The smallest set that
+ * intersects all such complements is tested next. If it fails, it is the minimum; if it passes, it yields another
+ * complement.
  */
 export function findSmallerFailingSubset<T>(
   chosen: readonly T[],

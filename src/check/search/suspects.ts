@@ -4,8 +4,9 @@ import { endOf, type HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
 
 /**
- * Looks for a small violating set among the operations that share a value with `stuck` or came just before it, doubling
- * the number of each up to `most`. Returns null if none of these sets is a violation.
+ * Looks for a small violating set among the operations that share a value with `stuck` and those that came just before
+ * it. The number taken from each group doubles with every attempt, up to `most`. Returns null if no attempt finds a
+ * violation.
  */
 export function suspectsAround(
   stuck: HistoryOperation,

@@ -1,6 +1,6 @@
-// Symmetry reduction. Twins are operations with the same input and result. If two twins can be placed next and one
-// blocks at least as many successors as the other, only that one needs to be tried, because the two can be swapped in
-// any legal order.
+// Symmetry reduction. Twins are operations with the same input and result. If two twins can both be placed next and the
+// first blocks at least as many successors as the second, only the first needs to be tried, because they can be swapped
+// in any legal order.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 

@@ -1,7 +1,9 @@
 // The input to the isolation checker: the versions that each transaction read and wrote, and the version order of each
 // key (Adya 1999, section 4.1).
 
-/** The nth write of a transaction to a key, from 0. Only the last one is ever installed. */
+/**
+ * A transaction's nth write to a key, counting from 0. Only the transaction's last write to the key is ever installed.
+ */
 export interface Version {
   /** Index into the history's transactions. */
   readonly writer: number
@@ -25,7 +27,7 @@ export interface Transaction {
 
 export interface TransactionHistory {
   readonly transactions: readonly Transaction[]
-  /** By key, the writers of its installed versions, oldest first. All of them have committed. */
+  /** Maps each key to the writers of its installed versions, oldest first. All of these writers have committed. */
   readonly installed: ReadonlyMap<string, readonly number[]>
 }
 

@@ -14,7 +14,7 @@ export interface OptionGroup {
   readonly options: readonly OptionSpec[]
 }
 
-/** Where two options share a spelling, such as a bare time, the earlier one that applies wins. */
+/** If two applicable options share a spelling, such as a bare time, the one listed first wins. */
 export const COMPONENT_GROUPS: readonly OptionGroup[] = [
   { title: 'Users', options: USERS_OPTIONS },
   { title: 'Caches and CDNs', options: CACHE_OPTIONS },

@@ -143,7 +143,10 @@ const UNIT_GUESSES: Readonly<Record<string, (value: number) => string>> = {
   share: (value) => `${value}%`,
 }
 
-/** A valid option that is spelled almost like this text, or that only lacks its unit; null if there is none. */
+/**
+ * Suggests a valid option that is spelled almost like this text, or that differs only by a missing unit. Returns null
+ * if there is none.
+ */
 export function suggestOption(text: string, specs: readonly OptionSpec[]): string | null {
   const tokens = tokenize(text)
   const quantity = tokens.find((token) => typeof token !== 'string')

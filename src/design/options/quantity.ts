@@ -70,7 +70,7 @@ function quantityOf(groups: Readonly<Record<string, string | undefined>>, isCoun
   return word === undefined ? [rate] : [rate, stem(word)]
 }
 
-/** Singular and lowercase, so that "1 worker" and "8 Workers" match the same spelling. */
+/** Converts a word to its lowercase singular, so that "1 worker" and "8 Workers" match the same spelling. */
 function stem(word: string): string {
   const lower = word.toLowerCase()
   return lower.length < 4 ? lower : lower.replace(/ies$/, 'y').replace(/([^s])s$/, '$1')

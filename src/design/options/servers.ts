@@ -10,7 +10,10 @@ export const LARGE_COUNT_BOUNDS = { min: 1, max: 100_000, isSliced: true } as co
 export const SERVER_KINDS: readonly Kind[] = ['balancer', 'service', 'cache', 'store', 'cdn', 'limiter']
 const KINDS_WITH_WORKERS: readonly Kind[] = ['service', 'store']
 
-/** The median of an exponential distribution is ln 2 times its mean. Two digits are enough for an estimate. */
+/**
+ * Converts a median to the mean of an exponential distribution, whose median is ln 2 times its mean. Two significant
+ * digits are enough for an estimate.
+ */
 const toMeanUs = (medianUs: number): number => Number((medianUs / Math.LN2).toPrecision(2))
 
 export const USERS_OPTIONS = forKinds(

@@ -1,4 +1,5 @@
-// How an option is declared. Spellings are separated by "|", the standard one first; "#" stands for the number.
+// Types and helpers for declaring options. Spellings are separated by "|", with the standard one first, and "#" stands
+// for the number.
 
 import type { ReplicationMode } from '../database.ts'
 import type { OptionValue } from '../design.ts'
@@ -27,15 +28,17 @@ export interface OptionSpec {
   readonly choices: readonly Choice[]
   readonly min: number
   readonly max: number
-  /** The component kinds whose panel lists this option among the basic options, which are shown first. */
+  /** The component kinds for which this is a basic option. The property panel shows basic options first. */
   readonly basicFor?: readonly Kind[]
   /** The replication modes that support this option. */
   readonly modes?: readonly ReplicationMode[]
   /** The title and spellings of the value 0, for options where 0 turns the feature off. */
   readonly zero?: readonly [title: 'none' | 'unlimited', spellings: string]
-  /** Spellings without a number, and the value that they assume. */
+  /** Spellings that contain no number, and the value that is assumed for them. */
   readonly bare?: readonly [spellings: string, value: number]
-  /** Spellings of the complement or of a shifted count, such as "90% reads" for 10% writes. */
+  /**
+   * Spellings whose number must be converted, and the conversion function. For example, "90% reads" means 10% writes.
+   */
   readonly derived?: readonly [spellings: string, convert: (value: number) => number, reported?: 'assumed']
   /** The value is divided by the design's slice factor, so `max` applies after slicing. */
   readonly isSliced?: true

@@ -32,7 +32,7 @@ export type LinkComparison =
 export interface LinkBranchTree {
   /** The main branch comes first, and parents come before their children. */
   readonly branches: readonly LinkBranch[]
-  /** Index of the displayed branch. */
+  /** The index of the displayed branch in `branches`. */
   readonly shown: number
   readonly beside: LinkComparison | null
 }
@@ -49,7 +49,10 @@ export function packBranchTree({ branches, shown, beside }: LinkBranchTree, own:
   return [list, shown, typeof beside === 'number' ? beside : [beside.name, beside.settings, beside.broken]]
 }
 
-/** Unpacks the branches stored relative to the run `own`. Returns null if any part is invalid. */
+/**
+ * Unpacks the branches, which are stored as diffs against the link's own run, `own`. Returns null if any part is
+ * invalid.
+ */
 export function unpackBranchTree(
   packed: unknown,
   own: RunDocument,

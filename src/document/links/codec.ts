@@ -67,7 +67,7 @@ async function pipeBytes(
 ): Promise<Uint8Array | null> {
   const writer = (stream.writable as WritableStream<Uint8Array>).getWriter()
   const feeding = Promise.all([writer.write(bytes), writer.close()])
-  // The reader gets the same error. Ignore it here to avoid an unhandled rejection.
+  // The stream's reader receives the same error, so ignore it here to avoid an unhandled rejection.
   feeding.catch(() => undefined)
   return readAllBytes((stream.readable as ReadableStream<Uint8Array>).getReader(), mostBytes)
 }

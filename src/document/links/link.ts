@@ -30,12 +30,12 @@ import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { readSavedRun } from './savedRun.ts'
 
 /**
- * The query parameters of a link. By link version:
- * 2 added `see`, `w`, and branches in `x`.
- * 3 added `dice`; earlier links use random stream version 1.
- * 4 added `line`.
- * 5 added stories, handouts, long lines and the two-sided form of cuts, all in `x`.
- * 6 added `grammar`.
+ * The query parameters of a link, and the link version that introduced them:
+ * - Version 2 added `see`, `w`, and branches in `x`.
+ * - Version 3 added `dice`. Earlier links use random stream version 1.
+ * - Version 4 added `line`.
+ * - Version 5 added stories, handouts, long topology lines and the two-sided form of cuts, all in `x`.
+ * - Version 6 added `grammar`.
  * `v` is omitted if a link uses none of `see`, `w`, branches or the features of version 4 and later.
  */
 const KEYS = ['line', 'grammar', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
@@ -96,7 +96,7 @@ function earliestVersion(document: RunDocument, family: LinkBranchTree | null): 
   return document.line === undefined ? 3 : 4
 }
 
-/** Reads a link, a scenario id or the text of a saved run. The result is runnable for any input. */
+/** Reads a link, a scenario id or the text of a saved run. Returns a runnable document even if the input is invalid. */
 export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkReadResult> {
   const written = normalizePastedText(text)
   if (written.startsWith('{')) return readSavedRun(written, sims)
@@ -105,7 +105,6 @@ export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkR
   return readFragment(written.slice(hash + 1), isName, sims)
 }
 
-/** Serializes a run for saving to a file. */
 export function writeFile(document: RunDocument): string {
   return `${JSON.stringify(document, null, 2)}\n`
 }
@@ -114,8 +113,8 @@ export function writeFile(document: RunDocument): string {
 const ADDRESS = /^[\w/.:~-]+$/
 
 /**
- * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that specifies
- * neither predates both, so it uses version 1.
+ * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link without these
+ * parameters predates them, so it uses version 1 of both.
  */
 async function readFragment(
   fragment: string,
@@ -173,7 +172,10 @@ function unknownParameterProblems(query: URLSearchParams): string[] {
   return [...newer, ...strange.map((key) => `unknown part of the link: ${quoted(key)}; it was left out`)]
 }
 
-/** Branches are stored as diffs against the run, so they are dropped if the run itself had any problem. */
+/**
+ * Reads a link's branches. They are stored as diffs against the run, so they are dropped if the run itself had any
+ * problem.
+ */
 function readBranchTree(
   packed: unknown,
   document: RunDocument,

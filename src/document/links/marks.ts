@@ -1,5 +1,5 @@
-// Marks are short prefixes of a run's fingerprint, taken after 8, 12, 16, 24, 32 … events. Two runs have the same marks
-// until they diverge, so the marks locate the divergence when a link was written by another version.
+// A mark is a short prefix of a run's fingerprint, taken after 8, 12, 16, 24, 32 … events. Two runs have the same marks
+// until they diverge, so the marks show where a run differs if its link was written by another version.
 
 import { formatThousands } from '../../kit/util/result.ts'
 
@@ -15,7 +15,7 @@ export function markedAt(n: number): number {
   return (n % 2 === 0 ? 8 : 12) * 2 ** Math.floor(n / 2)
 }
 
-/** The mark of a fingerprint of 16 hex digits. */
+/** Converts a fingerprint of 16 hex digits to a mark. */
 export function markOf(fingerprint: string): string {
   const bits = Number.parseInt(fingerprint.slice(0, 5), 16) >>> 2
   return [bits >>> 12, bits >>> 6, bits].map((six) => DIGITS.charAt(six & 63)).join('')
@@ -28,8 +28,9 @@ export function readMarks(text: string): readonly string[] | null {
 }
 
 /**
- * Describes where a run diverges from the recorded one. `given` holds the recorded marks and `own` those of this run.
- * `by` is an event by which the runs are known to differ, or null. Returns null if the marks match and `by` is null.
+ * Describes where this run diverges from the recorded one. `given` holds the recorded marks, and `own` holds this run's
+ * marks. If not null, `by` is an event number at which the runs are already known to differ. Returns null if the marks
+ * match and `by` is null.
  */
 export function divergenceText(
   given: readonly string[],

@@ -6,8 +6,8 @@ import type { Json } from '../../engine/json.ts'
 import { between, oneWay } from '../../kit/chaos/partitions.ts'
 
 /**
- * The fields of each command, in packing order. Append only, because existing links depend on the order of both kinds
- * and fields.
+ * The fields of each command, in packing order. Only append to this table, because existing links depend on the order
+ * of both kinds and fields.
  */
 const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record<string, readonly string[]>> =
   {
@@ -117,15 +117,15 @@ function packLinks(links: readonly (readonly [string, string])[]): string {
 }
 
 /**
- * Link counts for which the two-sided form is used. Fewer links are short enough without it. The maximum stops a short
- * URL from expanding to millions of links.
+ * The two-sided form is used only if the number of network links is in this range. Shorter lists are compact enough
+ * without it, and the maximum stops a short URL from expanding to millions of network links.
  */
 const MIN_BY_SIDES = 16
 const MAX_BY_SIDES = 500
 
 /**
- * The two-sided form. "n1,n2|n3,n4" is every link between the two sides, and "n1<n2,n3" is every link to the first
- * side. Returns null if neither applies.
+ * Packs network links in the two-sided form. "n1,n2|n3,n4" means every link between the two sides, and "n1<n2,n3" means
+ * every link from the second side to the first. Returns null if neither form applies.
  */
 function packSides(links: readonly Link[]): string | null {
   if (links.length < MIN_BY_SIDES || links.length > MAX_BY_SIDES) return null

@@ -29,7 +29,9 @@ function joinWrappedLines(text: string): string {
     .reduce((link, line) => (isWhole(link) ? link : link + line), begin)
 }
 
-/** A link is complete if it ends with `v`, which is always written last. */
+/**
+ * True if the link ends with the `v` parameter, which is always written last and so shows that the link is complete.
+ */
 function isWhole(link: string): boolean {
   return /[?&]v=\d+\W*$/.test(link)
 }
@@ -47,7 +49,10 @@ const LINE_PARAMETER = /([?&]line=)([^&]*)/
 /** Design syntax that contains delimiters: arrows, Mermaid edge labels and quoted Mermaid node labels. */
 const DESIGN_SYNTAX = /[-=]>(?: ?\|[^|]*\|)?|<[-=]+>?|[[({]["“][^"“”]*["”]/g
 
-/** Cuts at the first delimiter, unless it belongs to an unencoded design such as `line=users->api`. */
+/**
+ * Truncates the fragment at the first delimiter, ignoring delimiters in unencoded design text such as
+ * `line=users->api`.
+ */
 function cutAtDelimiter(fragment: string): string {
   const masked = fragment.replace(
     LINE_PARAMETER,

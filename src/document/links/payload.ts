@@ -19,7 +19,8 @@ interface Payload {
 const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
 
 /**
- * Longer lines go into the compressed payload. They are unreadable in a URL, where each symbol takes three characters.
+ * Longer topology text goes into the compressed payload. It would be unreadable in a URL, where percent-encoding turns
+ * each symbol into three characters.
  */
 const MAX_READABLE_LINE_LENGTH = 200
 

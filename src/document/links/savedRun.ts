@@ -5,7 +5,7 @@ import type { Sim } from '../../kit/system/sim.ts'
 import { quoted } from '../../kit/util/result.ts'
 import { type DocumentReadResult, readDocument, unreadableResult } from '../document.ts'
 
-/** Returns a runnable document for any input. */
+/** Parses a saved run. Returns a runnable document even if the text is invalid. */
 export function readSavedRun(text: string, sims: readonly Sim[]): DocumentReadResult {
   const value = parsed(text)
   if (value === undefined) return unreadableResult(sims, problemWith(text))

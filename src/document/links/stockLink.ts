@@ -7,7 +7,8 @@ import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 /** The link to a scenario. A null `seed` uses the scenario's default. */
 export function stockLink(scenario: string, seed: string | null = null, dice: DiceVersion = LATEST_DICE) {
   const seeded = seed === null ? '' : `seed=${encodeURIComponent(seed)}&`
-  // Only scenarios of the load system can differ between grammars (`Scenario.inGrammar1`).
+  // Add the grammar version only for the load system, because only its scenarios can differ between grammars
+  // (`Scenario.inGrammar1`).
   return `#/${scenario}?${seeded}dice=${dice}${scenario.startsWith('load/') ? `&grammar=${LATEST_GRAMMAR}` : ''}`
 }
 
@@ -29,8 +30,8 @@ export function lineLink(scenario: string, line: string): string {
 export const CHALLENGES_LINK = '#/gallery/design'
 
 /**
- * True for the id of a sandbox. A revised sandbox has a numeric suffix (`raft/sandbox-2`), because released links must
- * keep their run.
+ * True for the id of a sandbox. A revised sandbox gets a numeric suffix (`raft/sandbox-2`), because existing links must
+ * still open the same run.
  */
 export function isSandboxId(scenarioId: string): boolean {
   return /\/sandbox(-\d+)?$/.test(scenarioId)

@@ -44,12 +44,15 @@ export function describeAbsent(view: View, ids: readonly NodeId[], name = listNo
   return `${name}, which ${ids.length === 1 ? '[is|was]' : '[are|were]'} ${states.join(' or ')}`
 }
 
-/** "n1 waits for", "n1 and n2 wait for", in both tenses. */
+/** Builds "n1 waits for" or "n1 and n2 wait for", with alternatives for the present and past tense. */
 export function waitFor(ids: readonly NodeId[]): string {
   return `${listNodes(ids)} [${ids.length === 1 ? 'waits' : 'wait'}|waited] for`
 }
 
-/** A condition naming the running clients that cannot reach any of these servers. Empty if there are none. */
+/**
+ * Returns a condition that names the running clients that cannot reach any of these servers, or an empty list if there
+ * are no such clients.
+ */
 export function strandedClients(
   view: View & Pick<WorldView, 'nodes'>,
   servers: readonly NodeId[],
@@ -64,7 +67,7 @@ export function strandedClients(
 
 const MAX_NAMED = 4
 
-/** "n1, n2 and n3", or "n1, n2, n3 and 4 others". */
+/** Formats a list of nodes: "n1, n2 and n3", or "n1, n2, n3 and 4 others". */
 export function listNodes(ids: readonly NodeId[]): string {
   if (ids.length <= MAX_NAMED) return joinWithAnd(ids)
   return joinWithAnd([...ids.slice(0, MAX_NAMED - 1), `${ids.length - MAX_NAMED + 1} others`])

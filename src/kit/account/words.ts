@@ -28,7 +28,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   /** Names of the client orders that do not start an operation in the history. */
   readonly commands?: readonly string[]
   /**
-   * Set if it matters which client sends a request. The user's requests then name the client: "You ran COMMIT as c1".
+   * Set if it matters which client sends a request. Descriptions of the user's requests then name the client: "You ran
+   * COMMIT as c1".
    */
   readonly namesClient?: true
   /**
@@ -41,35 +42,38 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   /** Describes how a user's request succeeded, such as "Committed without n1". Return null for the default wording. */
   reply?(operation: Operation, view: AccountView<S>): string | null
   /**
-   * Finds the request affected by a harm in this row. Use it if the system's requests start at the same times
-   * regardless of server faults. An action is then blamed for the harm if that request is unharmed in the run without
-   * the action, however common such harms are.
+   * Finds the request that the harm in this row affected. Implement it if the system's requests start at the same times
+   * regardless of server faults. An action is then blamed if the same request is unharmed in a rerun without the
+   * action, regardless of how common such harms are.
    */
   findHarmed?(row: number, view: AccountView<S>): Operation | undefined
-  /** Wording for the harms of the outcome, by field or by the id of a detail. */
+  /** Formats the count of each kind of harm. The keys are outcome fields or detail ids. */
   readonly harms?: Readonly<Record<string, (count: number) => string>>
-  /** Timers that represent a user arriving, at which "Why?" stops tracing causes. Default: `workload`. */
+  /** Timers that model user arrivals. "Why?" stops tracing causes at these timers. Default: `workload`. */
   readonly arrivalTimers?: readonly string[]
   /**
-   * The note field and the message field that identify a request, so that "Why?" can follow one request through timers
-   * that serve many.
+   * The note field and the message field that identify a request. "Why?" uses them to follow one request through timers
+   * that serve many requests.
    */
   readonly requestFields?: { readonly note: string; readonly message: string }
 }
 
 export interface AccountEvent {
   /**
-   * Events with the same topic are equivalent. They share one line, and an action is not blamed for such an event if
-   * the run without the action has one too. Omit random details, such as which node wins an election. Default: the
-   * note's code.
+   * Events with the same topic are treated as equivalent and share one line. An action is not blamed for an event if
+   * the rerun without the action has an event with the same topic. The topic should omit random details, such as which
+   * node wins an election. Default: the note's code.
    */
   readonly topic?: string
   readonly text: string
-  /** Placed before the text. Subjects with the same topic are joined: "n1 and n2 rejoined". */
+  /**
+   * The subject that is placed before the text. The subjects of events with the same topic are joined: "n1 and n2
+   * rejoined".
+   */
   readonly subject?: string
   /** A second line for further events of this topic: "3 more elections followed". */
   readonly repeats?: (count: number) => string
-  /** Dropped first when an action has too many consequences. */
+  /** Minor events are omitted first when an action has too many consequences. */
   readonly isMinor?: boolean
 }
 
@@ -93,7 +97,10 @@ export interface Condition {
   readonly node?: NodeId
 }
 
-/** For a note that records a failed request, in a system whose history is only a sample. */
+/**
+ * The event to return for a note that records a failed request. It is needed in systems whose history holds only a
+ * sample of the requests.
+ */
 export const FAILED_REQUEST: AccountEvent = { topic: 'errors', text: '' }
 
 export function stuck(topic: string, text: string): Condition {

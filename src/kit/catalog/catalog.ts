@@ -1,4 +1,5 @@
-// What a system contributes to the gallery, the courses and the glossary. The page loads it without the system's code.
+// Types for a system's entries in the gallery, the courses and the glossary. The page loads these entries without the
+// system's code.
 
 export interface Catalog {
   /** The system's section of the lesson catalog. Default: the system's title and its first six stories. */
@@ -20,14 +21,14 @@ interface LessonTopic {
   readonly question: string
   /** Topics are listed in ascending order. */
   readonly order: number
-  /** Four to six scenario ids, the introduction first. The system's other stories go under "More". */
+  /** Four to six scenario ids, starting with the introduction. The system's other stories are listed under "More". */
   readonly core: readonly string[]
   /** Set to show the topic on the home page. */
   readonly isFeatured?: true
 }
 
 export interface Course {
-  /** Appears in links and stored progress, so it must not change. */
+  /** The id appears in links and stored progress, so it must not change. */
   readonly id: string
   readonly title: string
   /** Courses are listed in ascending order. A story's default course is the first that contains it. */
@@ -60,7 +61,7 @@ export interface TermDefinition {
   readonly stories: string
 }
 
-/** `names` lists stories of one system, separated by spaces. */
+/** Builds a course part from one system's stories. `names` lists them, separated by spaces. */
 export function part(title: string, sim: string, names: string): CoursePart {
   return { title, stories: names.split(' ').map((name) => `${sim}/${name}`) }
 }

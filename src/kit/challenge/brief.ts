@@ -1,12 +1,12 @@
 // A challenge as the page shows it. Plain data, with every sentence ready for display.
 
 export interface ChallengeBrief {
-  /** The id of its scenario: "load/url-shortener". */
+  /** The id of the challenge's scenario: "load/url-shortener". */
   readonly id: string
   readonly title: string
   /** The task description, in two or three sentences. */
   readonly task: string
-  /** In the order of the scorecard. The budget is the last one. */
+  /** The requirements in scorecard order, with the budget last. */
   readonly requirements: readonly { readonly id: string; readonly title: string; readonly text: string }[]
   /** The fixed traffic, one line per group of users: "users: 200 req/s, 10% writes, 500 keys". */
   readonly workload: readonly string[]
@@ -18,12 +18,12 @@ export interface ChallengeBrief {
   /** Other fixed parameters, such as "Service server: 4 workers, 20ms (200 req/s)". */
   readonly givens: readonly string[]
   readonly budget: { readonly limit: number; readonly unitCosts: readonly UnitCost[] }
-  /** To be revealed one at a time. */
+  /** Hints, which are revealed one at a time. */
   readonly hints: readonly string[]
   readonly notSimulated: readonly string[]
-  /** The text of the starting design, which fails. */
+  /** The text of the starting design, which does not pass the challenge. */
   readonly start: string
-  // For the interviewer:
+  // The remaining fields are for the interviewer.
   readonly drills: readonly DrillBrief[]
   readonly answers: readonly ModelAnswer[]
   readonly mistakes: readonly Mistake[]
@@ -44,7 +44,7 @@ interface DrillBrief {
   readonly text: string
 }
 
-/** A design that passes. */
+/** A design that passes the challenge. */
 export interface ModelAnswer {
   readonly title: string
   readonly line: string

@@ -13,7 +13,7 @@ export interface Grader {
   prepare(line: string): TextReading<Submission>
 }
 
-/** A design under the conditions of a challenge. */
+/** A design that has been prepared for grading, with the challenge's overrides applied. */
 export interface Submission {
   readonly line: string
   readonly overrides: readonly string[]
@@ -23,11 +23,11 @@ export interface Submission {
   score(results: readonly TrialResult[]): readonly ScoredRequirement[]
 }
 
-/** One drill on one seed. */
+/** One run of a drill with one seed. */
 export interface Trial {
   readonly title: string
   readonly seed: string
-  /** `world` is a fresh run of the submission's line on this seed. */
+  /** Runs the drill. `world` must be a fresh run of the submitted design with this seed. */
   run(world: World): Result<TrialResult>
 }
 
@@ -35,14 +35,14 @@ export interface TrialResult {
   readonly interventions: readonly Intervention[]
   /** When the drill began, after the warm-up. */
   readonly startUs: number
-  /** One for each limit of the requirement. */
+  /** One measurement for each limit of the requirement. */
   readonly measurements: readonly (Measurement & { readonly method: string })[]
 }
 
 export interface Measurement {
   /** Null if there was nothing to measure, which fails the requirement. */
   readonly value: number | null
-  /** The time at which to watch the run, and an explanation of what happens there. */
+  /** The time in the run that shows the measured result, and an explanation of what happens then. */
   readonly atUs: number
   readonly explanation: string | null
   readonly component: string | null

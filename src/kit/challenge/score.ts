@@ -5,11 +5,11 @@ export interface RequirementScore {
   /** For example "Primary crash". */
   readonly title: string
   readonly text: string
-  /** `skipped` means that nothing was measured, because the design does not do the basic job. */
+  /** `skipped` means that nothing was measured, because the design lacks a request path that the challenge requires. */
   readonly status: 'passed' | 'failed' | 'skipped'
   /** The metric that the figures refer to: the first limit that was missed, or else the requirement's first limit. */
   readonly metric: string | null
-  /** The worst value of all runs. Null for a requirement without a figure, or if nothing was measured. */
+  /** The worst value across all runs. Null if the requirement has no numeric limit, or if nothing was measured. */
   readonly measured: Figure | null
   /** The limit. Its text includes the direction: "at most 200 ms". */
   readonly required: Figure | null
@@ -30,7 +30,7 @@ export interface Figure {
   readonly text: string
 }
 
-/** The cost of a design and the form in which it will be graded. Both are known without running it. */
+/** A design's cost, and the design text as it will be graded. Both are known without running the design. */
 export interface PricedDesign extends Cost {
   readonly line: string
   /** One sentence for each part of the design that the challenge overrides. */

@@ -1,5 +1,5 @@
 // Generates random faults as ordinary interventions, as a pure function of a seed. Each run draws its fault classes and
-// their density, so some runs have only partitions and others only crashes. All faults are healed by the end, after
+// their frequency, so some runs have only partitions and others only crashes. All faults are healed by the end, after
 // which the system must make progress. Disks are never lost, because that would legitimately break any protocol that
 // relies on them.
 
@@ -25,11 +25,11 @@ export interface ChaosOptions {
   readonly everyone: readonly NodeId[]
   /** The region of each node, if the cluster has regions. */
   readonly located?: readonly { readonly id: NodeId; readonly region?: string }[]
-  /** Faults start after this time, so that the system can get going first. */
+  /** Faults begin after this time, so that the system can start up first. */
   readonly fromUs: number
   /** All faults are healed at this time. */
   readonly untilUs: number
-  /** Name of a timer that may be aligned across servers, or null. */
+  /** The name of a timer that may be made to fire on several servers at once, or null if there is none. */
   readonly timer: string | null
   /** Disruptive orders to send to random servers, such as an early timeout. */
   readonly chaosOrders: readonly Order[]

@@ -1,5 +1,5 @@
-// Scripted sequences of faults that do harm only in a specific order and timing, which random faults would almost never
-// produce. A system may offer such plans, and some chaos runs use one instead of random faults.
+// Fault plans are scripted sequences of faults. They do harm only with a specific order and timing, which random faults
+// would almost never produce. If a system offers plans, some chaos runs use one instead of random faults.
 
 import type { Command } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -29,7 +29,9 @@ export interface FaultPlan<S extends SystemTypes = AnySystem> {
    * individually drawn settings.
    */
   readonly settings: readonly SomeSettings<S>[]
-  /** True if the plan can do harm to this cluster. Otherwise another cluster is drawn for the run. */
+  /**
+   * Returns true if the plan can do harm to this cluster. If it returns false, another cluster is drawn for the run.
+   */
   readonly suits?: (topology: readonly ScenarioNode[]) => boolean
   /** Returns the steps in any order, or none if there are too few nodes for the plan. */
   readonly steps: (dice: RandomSource, target: Target<S>) => readonly Step[]

@@ -24,7 +24,7 @@ export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Link[] {
   return from.flatMap((a) => to.filter((b) => b !== a).map((b): Link => [a, b]))
 }
 
-/** Both directions between the two sides. */
+/** Returns all links between the two sides, in both directions. */
 export function between(a: readonly NodeId[], b: readonly NodeId[]): Link[] {
   return [...oneWay(a, b), ...oneWay(b, a)]
 }
@@ -113,7 +113,10 @@ function without(all: readonly NodeId[], some: readonly NodeId[]): NodeId[] {
   return all.filter((node) => !some.includes(node))
 }
 
-/** Cuts off a region, including its clients. The name is used to identify the region again when the cluster changes. */
+/**
+ * Cuts off a region, including its clients. The cut's name is used to identify the region again when the cluster
+ * changes.
+ */
 export function cutRegion(
   region: string,
   nodes: readonly { readonly id: NodeId; readonly region?: string | null }[],

@@ -1,12 +1,12 @@
-// A system's own generator of design lines, for `sweep --any-cluster`.
+// A system-specific generator of random designs, for `sweep --any-cluster`.
 
 import type { Settings } from '../../engine/process.ts'
 
 export interface RandomDesigns {
-  /** A valid line. The same seed always gives the same one. */
+  /** Returns valid design text. The same seed always gives the same design. */
   readonly draw: (seed: string) => string
-  /** These override the settings that the sweep draws. */
+  /** Settings that override those drawn by the sweep. */
   readonly settings: Settings
-  /** Default length of a run. Every design must be able to recover in its last third. */
+  /** The default length of a run. Every design must be able to recover within the last third of the run. */
   readonly durationUs: number
 }

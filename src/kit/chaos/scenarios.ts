@@ -12,7 +12,10 @@ import { isSameJson } from '../util/sameJson.ts'
 
 const DURATION_US = 20_000_000
 
-/** `topology` is one of the system's `chaosTopologies`, or that of its first scenario. */
+/**
+ * Builds the scenario for a chaos run. `topology` must be one of the system's `chaosTopologies`, or the topology of its
+ * first scenario.
+ */
 export function chaosScenario(sim: Sim, topology: Scenario['topology'], settings: Settings): Scenario {
   const number = (sim.chaosTopologies?.indexOf(topology) ?? -1) + 1
   const extraNodes = sim.chaosNodes?.(settings) ?? []
@@ -57,7 +60,7 @@ function parseId(sim: Sim, id: string): Scenario | null {
   return topology && settings ? chaosScenario(sim, topology, settings) : null
 }
 
-/** The fewest changes from the defaults under which `chaosNodes` adds the same nodes. */
+/** Returns only those settings that must differ from the defaults for `chaosNodes` to add the same nodes. */
 function settingsBehindNodes(sim: Sim, settings: Settings): Settings {
   const { chaosNodes } = sim
   if (chaosNodes === undefined) return {}

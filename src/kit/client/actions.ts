@@ -8,7 +8,6 @@ import type { ActionSpec } from '../system/sim.ts'
 
 type ClientAction<S extends SystemTypes = AnySystem> = Omit<ActionSpec<S>, 'appliesTo'>
 
-/** Makes the actions apply to every client that is up. */
 export function forClients<S extends SystemTypes = AnySystem>(
   actions: readonly NoInfer<ClientAction<S>>[],
 ): readonly ActionSpec<S>[] {

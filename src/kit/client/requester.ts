@@ -35,7 +35,7 @@ export interface RequesterMemory<Task> {
   server: NodeId
   /** Attempts for the current operation, not counting redirects that were followed immediately. */
   attempts: number
-  /** Redirects followed during the current attempt. A system uses one of these two field names. */
+  /** The number of redirects followed during the current attempt. Each system uses only one of these two fields. */
   redirects?: number
   followed?: number
   isBackingOff: boolean
@@ -59,7 +59,10 @@ export interface RequesterSpec<Task, Memory, M extends Message> {
   readonly giveUp: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => void
 }
 
-/** Backoff per attempt made, applied after a rejection that has no usable redirect. */
+/**
+ * The linear backoff step, which is multiplied by the number of attempts so far. It applies after a rejection that has
+ * no usable redirect.
+ */
 const BACKOFF_US = 25_000
 
 export function freshRequesterMemory(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): RequesterMemory<never> {
@@ -123,8 +126,8 @@ export class Requester<Task extends AnyTask, Memory extends RequesterMemory<Task
   }
 
   /**
-   * Follows a redirect immediately. With no hint, or after as many redirects as there are servers, backs off before
-   * trying the next server. Returns true if it backs off.
+   * Follows a redirect immediately. If there is no leader hint, or after as many redirects as there are servers, the
+   * client instead backs off before it tries the next server. Returns true if the client backs off.
    */
   onRedirect(
     memory: Memory,

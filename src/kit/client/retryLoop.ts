@@ -5,7 +5,6 @@ import type { Json } from '../../engine/json.ts'
 import type { Ctx, Outcome } from '../../engine/process.ts'
 
 export interface RetryingMemory<Task> {
-  /** The operation in progress, or null. */
   task: Task | null
   /** The history id of the operation in progress. */
   operation: number
@@ -15,7 +14,7 @@ export interface RetryingMemory<Task> {
 
 type LoopCtx = Pick<Ctx, 'settings' | 'complete' | 'setTimer' | 'clearTimer'>
 
-/** `Client` is whatever the hooks need of the node's state. */
+/** The system-specific steps of the retry loop. `Client` is the part of the node's state that these hooks need. */
 interface RetryHooks<Client, Task, C> {
   memoryOf(client: Client): RetryingMemory<Task>
   /** Records the operation in the history and returns its id. */
@@ -23,7 +22,7 @@ interface RetryHooks<Client, Task, C> {
   /** Sends one attempt. */
   send(client: Client, task: Task, ctx: C): void
   beforeRetry(client: Client, task: Task, ctx: C): void
-  /** Must complete the operation. */
+  /** Called when the retries are exhausted. It must complete the operation. */
   giveUp(client: Client, task: Task, ctx: C): void
   onQueued(client: Client, task: Task, ctx: C): void
   /** Called before the next queued operation begins. */

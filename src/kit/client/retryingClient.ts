@@ -11,7 +11,7 @@ export type { RetryingMemory }
 
 export type ClientTimer = 'retry' | 'workload'
 
-/** The notes that this client records. A system includes them in its own. */
+/** The notes that this client records. A system includes them in its own note table. */
 export const CLIENT_NOTES = {
   'queued(length)': '{node} still waits for an answer, so its next request waits too',
   stillBusy: '{node} still waits for an answer, so it sends no new request',
@@ -25,11 +25,14 @@ export interface Completion {
 
 interface ClientSpec<Task, Disk, Memory, M, C, State = NodeState<Disk, Memory>> {
   format(): Disk
-  /** The system's own part of the memory. */
+  /** Returns the system-specific part of the client's initial memory. */
   boot(ctx: C): Omit<Memory, keyof RetryingMemory<Task>>
-  /** Returns null for an unknown order. */
+  /** Converts an order to a task. Returns null for an unknown order. */
   parseOrder(order: Order, ctx: C): Task | null
-  /** The next automatic operation. Also called while the client is busy, so that later draws do not shift. */
+  /**
+   * Draws the next workload operation. It is called even while the client is busy, so that later random draws stay the
+   * same.
+   */
   drawTask(state: State, ctx: C): Task
   /** Returns the request to record in the history. */
   begin(state: State, task: Task, ctx: C): Request

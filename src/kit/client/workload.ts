@@ -15,7 +15,10 @@ export function scheduleNextOperation(ctx: Draws): void {
   )
 }
 
-/** A client that started with a think time of 0 has no timer running. This order arms it. */
+/**
+ * An order that arms the `workload` timer. It is needed because a client that started with a think time of 0 has no
+ * timer running.
+ */
 export const START_WORKLOAD: Order = { name: 'startWorkload' }
 
 export function withWorkloadOrder(client: AnyProcess): AnyProcess {
@@ -33,7 +36,7 @@ export function drawOperation(ctx: Draws): { readonly key: string; readonly isRe
   return { key, isRead: ctx.random('workload read') < workloadReads }
 }
 
-/** x, y, z, then k3, k4 … */
+/** Keys are named x, y and z, then k3, k4 and so on. */
 function keyName(index: number): string {
   return ['x', 'y', 'z'][index] ?? `k${index}`
 }

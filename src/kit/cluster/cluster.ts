@@ -54,13 +54,19 @@ export interface ClusterKit {
    * Set if the first node of the first kind starts as the primary. A node named as the primary is then sorted first.
    */
   readonly hasPrimary?: true
-  /** Settings that a line can name. `pattern` is a regular expression in which "#" is a number from 1 to `max`. */
+  /**
+   * Phrases that change a setting in cluster text. `pattern` is a regular expression in which "#" stands for a number
+   * from 1 to `max`.
+   */
   readonly phrases?: readonly {
     readonly pattern: string
     readonly key: string
     readonly value?: string | boolean
     readonly max?: number
   }[]
-  /** The replication factor setting and one of its phrases. Text such as "5 nodes, 3 replicas" sets it. */
+  /**
+   * The key of the replication factor setting, and one phrase that sets it. Text such as "5 nodes, 3 replicas" also
+   * changes this setting.
+   */
   readonly copies?: { readonly key: string; readonly phrase: string }
 }

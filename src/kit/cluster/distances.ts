@@ -28,7 +28,7 @@ function spanOfName(line: string, name: string): Span {
   return from === undefined ? { from: 0, to: line.length } : { from, to: from + name.length }
 }
 
-/** The location of a node in `region`, with the known distances to the `others` regions. */
+/** Returns the location of a node in `region`, including the known distances to the regions in `others`. */
 export function locatedIn(
   region: string | null,
   others: readonly string[],

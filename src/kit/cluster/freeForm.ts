@@ -17,7 +17,7 @@ export interface ClusterReading {
   readonly notices: readonly Notice[]
 }
 
-/** Default one-way latency between regions, roughly that across a continent. */
+/** The default one-way latency between regions, which is roughly the latency across a continent. */
 export const REGION_DISTANCE_US = 30_000
 
 export function parseFreeForm(text: string, kit: ClusterKit): ClusterReading {
@@ -193,8 +193,8 @@ function complete(
 type Placed = Group & { readonly region: string | null }
 
 /**
- * Returns one entry per node. Nodes without a region are spread over all regions if no node of their kind has one, and
- * otherwise go to the first region.
+ * Assigns a region to each node, and returns one entry per node. Nodes without a region go to the first region, unless
+ * no node of their kind has a region, in which case they are spread over all regions.
  */
 function assignRegions(
   groups: readonly Group[],

@@ -26,8 +26,8 @@ export interface Builder {
   /** Additional validation beyond the kit's limits. Returns null if the cluster is valid. */
   readonly objection?: (nodes: readonly ClusterNode[]) => ClusterProblem | null
   /**
-   * Returns a node's initial disk and options. If omitted, nodes start with an empty disk. A node's process is always
-   * named by its kind.
+   * Returns a node's initial disk and options. If omitted, nodes start with an empty disk. A node always runs the
+   * process that has the same name as its kind.
    */
   readonly equip?: (
     node: ClusterNode,
@@ -117,7 +117,7 @@ function regionProblem({ nodes, distances }: Cluster): ClusterProblem | null {
   const inUse = [...new Set(nodes.flatMap(({ region }) => region ?? []))]
   for (const node of nodes) {
     const { id, region } = node
-    // A node needs no region if there is only one, since it is then treated as being inside it.
+    // If the cluster has only one region, a node without a region is treated as being in that region.
     if (region === null && inUse.length > 1)
       return { error: `${id} is in no region: put it into ${inUse.join(' or ')}`, node }
     if (region === null) continue

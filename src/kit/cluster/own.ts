@@ -16,8 +16,8 @@ export interface OwnCluster extends Builder {
   /** The sandbox's initial cluster and settings. Default: the first preset, with the same settings. */
   readonly sandbox?: SandboxStart
   /**
-   * Adds `<sim>/sandbox-2` with a different start. The released sandbox cannot change, because links to it must keep
-   * their runs.
+   * Adds `<sim>/sandbox-2` with a different initial cluster or settings. The original sandbox cannot change, because
+   * existing links must still open the same runs.
    */
   readonly revisedSandbox?: SandboxStart
 }
@@ -39,7 +39,10 @@ export function nodeKind(
 
 export const CLIENT_KIND: NodeKind = nodeKind('client', 'Client', 'c', { isClient: true, least: 0 })
 
-/** A sim's stories, followed by the scenarios whose cluster can be edited. */
+/**
+ * Returns the `Sim` fields that support custom clusters. The scenarios with an editable cluster are listed after the
+ * system's stories.
+ */
 export function withOwn(
   stories: readonly Scenario[],
   own: OwnCluster,
@@ -63,15 +66,15 @@ export function withOwn(
 const OPENS_US = 2_000_000
 
 /**
- * Opens the scenario at OPENS_US or at the first successful write, whichever is later. That write takes longer in a
- * large cluster across continents.
+ * Opens the scenario at OPENS_US or at the first successful write, whichever is later. The first write can be later in
+ * a large cluster that spans continents.
  */
 function opensAt(story: Story): Row {
   const written = story.history.find(({ f, outcome }) => f !== 'read' && outcome === 'ok')
   return story.at(Math.max(OPENS_US, written?.completedUs ?? 0))
 }
 
-/** Messages and requests are slow enough to follow by eye. */
+/** These settings slow down messages and requests enough to follow them by eye. */
 const SANDBOX_SETTINGS: Settings = { latencyMinUs: 25_000, latencyMaxUs: 40_000, workloadEveryUs: 600_000 }
 
 function sandboxScenario(id: string, sim: string, own: OwnCluster, start: SandboxStart = {}): Scenario {

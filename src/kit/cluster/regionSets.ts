@@ -8,7 +8,10 @@ export interface RegionSet extends Pick<Cluster, 'regions' | 'distances'> {
   readonly title: string
 }
 
-/** Three regions with one-way latencies in ms: first to second, second to third, and third to first. */
+/**
+ * Builds a set of three regions. `ms` lists their one-way latencies: first to second, second to third, and third to
+ * first.
+ */
 function triangle(regions: readonly string[], ms: readonly number[]): Pick<Cluster, 'regions' | 'distances'> {
   const distances = regions.map(
     (region, i): Distance => ({ between: [region, regions[(i + 1) % 3]!], us: ms[i]! * 1000 }),

@@ -48,7 +48,7 @@ class Scanner {
   private readonly kit: ClusterKit
   private at = 0
   private from = 0
-  /** The region being listed, after its opening bracket or colon. */
+  /** The region whose nodes are being scanned. It is set after the region's opening bracket or colon. */
   private region: string | null = null
   private lastRegion: string | null = null
   /** A parsed distance whose second region has not been read yet. */
@@ -321,8 +321,8 @@ class Scanner {
   }
 
   /**
-   * Scans options in parentheses. After a group of several nodes, the parentheses may instead hold a breakdown, which
-   * is left to the main loop.
+   * Scans options in parentheses. After a group of several nodes, the parentheses may instead split the group into
+   * subgroups, which the main loop handles.
    */
   private scanOptions(group: Group): true {
     const [all, inner] = this.peek(String.raw` *\(([^()]*)\)`) ?? []

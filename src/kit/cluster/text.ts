@@ -58,8 +58,8 @@ export function readWithSpans(
 }
 
 /**
- * True if text that parses as strict notation was probably meant as free form, such as a range, a primary without its
- * manager, or a role in parentheses.
+ * True if text that parses as strict notation was probably meant as free form. Examples are a range, a primary without
+ * a failover manager, and a role in parentheses.
  */
 function looksFreeForm({ nodes }: Cluster, phrases: readonly string[], kit: ClusterKit): boolean {
   const isPrimary = ({ id }: ClusterNode) => kit.hasPrimary && meaningOf(id, kit)?.role === 'primary'
@@ -181,7 +181,7 @@ export function writeCluster({ nodes, regions, distances, settings = [] }: Clust
 }
 
 function writeNode({ id, kind, place, options }: ClusterNode, kit: ClusterKit): string {
-  // The kind is left out only where both grammars would infer it.
+  // Omit the kind only if both grammar versions would infer it from the name.
   const isImplied =
     kind === kindOfName(id, kit, 1) &&
     kind === kindOfName(id, kit, 2) &&

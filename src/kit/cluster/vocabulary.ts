@@ -6,7 +6,9 @@ import type { ClusterKit } from './cluster.ts'
 
 export interface Meaning {
   readonly kind: string
-  /** `any` is for generic words such as "nodes", whose count may be a total that other groups break down. */
+  /**
+   * `any` is for generic words such as "nodes". The count of such a group may be a total that other groups subdivide.
+   */
   readonly role: 'any' | 'primary' | 'replica' | 'shard' | 'spare' | 'other'
 }
 
@@ -46,7 +48,7 @@ function patternOf(pattern: string): RegExp {
 }
 
 export interface ExtractedSettings {
-  /** The text with the phrases replaced by spaces. */
+  /** The input text, with the setting phrases replaced by spaces. */
   readonly rest: string
   readonly phrases: readonly string[]
   readonly settings: Settings

@@ -5,8 +5,8 @@ import type { Operation } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
 
 /**
- * A true statement about the current state. `holds` is true if it favors the event in question, and false if it blocks
- * the event.
+ * A true statement about the current state. `holds` is true if the fact helps the expected event to happen, and false
+ * if it prevents the event.
  */
 export interface Fact {
   readonly text: string
@@ -14,7 +14,7 @@ export interface Fact {
 }
 
 export interface WhyNotQuestion {
-  /** Stable across frames for the same question. */
+  /** The same question has the same id in every frame. */
   readonly id: string
   /** The question text: "Why is entry 4 not committed?" */
   readonly ask: string

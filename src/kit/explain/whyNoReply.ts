@@ -1,4 +1,5 @@
-// Explains why a `retryingClient` has no reply from a single server. The client and its messages number requests as `n`.
+// Explains why a `retryingClient` has not received a reply, in a system with a single server. The client and its
+// messages must store the request number in a field named `n`.
 
 import type { Operation } from '../../engine/observer.ts'
 import type { Message } from '../../engine/process.ts'

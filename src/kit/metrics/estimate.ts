@@ -6,7 +6,7 @@ export interface EstimateInput {
   readonly requests: number
   /** Average size of a request or its reply, in bytes. */
   readonly bytes: number
-  /** Share of requests that write something. */
+  /** The share of requests that are writes. */
   readonly writes: number
   /** Ratio of peak-hour traffic to average traffic. */
   readonly peak: number

@@ -1,4 +1,5 @@
-// The search for a design's capacity limit, the knee of its goodput curve: which loads to try, and what the results mean.
+// Searches for a design's capacity limit, which is the knee of its goodput curve. This module chooses the loads to test
+// and interprets the results.
 
 import type { World } from '../../engine/world.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
@@ -14,7 +15,7 @@ type Resource =
 
 export interface ComponentLoad {
   readonly box: string
-  /** Worker utilization of its busiest server, from 0 to 1. */
+  /** The worker utilization of the component's busiest server, from 0 to 1. */
   readonly busy: number
   readonly refused: number
   /** The resource that is closest to running out. */
@@ -31,7 +32,7 @@ export interface ComponentLoad {
 }
 
 interface Imbalance {
-  /** The busiest server and those close to it, busiest first. `role` is "primary" or "leader". */
+  /** The busiest server and any that are nearly as busy, busiest first. `role` is "primary" or "leader". */
   readonly hot: readonly {
     readonly server: string
     readonly role: string | null
@@ -48,14 +49,17 @@ interface Imbalance {
 export interface LoadPoint {
   /** The configured rate. Arrivals are random, so `offered` differs a little. */
   readonly targetPerS: number
-  /** Requests per second sent (`offered`) and answered in time (`inTime`, the goodput). */
+  /** `offered` is the offered load and `inTime` is the goodput, both in requests per second. */
   readonly offered: number
   readonly inTime: number
   /** Share of the finished requests that failed. Requests in flight are not counted. */
   readonly errorRate: number
   /** p99 latency of finished requests, including failures; null if none finished. */
   readonly p99Us: number | null
-  /** The queue that falls behind most, with the share of its arrivals that accumulate; null if all queues keep up. */
+  /**
+   * The queue that is falling furthest behind, or null if all queues keep up. `share` is the fraction of its arrivals
+   * that add to the backlog.
+   */
   readonly backlog: { readonly box: string; readonly growthPerS: number; readonly share: number } | null
   /** The load on each component, the bottleneck first. */
   readonly boxes: readonly ComponentLoad[]
@@ -77,11 +81,11 @@ export interface CapacityModel {
 export type LoadRun = Pick<World, 'nodes' | 'nowUs' | 'advanceTo'>
 
 export interface Knee {
-  /** In order of load. */
+  /** The measured points, in order of increasing load. */
   readonly points: readonly LoadPoint[]
   /** The highest sustained load; null if there is none. */
   readonly most: LoadPoint | null
-  /** The next higher load; null if the highest one was sustained. */
+  /** The lowest tested load above `most`. Null if the highest tested load was sustained. */
   readonly over: LoadPoint | null
   /** The component that saturates at `over`; null if no load failed, or if requests fail even in an idle system. */
   readonly bottleneck: ComponentLoad | null
@@ -90,7 +94,7 @@ export interface Knee {
 }
 
 export const MAX_ERROR_RATE = 0.01
-/** Higher rates take too long to simulate, and lower ones yield too few requests. */
+/** The range of loads to test. Higher rates take too long to simulate, and lower rates yield too few requests. */
 export const MAX_LOAD_PER_S = 10_000
 const MIN_LOAD_PER_S = 0.1
 const LOAD_FACTORS = [0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 6, 8, 12]
@@ -107,8 +111,8 @@ export function loadsAround(perS: number, scaleOut: number): readonly number[] {
 }
 
 /**
- * Returns the next load to test, or null when the search is done. The search steps up through `loads`, goes below them
- * if none is sustained, and then bisects.
+ * Returns the next load to test, or null when the search is done. The search steps up through `loads`, tries lower
+ * loads if none of them is sustained, and then bisects.
  */
 export function nextLoad(loads: readonly number[], measured: readonly LoadPoint[]): number | null {
   const { points, most, over, bottleneck } = kneeOf(measured)

@@ -9,7 +9,7 @@ export const KNEE_COLUMNS = ['Load', 'Goodput', 'Errors', 'p99', 'Backlog', 'Tig
 export const NO_FIXED_RATE =
   'The capacity search needs users with a fixed request rate, such as users(100/s).'
 
-/** One cell for each of KNEE_COLUMNS. */
+/** Formats a load point as a table row, with one cell for each of KNEE_COLUMNS. */
 export function formatPoint({
   offered,
   inTime,

@@ -5,7 +5,10 @@ import { milliseconds } from '../system/words.ts'
 export interface Metric {
   /** Display name, such as "stale reads". */
   readonly title: string
-  /** Microseconds, rows times microseconds, a count, or a share between 0 and 1; null while there is nothing to measure. */
+  /**
+   * The value, or null while there is nothing to measure. Depending on `unit`, it is in microseconds, row-microseconds,
+   * a count, or a share from 0 to 1.
+   */
   readonly amount: number | null
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
   /** The total that a count is part of: the 5 in "3 of 5". */

@@ -1,5 +1,5 @@
-// Response time metrics that failures cannot improve: a pending request counts with its wait so far, and a failed
-// request ranks as slower than every answered one.
+// Response time metrics that avoid survivorship bias: a pending request counts with its wait so far, and a failed
+// request ranks as slower than every answered request.
 
 import type { Operation } from '../../engine/observer.ts'
 import { errorFraction, groupByStatus, type IsAnswer } from '../outcome/requests.ts'
@@ -9,7 +9,6 @@ import { count, duration, type Metric, share } from './metric.ts'
 export interface ResponseTimes {
   readonly tookUs: readonly number[]
   readonly waitingUs: readonly number[]
-  /** Durations of the operations that failed. */
   readonly failedUs: readonly number[]
 }
 
@@ -53,8 +52,8 @@ export function longestWait({ waitingUs }: ResponseTimes): Metric {
 }
 
 /**
- * The latency within which the share `at` of operations was answered (nearest rank). A pending operation counts only if
- * it has already waited longer than the candidate latency.
+ * Returns the nearest-rank latency percentile, with `at` from 0 to 1. A pending operation counts only if it has already
+ * waited longer than the candidate value.
  */
 export function latencyPercentile(
   title: string,

@@ -7,7 +7,7 @@ export interface TableRow {
   readonly published: number
   /** The maximum allowed difference between `measured` and `published`. */
   readonly allowed: number
-  /** "ms", "%", "req/s"; empty for plain numbers. */
+  /** The unit, such as "ms", "%" or "req/s". Empty for plain numbers. */
   readonly unit: string
 }
 

@@ -6,7 +6,7 @@ import type { PictureView } from '../system/sim.ts'
 /** A system's running totals and levels, sampled every `everyUs` from the start of the run. */
 export interface Samples {
   readonly everyUs: number
-  /** One row per sample. The first is taken at time 0. */
+  /** One row per sample. The first sample is taken at time 0. */
   readonly rows: readonly (readonly number[])[]
 }
 
@@ -26,7 +26,10 @@ export interface TimeLine {
   readonly says?: string
   /** One value per point of the time axis; null where there is no data. */
   readonly values: readonly (number | null)[]
-  /** `strong` is the chart's main line. `again` shows retries. `down` is drawn downwards from the baseline. */
+  /**
+   * `strong` is the chart's main line, `again` is the style for retries, and `down` is drawn downwards from the
+   * baseline.
+   */
   readonly style: 'strong' | 'plain' | 'again' | 'down'
 }
 

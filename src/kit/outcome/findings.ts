@@ -5,7 +5,6 @@ import type { WorldView } from '../../engine/observer.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Traffic } from './traffic.ts'
 
-/** An event of the run. */
 export interface EventRef {
   readonly row: number
   readonly atUs: number
@@ -18,19 +17,19 @@ export interface Incidents {
   /** A sentence that explains what allowed the first incident: "Async replication does not protect against this." */
   explanation: string | null
   /**
-   * The events at which the incidents occurred: either all of them or only the latest. The "What happened" panel takes
-   * its timestamps from these.
+   * The events at which the incidents occurred. The list may hold all of them or only the latest. The "What happened"
+   * panel takes its timestamps from these events.
    */
   events?: readonly EventRef[]
 }
 
-/** System-specific results. Omit a field that the system does not measure, and it is reported as null. */
+/** System-specific results. A system omits the fields that it does not measure, and they are reported as null. */
 export interface Findings {
   /** Overrides the traffic computed from the history, for a system whose history is only a sample of its requests. */
   readonly traffic?: Traffic
   /** The latency above which a request counts as late. Default: the `clientTimeoutUs` setting. */
   readonly timeoutUs?: number
-  /** A sentence on why the system is refusing requests right now. */
+  /** A sentence that explains why the system is currently refusing requests. */
   readonly outageExplanation?: string
   readonly lostWrites?: Incidents
   readonly duplicateWrites?: Incidents
@@ -41,14 +40,14 @@ export interface Findings {
 
 /** A system-specific figure. */
 export interface Detail {
-  /** Its key in `outcome.details`. A duration is in milliseconds and its id ends in `Ms`. */
+  /** The detail's key in `outcome.details`. For a duration, the id ends in `Ms` and the value is in milliseconds. */
   readonly id: string
   /** Display name, such as "keys moved". */
   readonly title: string
   readonly value: number | null
   /** Set if a higher value is neither better nor worse. */
   readonly isNeutral?: true
-  /** Set if the figure can harm clients. It is reported once its count is above zero. */
+  /** Set if the detail measures a harm to clients. The harm is reported once its count is above zero. */
   readonly harm?: Incidents & { readonly text: string }
 }
 
@@ -76,7 +75,7 @@ export function recordIncident(
   incidents.explanation = explanation
 }
 
-/** One incident for each of the events, which may come in any order. */
+/** Builds an `Incidents` record with one incident per event. The events may be in any order. */
 export function incidentsAt(
   events: readonly (EventRef & { readonly explanation?: string | null })[],
 ): Incidents {

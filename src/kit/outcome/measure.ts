@@ -10,7 +10,7 @@ import { errorFraction } from './requests.ts'
 import { findStalls, longestUs, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
-/** For systems without a `clientTimeoutUs` setting. */
+/** The timeout for systems that have no `clientTimeoutUs` setting. */
 const DEFAULT_TIMEOUT_US = 1_000_000
 
 export interface MeasuredOutcome {

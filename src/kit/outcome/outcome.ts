@@ -8,7 +8,7 @@ export interface RunOutcome {
   /** Includes timeouts whose effect is unknown, and declined requests. */
   readonly failed: number
   readonly pending: number
-  /** Failed requests that got a correct "no", such as insufficient funds. They are not errors. */
+  /** Failed requests that were correctly rejected, for example for insufficient funds. They do not count as errors. */
   readonly declined: number
   /** Answered requests as a fraction of those that have finished or are overdue; null until a request has finished. */
   readonly availability: number | null
@@ -30,7 +30,7 @@ export interface RunOutcome {
 }
 
 export interface Harm {
-  /** "lostWrites", "errors", or an id in `details`. */
+  /** The kind of harm: a name such as "lostWrites" or "errors", or an id in `details`. */
   readonly kind: string
   readonly count: number
   /** Summary with the count: "1 acknowledged write lost". */

@@ -1,8 +1,12 @@
-// Classifies client requests. The outcome, the metrics and the account of a run all count by this one rule.
+// Classifies client requests as pending, answered or failed. The outcome, the metrics and the "What happened" account
+// all use this classification.
 
 import type { Operation } from '../../engine/observer.ts'
 
-/** Whether a finished operation was answered. A correct "no" can be an answer; "try again later" is not. */
+/**
+ * Tests whether a finished operation counts as answered. A correct rejection can count as an answer, but "try again
+ * later" does not.
+ */
 export type IsAnswer = (operation: Operation) => boolean
 
 export const isDone: IsAnswer = ({ outcome }) => outcome === 'ok'
@@ -23,7 +27,7 @@ export function groupByStatus(
   return groups
 }
 
-/** Null until a request has finished. */
+/** Returns the fraction of finished requests that failed, or null if none has finished. */
 export function errorFraction(answered: number, failed: number): number | null {
   return answered + failed === 0 ? null : failed / (answered + failed)
 }

@@ -11,18 +11,18 @@ export interface Span {
 
 /** An interval during which a request was pending, still within its timeout, and no client received a reply. */
 export interface Silence extends Span {
-  /** The start of the oldest waiting request. */
+  /** The event at which the oldest pending request started. */
   readonly request: EventRef
 }
 
 /** Shorter silences are too frequent to record, and too short to matter. */
 export const MIN_SILENCE_US = 100_000
 /**
- * A silence is a stall only if it exceeds every silence before the first fault by this margin. A system that is always
- * slow therefore has no stalls.
+ * A silence counts as a stall only if it is longer, by this margin, than every silence before the first fault. A system
+ * that is always slow therefore has no stalls.
  */
 export const STALL_MARGIN_US = 1_000_000
-/** Recovery takes time, so a silence that starts this soon after a fault ends is still attributed to it. */
+/** Recovery takes time, so a silence that starts this soon after a fault ends is still attributed to the fault. */
 const RECOVERY_US = 1_000_000
 
 export function findStalls(

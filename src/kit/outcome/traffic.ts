@@ -52,14 +52,13 @@ export function measureTraffic(
   }
 }
 
-/** The event at which a finished operation ended. */
 export function completionOf({ completedRow, completedUs }: Operation): EventRef {
   return { row: completedRow!, atUs: completedUs! }
 }
 
 /**
- * Returns the longest outage. An outage lies between two consecutive successful replies, and runs from the start of the
- * first failed or late request to the end of the last. Idle time before and after those requests does not count.
+ * Returns the longest outage. An outage lies between two consecutive successful replies. It runs from the start of the
+ * first failed or late request to the end of the last such request, so idle time before and after them does not count.
  */
 function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
   waits.sort((a, b) => a.fromUs - b.fromUs)

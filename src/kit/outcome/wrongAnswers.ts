@@ -1,5 +1,5 @@
-// The list of wrong replies that a key-value store's observer maintains: stale reads, and acknowledged writes that were
-// later lost. The client lane marks them and the outcome counts them.
+// A key-value store's observer maintains this list of wrong replies: stale reads, and acknowledged writes that were
+// later lost. They are marked on the client's lane and counted in the outcome.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
@@ -17,7 +17,7 @@ export interface WrongAnswers {
 
 export const ALL_COPIES_LOST = 'Every disk that held a copy lost it.'
 
-/** An operation is marked once, at the first event that shows it to be wrong. */
+/** Records a wrong reply. Each operation is recorded only once, at the first event that shows it to be wrong. */
 export function markWrong(
   { wrong }: WrongAnswers,
   { row, nowUs }: WorldView,
@@ -61,7 +61,7 @@ export function countWrongAnswers({
   return { lostWrites: incidentsAt(among(false)), staleReads: incidentsAt(among(true)) }
 }
 
-/** Turns the reason that a guarantee does not apply into the explanation of a harm. */
+/** Builds the explanation of a harm from the reason why a guarantee does not apply. */
 export function allowedBecause(reason: string | null): string | null {
   return reason === null ? null : `These settings allow it: ${reason}.`
 }

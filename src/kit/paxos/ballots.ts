@@ -5,7 +5,10 @@ export function majoritySize(acceptorCount: number): number {
   return Math.floor(acceptorCount / 2) + 1
 }
 
-/** P2c: the accepted proposal whose value a new ballot must adopt. Null if the proposer is free to choose. */
+/**
+ * Returns the highest-numbered accepted proposal, whose value a new ballot must adopt (rule P2c). Returns null if the
+ * proposer is free to choose any value.
+ */
 export function proposalToAdopt<P extends { readonly ballot: number }>(accepted: readonly P[]): P | null {
   return accepted.reduce<P | null>(
     (best, one) => (best === null || one.ballot > best.ballot ? one : best),

@@ -61,7 +61,6 @@ function distinctHues(firsts: readonly Copy[], elsewhere: readonly Hue[]): reado
   })
 }
 
-/** True if all nodes have the same copy of the key. */
 export function isAgreed({ shows }: KeyPicture): boolean {
   return shows.length < 2
 }
@@ -75,7 +74,7 @@ export function byDisagreement(keys: readonly KeyPicture[]): readonly KeyPicture
 
 const MAX_VALUE_LENGTH = 7
 
-/** Builds the `value` of a node picture: "x=7", or only the value if the key does not fit as well. */
+/** Builds the `value` field of a node picture: "x=7", or only the value if there is no room for the key. */
 export function nodeValue(held: { readonly key: string; readonly text: string } | undefined): {
   value?: string
 } {

@@ -4,7 +4,7 @@ import type { Hue } from './picture.ts'
 
 interface SessionPicture {
   readonly node: string
-  /** The hue of its open transaction. */
+  /** The hue of the session's open transaction. */
   readonly hue: Hue
   /** Status text, such as "T101, read committed" or "idle". */
   readonly status: string
@@ -28,7 +28,7 @@ export interface VersionPicture {
   readonly xmax: number | null
   /** An uncommitted version, the latest committed one, or one that a committed transaction has replaced or deleted. */
   readonly state: 'uncommitted' | 'current' | 'old'
-  /** The sessions with an open transaction that would read it now. */
+  /** The sessions whose open transaction would currently read this version. */
   readonly visibleTo: readonly string[]
 }
 

@@ -10,11 +10,11 @@ export interface FlowPicture {
   readonly wires: readonly WirePicture[]
   /** Mean one-way network latency between two components. */
   readonly hopUs: number
-  /** Users' requests are failing, and none has succeeded for a second or more. */
+  /** Set if users' requests are failing, and none has succeeded for a second or more. */
   readonly isOutage?: true
   /** A user has read a stale value within the last second. */
   readonly hasStaleReads?: true
-  /** The stores that run a replication protocol. Each of their servers is also among `boxes`. */
+  /** The stores that run a replication protocol. Their servers are also listed in `boxes`. */
   readonly databases?: readonly FlowDatabase[]
 }
 
@@ -29,7 +29,7 @@ export interface FlowDatabase {
    * is healthy.
    */
   readonly warning: string | null
-  /** The warning is only about the usual lag of working replication. */
+  /** Set if the warning only reports the normal lag of healthy replication. */
   readonly isRoutine?: true
 }
 
@@ -70,13 +70,16 @@ export interface BoxPicture {
   readonly says: readonly string[]
   /** Utilization from 0 to 1; null if it does not apply. */
   readonly load: number | null
-  /** Its workers are saturated, and a queue has built up. */
+  /** Set if the node's workers are saturated and a queue has built up. */
   readonly isOverloaded?: true
   /** For users, the failure rate over the last second: "25% failing". */
   readonly failing?: string
-  /** A cache's hottest entries, stale ones first. If the first is stale, `newer` says why: "db has v4". */
+  /**
+   * A cache's hottest entries, with stale entries first. If the first entry is stale, `newer` describes the newer
+   * version: "db has v4".
+   */
   readonly cached?: { readonly entries: readonly PartValue[]; readonly newer: string | null }
-  /** Its component elects a leader, and this server does not hold the lease. */
+  /** Set if the component elects a leader and this server does not hold the lease. */
   readonly isStandby?: true
   /** For an autoscaler, the nodes that it starts and stops. */
   readonly scales?: readonly string[]

@@ -1,5 +1,5 @@
-// Types for a node's local view, which shows only what that node knows. The view is computed from the node's own
-// history alone, and `LocalHistory` is all that it may read.
+// Types for a node's local view, which shows only what that node knows. The view is computed from the node's
+// `LocalHistory` alone.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { Operation } from '../../engine/observer.ts'
@@ -38,7 +38,7 @@ export interface LocalHistory<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
   /** The node's current state. */
   readonly self: PictureView<S>['nodes'][number]
-  /** The nodes in its configuration, including itself. */
+  /** The nodes in this node's configuration, including itself. */
   readonly nodes: readonly { readonly id: NodeId; readonly process: string }[]
   readonly settings: SettingsOf<S>
   readonly broken: PictureView<S>['broken']
@@ -75,6 +75,6 @@ export interface LocalViewRenderer<S extends SystemTypes = AnySystem> {
   readonly claim?: (message: Message, from: NodeId, past: LocalHistory<S>) => SenderClaim | null
   /** Draws the node's own data, and what it can infer about other nodes' data. */
   readonly table?: (past: LocalHistory<S>) => TablePicture | null
-  /** Returns the client operations that the node has received requests for. */
+  /** Returns the client operations whose requests the node has received. */
   readonly operations?: (past: LocalHistory<S>) => readonly OperationPicture[]
 }

@@ -21,27 +21,33 @@ export function findFirstConflict(
   return from
 }
 
-/** Hues repeat every four terms. Of the `terms` that share one, only the first keeps it, and the others are gray. */
+/**
+ * Returns a function that gives each term's hue. Hues repeat every four terms. If several of `terms` have the same hue,
+ * only the first of them gets it, and the others are gray.
+ */
 export function assignHues(terms: readonly number[]): (term: number) => Hue {
   return (term) => ((terms.find((each) => hueOf(each) === hueOf(term)) ?? term) === term ? hueOf(term) : null)
 }
 
-/** What an observer remembers of a node's latest crash. Frozen. */
+/** The observer's record of a node's latest crash. The object is frozen. */
 export interface CrashRecord<Entry> {
-  /** The last index that it had applied. */
+  /** The last index that the node had applied. */
   readonly applied: number
-  /** The last index and the last entry of its log, including unsynced entries. */
+  /** The last index and the last entry of the node's log, including unsynced entries. */
   readonly lastIndex: number
   readonly lastEntry: Entry | null
 }
 
-/** A status line. Null if the crash lost no entry. */
+/** Returns a status line about the unsynced entries that a crash lost, or null if it lost none. */
 export function describeCrashLoss(crash: CrashRecord<unknown> | null, lastIndex: number): string | null {
   if (crash === null || crash.lastIndex <= lastIndex) return null
   return `crash lost unsynced #${lastIndex + 1}${crash.lastIndex > lastIndex + 1 ? ` to #${crash.lastIndex}` : ''}`
 }
 
-/** A log cell: "x=1" or "3 more". Null if the crash lost no entry. */
+/**
+ * Returns the log cell text for the entries that a crash lost: "x=1" for one entry, or "3 more" for several. Returns
+ * null if no entry was lost.
+ */
 export function describeUnsynced<Entry>(
   crash: CrashRecord<Entry> | null,
   lastIndex: number,

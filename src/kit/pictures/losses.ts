@@ -6,13 +6,13 @@ export interface LossPicture {
   readonly to: readonly string[]
   readonly caption: string
   readonly atUs: number
-  /** "receiver was down" */
+  /** Why the message was lost, such as "receiver was down". */
   readonly reason: string
 }
 
-/** What was lost in the last few seconds, apart from background traffic. */
+/** The messages that were lost in the last few seconds, excluding background traffic. */
 export interface LossesPicture {
-  /** The most telling ones, the oldest first. */
+  /** The most informative losses, oldest first. */
   readonly listed: readonly LossPicture[]
   readonly total: number
 }

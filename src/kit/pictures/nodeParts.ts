@@ -1,5 +1,5 @@
-// The parts of a node's card: the state that decides what the node does next. A system fills them from the node's
-// memory and disk, and the stage draws them without knowing the protocol.
+// The parts of a node's card, which show the state that determines what the node does next. A system fills them from
+// the node's memory and disk, and the stage draws them without knowing the protocol.
 //
 // A node must keep the same kinds of parts, with the same sizes, while its settings stay the same. Otherwise its card
 // would change size during a run. A crashed node keeps its parts too, and shows only what is on its disk.
@@ -22,25 +22,31 @@ export interface PartValue {
 
 export interface LogEntryPicture extends PartValue {
   readonly index: number
-  /** Printed next to the index: "t2" for term 2. */
+  /** A label printed next to the index, such as "t2" for term 2. */
   readonly tag?: string
-  /** Also printed next to the index: "×2". Unlike a new tag, a new note does not mean that the entry was replaced. */
+  /**
+   * A second label next to the index, such as "×2". A changed tag marks the entry as replaced, but a changed note does
+   * not.
+   */
   readonly note?: string
 }
 
-/** The end of a log, and at most one earlier entry. */
+/** Shows the tail of a log, plus at most one pinned earlier entry. */
 export interface LogPart {
   readonly kind: 'log'
-  /** Drawn only while the log is empty. */
+  /** The title is drawn only while the log is empty. */
   readonly title: string
-  /** At most `LOG_WINDOW` entries, the oldest first. They are consecutive, except after a pinned first entry. */
+  /**
+   * At most `LOG_WINDOW` entries, oldest first. They are consecutive, except that a gap may follow a pinned first
+   * entry.
+   */
   readonly entries: readonly LogEntryPicture[]
   /**
-   * The number of entries by which this log trails the longest copy. Set only if it is too far behind for their entries
-   * to line up.
+   * The number of entries by which this log trails the longest copy. Set only if the log is too far behind to be drawn
+   * aligned with that copy.
    */
   readonly shorterBy?: number
-  /** Drawn after the entries: what a crash lost before it was synced, such as "x=1". */
+  /** The unsynced entries that a crash lost, such as "x=1". This text is drawn after the other entries. */
   readonly unsynced?: string
   /** Shown if there are no entries: "snapshot up to 12". Default: "empty". */
   readonly empty?: string
@@ -69,7 +75,7 @@ export interface QueuePart {
   readonly kind: 'queue'
   readonly title: string
   readonly lines: number
-  /** The most important first. The card shows as many as fit, and counts the rest. */
+  /** The items, most important first. The card shows as many as fit, and a count of the rest. */
   readonly items: readonly PartValue[]
   readonly total: number
 }
@@ -77,7 +83,7 @@ export interface QueuePart {
 export interface TimerPart {
   readonly kind: 'timer'
   readonly title: string
-  /** In simulated time. Null while the timer is not running. */
+  /** When the timer was set and when it is due, in simulated time. Null while the timer is not running. */
   readonly span: { readonly fromUs: number; readonly untilUs: number } | null
   /** Text shown while the timer is not running, such as "expired". Default: "off". */
   readonly idle?: string
@@ -91,7 +97,7 @@ export interface CounterPart extends PartValue {
 
 export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
 
-/** What the marks on a system's cards mean. A mark without an entry is left out of the legend. */
+/** Explains the marks on a system's node cards. A mark without an entry is left out of the legend. */
 export type Legend = Readonly<Partial<Record<ValueState | 'plain' | 'hue' | 'volatile' | 'retry', string>>>
 
 export const LOG_WINDOW = 4
@@ -101,7 +107,7 @@ const MAX_ITEMS_PER_LINE = 8
 
 type Marks = Omit<PartValue, 'text' | 'isChanged'>
 
-/** A null or undefined value, such as memory after a crash, is drawn as a dash. */
+/** Builds a counter part. A null or undefined value, such as a memory field after a crash, is drawn as a dash. */
 export function counterPart(
   title: string,
   value: string | number | null | undefined,
@@ -111,7 +117,7 @@ export function counterPart(
   return { kind: 'counter', title, text: hasValue ? String(value) : '–', ...(hasValue && marks) }
 }
 
-/** `timer` is one of the node's `timers` in the picture's view. */
+/** Builds a timer part from one of the node's `timers` in the `PictureView`. */
 export function timerPart(
   title: string,
   timer: { readonly setUs: number; readonly dueUs: number } | null | undefined,
@@ -140,13 +146,16 @@ export interface LogRange {
   readonly first: number
   readonly last: number
   /**
-   * The last index of the longest copy of this log. It aligns the copies, so that a log that is slightly behind is
-   * drawn shorter.
+   * The last index of the longest copy of this log. The copies are aligned to this index, so that a log that is
+   * slightly behind is drawn shorter.
    */
   readonly longest?: number
-  /** False if the longest copy is not what this log has to catch up with, so the gap gets no label. */
+  /**
+   * Set to false if this log does not have to catch up with the longest copy. The gap between them is then not
+   * labelled.
+   */
   readonly isGapShown?: boolean
-  /** An index that stays on the card after it has scrolled out of the window. */
+  /** The index of an entry that stays on the card after it has scrolled out of the window. */
   readonly pinned?: number | null
   readonly unsynced?: string | null
 }

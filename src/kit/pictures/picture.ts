@@ -14,7 +14,7 @@ export function hueOf(term: number): Hue {
   return term < 1 ? null : ((((term - 1) % 4) + 1) as Hue)
 }
 
-/** How a node is drawn. `follower` is the plain server, also in a system without a leader. */
+/** The symbol for a node. `follower` is also used for an ordinary server in a leaderless system. */
 export type Glyph =
   | 'leader'
   | 'follower'
@@ -39,17 +39,17 @@ export function isReplyMark(mark: Mark): boolean {
   return mark === 'reply' || mark === 'granted' || mark === 'refusal'
 }
 
-/** What a node recently decided, and why. */
+/** A recent decision of a node, with its reason. */
 export interface Decision {
   readonly text: string
-  /** The position of its kind in the system's `decisions`: 0 is the most important. */
+  /** The index of this kind of decision in the system's `decisions` list. 0 is the most important. */
   readonly rank: number
   readonly atUs: number
 }
 
 export interface NodePicture {
   readonly id: string
-  /** Shown in place of the id: "Alice". */
+  /** A display name that replaces the id, such as "Alice". */
   readonly label?: string
   readonly glyph: Glyph
   /** The letter that marks a leader or a candidate on the smallest card. */
@@ -58,15 +58,17 @@ export interface NodePicture {
   readonly status: 'up' | 'crashed' | 'paused'
   /** Shown in the top right corner of the card: "term 2". */
   readonly headline?: CounterPart
-  /** The body of its card. A compact card shows only the first part and the first timer. */
+  /** The body of the node's card. A compact card shows only the first part and the first timer. */
   readonly parts?: readonly NodePart[]
   /** The only state shown on the smallest card, in at most 8 characters: "x=7". */
   readonly value?: string
-  /** Its role in a word or two: "leader", "failover manager". */
+  /** The node's role in a word or two: "leader", "failover manager". */
   readonly role?: string
-  /** Its status in one phrase, shown under a client and read out for a server: "follower, term 3". */
+  /** The node's status in one phrase: "follower, term 3". It is shown under a client, and read out for a server. */
   readonly caption: string
-  /** The last line of its card, in about 34 characters: what it waits for, or why it cannot proceed. */
+  /**
+   * The last line of the node's card, in about 34 characters: what the node is waiting for, or why it cannot proceed.
+   */
   readonly detail: string | null
   /**
    * Explains the rule behind an unusual state, in a sentence of up to 110 characters. Shown beside the card while the
@@ -88,7 +90,7 @@ export interface NodePicture {
   readonly unsyncedWrites: number
   /** The node has voted to commit and is blocked until it learns the outcome. */
   readonly isInDoubt?: true
-  /** Drawn from another node's last information about this node, which may be out of date. */
+  /** Set if the node is drawn from another node's latest information about it, which may be out of date. */
   readonly isHearsay?: true
 }
 
@@ -96,7 +98,7 @@ export interface NodePicture {
 export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites' | 'decisions'>
 
 export interface FlightPicture {
-  /** Row of the message table: stable within a branch. */
+  /** The message's row in the trace's message table. It is stable within a branch. */
   readonly id: number
   readonly ref: MessageRef
   readonly from: string
@@ -132,9 +134,9 @@ export interface TrailPicture {
   /** Heartbeat replies use the heartbeat mark. */
   readonly mark: Mark
   readonly hue: Hue
-  /** For a lost message, the fraction of the way that it traveled and why it was lost; otherwise null. */
+  /** For a lost message, the fraction of the link that it had traveled and the reason for the loss; otherwise null. */
   readonly lost: { readonly share: number; readonly reason: string } | null
-  /** Only the sending of the message is known, not whether it arrived. */
+  /** Set if the message is known to have been sent, but not whether it arrived. */
   readonly isOpen?: true
 }
 
@@ -150,7 +152,6 @@ export interface WallPicture {
 export interface LinkPicture {
   readonly a: string
   readonly b: string
-  /** Which directions are cut. */
   readonly cut: 'none' | 'forth' | 'back' | 'both'
   /** Describes the fault that degrades this link, which is then drawn as a spring; null if there is none. */
   readonly disturbed: string | null
@@ -170,17 +171,20 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
-  /** The time since it was sent, if that is long enough for its sender's card to have changed. */
+  /**
+   * The time since the message was sent. Set only if the message is old enough for the sender's card to have changed
+   * since.
+   */
   readonly ageUs?: number
-  /** It has reached a paused node, which has not read it yet. */
+  /** Set if the message has reached a paused node, which has not processed it yet. */
   readonly isQueued?: true
-  /** It ended a while ago, and is about to leave the stage. */
+  /** Set if the message was delivered or lost a while ago, and its arrow is about to disappear. */
   readonly isFading?: true
   /** What is wrong with the reply that the message carries, such as "stale"; null if nothing is. */
   readonly flaw: string | null
 }
 
-/** What the stage needs to know about a whole story to position its nodes. */
+/** Information about a whole story that the stage uses to position the nodes. */
 export interface LayoutHints {
   /** Nodes that exchange messages. */
   readonly pairs: readonly (readonly [string, string])[]
@@ -214,7 +218,7 @@ export interface KeyPicture {
 
 export interface KeyShownPicture {
   readonly text: string
-  /** Different values get different hues, as long as there are enough hues. */
+  /** Different values get different hues until the hues run out. */
   readonly hue: Hue
   readonly nodes: readonly string[]
   /** True if this copy only lags another one, without conflicting with it. */
@@ -225,7 +229,6 @@ export interface KeyShownPicture {
 export interface WrongAnswer {
   /** The kind of error, such as "stale" or "lost". */
   readonly word: string
-  /** The correct value. */
   readonly truth: string
   /** A sentence that explains how the anomaly arose, without a full stop. */
   readonly explanation?: string
@@ -266,7 +269,7 @@ export interface LanePicture {
   readonly untilUs: number | null
   readonly style: 'leads' | 'follows' | 'stands' | 'down' | 'paused'
   readonly hue: Hue
-  /** Drawn from another node's information about this node, which may be out of date. */
+  /** Set if the interval is drawn from another node's information about this node, which may be out of date. */
   readonly isHearsay?: true
 }
 

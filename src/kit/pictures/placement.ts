@@ -5,7 +5,7 @@ import type { PictureView } from '../system/sim.ts'
 import type { RingPicture } from './ringPicture.ts'
 
 export interface PlacementQuery {
-  /** The id of one scheme. Schemes are queried one at a time, so that other requests are not blocked. */
+  /** The id of the scheme to evaluate. Schemes are queried one at a time, so that other requests are not blocked. */
   readonly scheme: string
   /** The number of nodes; null to use the run's current nodes. */
   readonly nodes: number | null
@@ -23,11 +23,13 @@ export interface PlacingPicture {
   /** The placement before and after the change. It has key counts per node, but no individual keys. */
   readonly ring: RingPicture
   /**
-   * The share of keys that moved unnecessarily, between two nodes that were members both before and after the change.
+   * The share of keys that moved unnecessarily. A move is unnecessary if both nodes were members before and after the
+   * change.
    */
   readonly needless: number
   /**
-   * Load relative to the fair share: the fullest node before and after the change, and the standard deviation after it.
+   * Load relative to the fair share: that of the fullest node before and after the change, and the standard deviation
+   * across nodes after the change.
    */
   readonly maxOverMeanBefore: number
   readonly maxOverMean: number
@@ -42,5 +44,4 @@ export interface PlacingPicture {
  */
 export type PlacementSimulator = (view: PictureView, ask: PlacementQuery) => PlacingPicture | null
 
-/** Upper limits for a placement query. */
 export const MAX_PLACEMENT_QUERY = { nodes: 200, tokens: 500, keys: 1_000_000 }

@@ -7,8 +7,8 @@ import type { WhyNotQuestion } from '../explain/question.ts'
 import type { PictureView } from '../system/sim.ts'
 
 /**
- * Selects a request: a typical, the slowest or a refused one among those that ended recently, the most recently started
- * (`next`), or any request by its number.
+ * Selects a request. `typical`, `slowest` and `refused` choose among the requests that ended recently, `next` is the
+ * most recently started request, and a number selects the request with that number.
  */
 export type RequestSelector = 'typical' | 'slowest' | 'refused' | 'next' | number
 
@@ -48,7 +48,7 @@ export interface RequestPicture {
   readonly tries: readonly RequestAttempt[]
 }
 
-/** One share of the total time that users waited. */
+/** One category in the breakdown of the total time that users waited. */
 export interface TimeShare {
   /** Where the time went, such as "waiting at db". */
   readonly what: string

@@ -11,7 +11,7 @@ export interface ArcsPicture {
   readonly until: ArrayLike<number>
   /** The owner of each arc, as an index into the picture's nodes. */
   readonly owner: ArrayLike<number>
-  /** True if a key's other replicas are on the next distinct owners around the ring. */
+  /** True if a key's other replicas are placed on the next distinct nodes along the ring. */
   readonly isWalked: boolean
 }
 
@@ -48,15 +48,15 @@ export interface RingKeyPicture {
   readonly ownersBefore: readonly number[]
   /** The nodes that actually have the key: on disk, or in memory for a cache tier. */
   readonly held: readonly number[]
-  /** `lost`: no disk has it. `unavailable`: no client can reach a quorum of its replicas. */
+  /** `lost`: no disk has the key. `unavailable`: no client can reach a quorum of the key's replicas. */
   readonly fault?: 'lost' | 'unavailable'
-  /** Its data was lost, and it exists only because a client has written it since. */
+  /** Set if the key's data was lost, and the key exists only because a client has written it again since. */
   readonly isRewritten?: true
 }
 
 /** A key being transferred from one node's disk to another's. */
 export interface RingFlightPicture {
-  /** Index into the picture's keys. */
+  /** The key, as an index into the picture's `keys`. */
   readonly key: number
   readonly from: number
   readonly to: number
@@ -67,7 +67,7 @@ export interface RingFlightPicture {
 /** A client or node whose view of the ring differs from the one drawn, so that it routes some keys to other nodes. */
 export interface RingBehindPicture {
   readonly who: string
-  /** Label for its view, such as "view 1". */
+  /** A label for the outdated view of the ring, such as "view 1". */
   readonly says: string
   /** For each key, by index, the primary owner according to this view. */
   readonly owners: readonly number[]
@@ -97,7 +97,7 @@ export interface RingPicture {
   readonly lookup?: { readonly key: number; readonly steps: readonly [string, string] }
   /** The scheme before the latest change; null if nothing has changed yet. */
   readonly schemeBefore: string | null
-  /** The latest change, worded to follow "when": "n6 joins". Null if nothing has changed yet. */
+  /** The latest change, as a clause that can follow the word "when": "n6 joins". Null if nothing has changed yet. */
   readonly change: string | null
   /** True while keys are still being transferred. */
   readonly isMoving: boolean

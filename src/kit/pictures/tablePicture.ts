@@ -20,7 +20,7 @@ export interface CellPicture {
 export interface TableRowPicture {
   readonly node: string
   readonly isUp: boolean
-  /** One per column; null where the node has nothing. */
+  /** One cell per column; null where the node has no entry. */
   readonly cells: readonly (CellPicture | null)[]
   /** The last index that the node's snapshot covers, and the last index that was removed from its log. */
   readonly snapshot?: { readonly lastIndex: number; readonly goneIndex: number }
@@ -38,7 +38,7 @@ export interface TableRowPicture {
 export interface TablePicture {
   readonly title: string
   readonly endTitle: string
-  /** Index of the first column; columns run without gaps. */
+  /** The log index of the first column. The columns are consecutive. */
   readonly firstIndex: number
   readonly columns: number
   /** The number of entries before the first column that are not shown. */
@@ -47,7 +47,7 @@ export interface TablePicture {
   readonly note?: string
   /** Column headings, if the columns are not log entries. */
   readonly names?: readonly string[]
-  /** Legend text for marks whose meaning differs from that in a leader-based replicated log. */
+  /** Overrides the legend text for marks that do not have their usual meaning from a leader-based replicated log. */
   readonly key?: {
     readonly bar?: string
     readonly matched?: string

@@ -36,7 +36,7 @@ export interface WaitPicture {
   readonly from: string
   readonly to: string
   readonly node: string
-  /** The row that is waited for. */
+  /** The row whose lock the transaction is waiting for. */
   readonly what: string
   readonly hue: Hue
   /** True if this edge is part of a deadlock cycle. */

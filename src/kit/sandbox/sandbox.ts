@@ -1,4 +1,4 @@
-// What a system offers in its sandbox, beyond the faults that every system has.
+// Types for the controls that a system offers in its sandbox, in addition to the faults that every system has.
 
 import type { Command } from '../../engine/intervention.ts'
 import type { Settings } from '../../engine/process.ts'
@@ -10,15 +10,15 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** What the system is meant to guarantee under these settings, in one short sentence. */
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
-   * The two or three settings that define the trade-off. For comparison, the user's faults are replayed with the option
-   * at the opposite end of the first control. The design or cluster text counts as the setting `line`, so an option can
-   * replace it.
+   * Returns controls for the two or three settings that define the trade-off. For comparison, the user's faults are
+   * replayed with the opposite option of the first control. The design or cluster text is treated as a setting named
+   * `line`, so an option can replace it.
    */
   controls?(
     settings: SettingsOf<S> & { readonly line?: Settings[string] },
     nodes: readonly ScenarioNode[],
   ): readonly SettingControl[]
-  /** Default: the actions with the keys W and Q, as Write and Read. */
+  /** The request buttons on the toolbar. Default: the actions with the shortcuts W and Q, labelled Write and Read. */
   readonly requests?: BySettings<S, readonly RequestTool[]>
   readonly triggers?: readonly Trigger<S>[]
   /** Fields of the outcome or of its details, shown next to availability. Default: lost writes and stale reads. */
@@ -35,13 +35,15 @@ export interface SettingControl {
 }
 
 export interface SettingOption extends TradeoffSide {
-  /** The text on its button, if `name` is too long for that. */
+  /** The text on the option's button, if `name` is too long to fit. */
   readonly label?: string
   /**
-   * The name of the option that prevents the anomaly that this option allows. Comparison replays try that option first.
+   * The name of another option that prevents the anomaly allowed by this one. Comparison replays try that option first.
    */
   readonly fixedBy?: string
-  /** The settings that the option applies. Only the first one determines whether the option is shown as selected. */
+  /**
+   * The settings that the option applies. Only the first setting determines whether the option is shown as selected.
+   */
   readonly settings: Settings
 }
 
@@ -58,9 +60,12 @@ export interface OutcomeFigure {
   readonly title: string
 }
 
-/** A fault for a window that is too short to hit by hand. It is injected right after the next matching note. */
+/**
+ * A fault whose time window is too short to hit manually. It is injected automatically, right after the next matching
+ * note.
+ */
 export interface Trigger<S extends SystemTypes = AnySystem> {
-  /** It is stored in links, so it must not change. */
+  /** The id is stored in links, so it must not change. */
   readonly id: string
   /** The trigger's label, such as "Crash the coordinator after the votes". */
   title(settings: SettingsOf<S>): string

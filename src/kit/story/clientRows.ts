@@ -21,7 +21,10 @@ export const clientRows = {
   failures: { measure: (_, outcome) => count('Failed requests', outcome.failed, outcome.requests) },
 } satisfies Record<string, Row>
 
-/** The latency of a client's nth request, counted from 0. A request that did not succeed has none. */
+/**
+ * A table row that shows the latency of a client's nth request, counted from 0. A request that did not succeed has no
+ * latency.
+ */
 export function requestLatencyRow(title: string, client: string, nth = 0): Row {
   return {
     measure({ history }) {

@@ -11,7 +11,7 @@ import type { ScenarioNode } from './scenario.ts'
  */
 export const STEADY_LATENCY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
-/** Part of a topology: n1, n2, n3 for the prefix "n". */
+/** Creates numbered nodes for a topology, such as n1, n2 and n3 for the prefix "n". */
 export function numberedNodes(prefix: string, count: number, process: string): ScenarioNode[] {
   return Array.from({ length: count }, (_, i) => ({ id: `${prefix}${i + 1}`, process }))
 }
@@ -56,7 +56,7 @@ export function cut(
   return { id, atUs: atMs * MS, do: { kind: 'cut', ...shape } }
 }
 
-/** Heals one fault, or all of them. */
+/** Heals the given fault, or all faults if `fault` is omitted. */
 export function heal(id: string, atMs: number, fault?: string): Intervention {
   return { id, atUs: atMs * MS, do: fault === undefined ? { kind: 'heal' } : { kind: 'heal', fault } }
 }

@@ -1,4 +1,4 @@
-// Shorthands for the moments that a lesson's steps wait for.
+// Helpers that locate the events at which a lesson's steps occur.
 
 import type { NoteCode, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Beat, Story, StoryNote } from './scenario.ts'
@@ -18,7 +18,7 @@ export function findNote<S extends SystemTypes, Code extends NoteCode<S>>(
   })
 }
 
-/** Marks steps that the unchanged lesson does not reach. */
+/** Marks steps that occur only in a modified run of the lesson. */
 export function forChangedRuns<S extends SystemTypes>(beats: readonly Beat<S>[]): Beat<S>[] {
   return beats.map((beat) => ({ ...beat, isForChangedRuns: true }))
 }

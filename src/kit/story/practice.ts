@@ -38,7 +38,7 @@ export interface Allowance {
 }
 
 export interface Practice<S extends SystemTypes = AnySystem> {
-  /** Unique within its system. */
+  /** The id must be unique within the system. */
   readonly id: string
   /** The id of the scenario that the task is based on. */
   readonly scenario: string
@@ -50,7 +50,9 @@ export interface Practice<S extends SystemTypes = AnySystem> {
   /** The time at which the task opens, shortly before the learner can act. */
   readonly fromMs: number
   readonly goal: readonly GoalPart<S>[]
-  /** Revealed one at a time. The first says where to look, and the last nearly gives the solution. */
+  /**
+   * Hints, which are revealed one at a time. The first hint says where to look, and the last nearly gives the solution.
+   */
   readonly hints: readonly string[]
 }
 

@@ -26,7 +26,9 @@ export interface ScenarioNode {
   readonly id: string
   /** Name of one of the sim's processes. */
   readonly process: string
-  /** Shown on the stage in place of the id: "Alice", "Payment". It does not affect the simulation. */
+  /**
+   * A display name that replaces the id on the stage, such as "Alice" or "Payment". It does not affect the simulation.
+   */
   readonly label?: string
   /** The initial disk contents. Default: an empty disk. */
   readonly disk?: Json
@@ -44,7 +46,7 @@ export interface ScenarioNode {
   readonly written?: Partial<Pick<ClusterNode, 'region' | 'options'>>
 }
 
-/** A moment of a recorded run: the row of an event, -1 before the first. */
+/** A position in a recorded run: the trace row of an event, or -1 before the first event. */
 export type Row = number
 
 type Fields = Readonly<Record<string, Scalar | undefined>>
@@ -83,7 +85,7 @@ export interface Story<S extends SystemTypes = AnySystem> {
   readonly violations: readonly StoryViolation<S>[]
   readonly notes: readonly StoryNote<S>[]
   readonly endUs: number
-  /** First note with the code (and, if given, accepted by `where`), at or after `fromUs`. */
+  /** Returns the first note with this code at or after `fromUs`. If `where` is given, the note must also satisfy it. */
   first<Code extends NoteCode<S>>(
     code: Code,
     where?: Where<S, Code>,
@@ -132,7 +134,10 @@ export interface Beat<S extends SystemTypes = AnySystem> {
   readonly show?: StepFigure
   /** The step occurs only in a modified run. The unmodified scenario never reaches it. */
   readonly isForChangedRuns?: true
-  /** The prediction is marked right or wrong here. Default: the step from which its `answer` no longer changes. */
+  /**
+   * Set on the step at which the user's prediction is marked right or wrong. Default: the first step from which the
+   * prediction's `answer` no longer changes.
+   */
   readonly showsAnswer?: true
 }
 
@@ -182,11 +187,14 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly sim: string
   /** The scenario has been superseded. Existing links still open it, but it is no longer listed. */
   readonly isRetired?: true
-  /** Marks a short demonstration rather than a full story: the id of the rule switch whose effect it shows. */
+  /**
+   * Set if the scenario is a short demonstration of one rule switch rather than a full story. The value is the id of
+   * that switch.
+   */
   readonly showsRule?: string
   /** The title, phrased as a natural question. */
   readonly title: string
-  /** Under the title in the gallery: one or two short sentences. */
+  /** One or two short sentences, shown under the title in the gallery. */
   readonly blurb: string
   /** The question for the user to investigate, shown beside the stage. */
   readonly question: string
@@ -203,7 +211,7 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly topology: readonly ScenarioNode[]
   /** The topology as text, for systems that can be built from text. */
   readonly line?: string
-  /** The grammar of `line`; 1 when left out. */
+  /** The grammar version of `line`. Defaults to 1. */
   readonly grammar?: Grammar
   /**
    * The values that these fields had in grammar version 1, before they were corrected. Links and files without a
@@ -238,12 +246,12 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
     readonly change: Change<S>
     readonly claims: readonly Claim<S>[]
     /**
-     * False if the variant violates other guarantees than the one that its rule switch names. The switch then does not
-     * link to it.
+     * False if the variant violates guarantees other than the one that its rule switch names. The switch then does not
+     * link to this scenario.
      */
     readonly isRuleExample?: false
     readonly tradeoff?: Tradeoff<Story<S>>
   }
-  /** Checked on the scenario's seed and on others. */
+  /** Assertions about the run. They are tested with the scenario's own seed and with other seeds. */
   readonly claims: readonly Claim<S>[]
 }

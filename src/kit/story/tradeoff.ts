@@ -1,5 +1,5 @@
-// The trade-off table that ends a lesson, with one column for its run and one for its variant. Authors supply the text;
-// every number is measured.
+// The trade-off table at the end of a lesson, with one column for the lesson's run and one for its variant. Authors
+// supply the text, and every number is measured.
 
 import type { Metric } from '../metrics/metric.ts'
 import type { RunOutcome } from '../outcome/outcome.ts'
@@ -9,7 +9,10 @@ export interface Tradeoff<Story> {
   readonly title: string
   /** The lesson's own run, then the variant. */
   readonly sides: readonly [TradeoffSide, TradeoffSide]
-  /** Default: the figures of the outcome that differ. One broken guarantee per run is always added. */
+  /**
+   * The rows of the table. Default: the outcome metrics that differ between the two runs. A row is always added for the
+   * first violated guarantee of each run.
+   */
   readonly rows?: readonly TradeoffRow<Story>[]
   /** Returns the row of the event that each column's picture shows. Default: the last step. */
   readonly pictureAt?: (story: Story) => number | null

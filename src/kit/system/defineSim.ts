@@ -68,7 +68,10 @@ export function defineSim<S extends SystemTypes = AnySystem>(definition: NoInfer
   } as Sim<S>
 }
 
-/** Builds `leader` for a system with one fixed leader and no failover: the running node with this process. */
+/**
+ * Builds the `leader` function for a system with one fixed leader and no failover. The leader is the running node with
+ * this process.
+ */
 export function soleLeader(process: string): Sim['leader'] {
   return (nodes) => nodes.find((node) => node.process === process && node.up)?.id ?? null
 }

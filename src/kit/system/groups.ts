@@ -74,7 +74,7 @@ export interface SimInfo {
   readonly title: string
   /** Shown under the title in the gallery: what the system is and what it guarantees. */
   readonly blurb: string
-  /** The model sheet: what is simulated, what is simplified, what is not modelled. */
+  /** The model sheet, which lists what the system simulates, what it simplifies and what it does not model. */
   readonly sheet: {
     readonly simulated: readonly string[]
     readonly simplified: readonly string[]
@@ -82,7 +82,10 @@ export interface SimInfo {
   }
   /** Builds the topology from text, for systems that support it. The grammar version defaults to 1. */
   readonly nodesOf?: (line: string, grammar?: Grammar) => NodesReading
-  /** A `DesignSupport`, for a system whose text is a design. The design layer owns that type; read it with `designsOf`. */
+  /**
+   * Set if the system's topology text is a design. The value is a `DesignSupport`, but that type belongs to the design
+   * layer, so read it with `designsOf`.
+   */
   readonly designs?: object
   /** The graded challenges, by scenario id. Each is loaded on demand. */
   readonly challenges?: Readonly<Record<string, () => Promise<Grader>>>
@@ -110,7 +113,7 @@ export interface SimProtocol<S extends SystemTypes = AnySystem> {
   readonly servers: readonly ProcessName<S>[]
   readonly settings: readonly SettingSpec<keyof SettingsOf<S> & string>[]
   readonly rules: readonly RuleSwitch<RuleId<S>, GuaranteeId<S>>[]
-  /** Derive the network model and the disk model from the settings. */
+  /** `network` and `disk` derive the network model and the disk model from the settings. */
   readonly network: (settings: SettingsOf<S>) => {
     readonly latency: Distribution
     readonly loss: number
@@ -125,7 +128,10 @@ export interface SimChecks<S extends SystemTypes = AnySystem> {
   readonly observer: Observer<S['truth'], S>
   /** The deadline for service to recover after all faults are healed. If omitted, there is no deadline. */
   readonly comeback?: (settings: SettingsOf<S>) => RecoveryGoal
-  /** What clients experienced beyond the history: lost writes, stale reads and the system's own figures. */
+  /**
+   * Reports the results that the client history alone does not show: lost writes, stale reads and system-specific
+   * metrics.
+   */
   outcome?(view: OutcomeView<S['truth'], S>): Findings
   /** Context that the history checkers need besides the client operations. */
   readonly judged?: HistoryCheckOptions
@@ -156,7 +162,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly swarm: IfTyped<S, Swarm<S['settings']>, Readonly<Record<string, readonly Settings[string][]>>>
   /**
    * Combinations of settings that only make sense together, such as short timeouts on a fast network. A chaos run picks
-   * one, which overrides the values picked from `swarm`.
+   * one combination, which overrides the values picked from `swarm`.
    */
   readonly corners?: readonly SomeSettings<S>[]
   /**
@@ -173,27 +179,30 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly faultPlans?: readonly FaultPlan<S>[]
   /** Operator actions that depend on the topology, for chaos runs without a fault plan. */
   readonly chaosOperations?: FaultPlan<S>['steps']
-  /** For the search target "blocked transaction": the nodes that hold locks and cannot decide, and since when. */
+  /**
+   * Returns the nodes that hold locks and cannot decide their transaction, each with the time at which it became
+   * blocked. Used by the search target "blocked transaction".
+   */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
 }
 
-/** What a user can do to nodes, beyond the faults that every system has. */
+/** The actions that a user can take on nodes, in addition to the faults that every system has. */
 export interface SimControls<S extends SystemTypes = AnySystem> {
   readonly actions: readonly ActionSpec<S>[]
   /** Returns the system-specific actions for a node, in addition to those that every node has. Default: none. */
   readonly nodeActions?: (node: NodeOf<S>, view: NodeActionsView<S>) => readonly NodeAction[]
-  /** The settings, requests and triggers of its sandbox. Loaded on demand. */
+  /** The settings, requests and triggers of the system's sandbox. Loaded on demand. */
   readonly sandbox?: () => Promise<Sandbox<S>>
   /**
-   * Why this node cannot take the order, in a sentence that names the value and suggests a fix; null if it can. A rejected
-   * order never becomes part of a run. Default: every order is accepted.
+   * Validates an order for a node. Returns an error message that names the invalid value and suggests a fix, or null if
+   * the order is valid. A rejected order never becomes part of a run. Default: every order is accepted.
    */
   readonly orderProblem?: (
     node: ScenarioNode,
     order: Order,
     topology: readonly ScenarioNode[],
   ) => string | null
-  /** Name of the timer that `align` lines up, if there is one. */
+  /** The timer that the `align` command makes fire on several nodes at once, or null if there is none. */
   readonly alignable: {
     readonly timer: TimerName<S>
     readonly process: string
@@ -224,13 +233,13 @@ export interface SimMessages {
 /** How a moment of a run is drawn. */
 export interface SimView<S extends SystemTypes = AnySystem> {
   /**
-   * Memory fields that are only internal bookkeeping of a process or observer. They are hidden from the list of what an
-   * event changed, but still appear in the node's state. Default: none.
+   * Memory fields that are only internal bookkeeping of a process or observer. They are omitted from an event's list of
+   * changed fields, but still appear in the node's state. Default: none.
    */
   readonly housekeeping?: readonly string[]
   /** Returns the current leader, or null. Used for the "leader alone" partition and for the suggested first action. */
   readonly leader: (nodes: readonly NodeOf<S>[]) => NodeId | null
-  /** What the marks on its cards mean. */
+  /** Explains the marks on this system's node cards. */
   readonly legend?: Legend
   readonly picture: (view: PictureView<S>) => {
     readonly nodes: readonly DrawnNode[]
@@ -251,11 +260,12 @@ export interface SimView<S extends SystemTypes = AnySystem> {
   }
   /** Tracing of individual requests, if the system supports it. Loaded on demand. */
   readonly requests?: () => Promise<Requests<S>>
-  /**
-   * Returns the style and hue that a node's lane takes from this note on, or null if the note does not change the lane.
-   */
+  /** Returns the style and hue that a node's lane has after this note, or null if the note does not change the lane. */
   readonly lane: (code: string, params: readonly Scalar[]) => Pick<LanePicture, 'style' | 'hue'> | null
-  /** The logical clocks that a note shows on the sequence diagram, or null. It sees only `keptNotes`. */
+  /**
+   * Returns the logical clock label that a note shows on the sequence diagram, or null. Called only for notes listed in
+   * `keptNotes`.
+   */
   readonly clockLabel?: (code: string, params: readonly Scalar[]) => ClockLabel | null
   /** Returns an operation's label, such as "x=7" or "read x", and its reply text. */
   readonly operation: (operation: Operation) => { readonly label: string; readonly answer: string }
@@ -274,22 +284,28 @@ export interface SimNarration<S extends SystemTypes = AnySystem> {
   /** The notes that stepping and run-until can stop at, with their category. */
   readonly landmarks: KeyedBy<NoteCode<S>, 'election' | 'commit' | 'change' | 'client error'>
   /**
-   * Notes that the stage shows beside their node for a while: unusual decisions with their reasons, the most important first.
-   * "stored:repair" matches only the `stored` notes that have the parameter "repair".
+   * The notes that explain unusual decisions, most important first. The stage briefly shows each such note beside its
+   * node. An entry such as "stored:repair" matches only the `stored` notes that have the parameter "repair".
    */
   readonly decisions: readonly (NoteCode<S> | `${NoteCode<S>}:${string}`)[]
   /** Generates the "Why not?" questions. Loaded on demand. */
   readonly whyNot: () => Promise<WhyNot>
   /** The system's text for "What happened", loaded on first use. If omitted, `landmarks` and the outcome are used. */
   readonly account?: () => Promise<AccountWords<S>>
-  /** An order as an imperative phrase: "run COMMIT", "add tea to the cart". Null for the default wording. */
+  /**
+   * Describes an order as an imperative phrase: "run COMMIT", "add tea to the cart". Returns null to use the default
+   * wording.
+   */
   readonly describeOrder?: (order: Order) => string | null
   /**
    * Timeouts: timers that fire because an expected message did not arrive. Their cause is whatever blocked that
    * message.
    */
   readonly waits: readonly TimerName<S>[]
-  /** For a decision that a periodic check or heartbeat only triggers: what "Why?" follows instead of that trigger. */
+  /**
+   * Returns the evidence behind a decision that a periodic check or heartbeat merely triggered. "Why?" follows this
+   * evidence instead of the trigger.
+   */
   readonly basisOf?: (code: string, params: readonly Scalar[]) => DecisionBasis | null
   /**
    * Timers that servers set to continue a client's request. Messages sent when they fire are attributed to that
@@ -310,25 +326,29 @@ export type DecisionBasis =
   | { readonly notes: readonly string[]; readonly unless?: readonly string[] }
   | { readonly evidence: readonly number[]; readonly client: NodeId }
 
-/** What is measured and charted. */
+/** A system's metrics and charts. */
 export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   /** Hooks for the capacity search, for systems under load. */
   readonly underLoad?: CapacityModel
   /**
-   * Classifies each simulated future by its final moments, for systems where the leader is not the result of interest.
+   * Classifies each simulated future by its behavior at the end of the run. Used by systems in which the result of
+   * interest is not which node is the leader.
    */
   readonly ending?: {
-    /** Each future runs for `afterUs`, and its last `overUs` are evaluated. */
+    /** Each future runs for `afterUs`, and only the last `overUs` of that time is evaluated. */
     readonly afterUs: number
     readonly overUs: number
-    /** Summarizes the gauges at the start and end of that window: "nearly all are answered in time". */
+    /**
+     * Returns a title for the result, given the gauge values at the start and end of the evaluated window: "nearly all
+     * are answered in time".
+     */
     readonly titleOf: (
       before: readonly number[],
       now: readonly number[],
       nodes: readonly NodeOf<S>[],
     ) => string
   }
-  /** Codes of the notes that `metrics`, `electorate` and `clockLabel` read. None when left out. */
+  /** The codes of the notes that `metrics`, `electorate` and `clockLabel` read. Default: none. */
   readonly keptNotes?: readonly NoteCode<S>[]
   /** Present if the system has a leader that can fail over. If omitted, leaderless time is not measured. */
   readonly leadership?: {
@@ -341,8 +361,8 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   /** Samples the running totals and levels during a run. The values must always be in the same order. */
   readonly gauges?: (nodes: readonly NodeOf<S>[], nowUs: number) => readonly number[]
   /**
-   * Locates the request totals in the gauges for the "What clients see" chart, if the history holds only a sample of
-   * the requests.
+   * Returns the positions of the request totals among the gauge values. The "What clients see" chart needs them if the
+   * history holds only a sample of the requests.
    */
   readonly requestGauges?: (nodes: readonly NodeOf<S>[]) => readonly RequestGauges[]
   /** Builds time charts from the sampled gauges. Default: charts of client latency and failed requests. */
@@ -352,8 +372,8 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
     settings: SettingsOf<S>,
   ) => readonly TimeChart[]
   /**
-   * An additional chart whose values can be read from any moment of the run. It is evaluated only while charts are
-   * shown.
+   * An additional chart whose values are computed from the state at each point in time, rather than from gauges. It is
+   * evaluated only while charts are shown.
    */
   readonly levels?: Levels
   /** Returns system-specific metrics, in addition to those that every system has. */

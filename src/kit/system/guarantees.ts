@@ -1,4 +1,4 @@
-// What a system guarantees, and the rule switches that break those guarantees.
+// Helpers for declaring a system's guarantees, and the rule switches that break those guarantees.
 
 import { compileSentence, type SignatureOf } from './notes.ts'
 import type { InvariantSpec, RuleSwitch } from './sim.ts'
@@ -9,7 +9,10 @@ type Guarantee<Id, Names, Values> = Omit<InvariantSpec<Values>, 'id' | 'fields'>
 }
 type Guarantees = readonly Guarantee<string, readonly string[], never>[]
 
-/** The types of what violations report. As in notes, a field is a number unless `Fields` lists it. */
+/**
+ * The types of the values that each guarantee's violations report. As in notes, a field is a number unless `Fields`
+ * gives it another type.
+ */
 export type GuaranteesOf<List extends Guarantees, Fields> = {
   readonly [G in List[number] as G['id']]: SignatureOf<G['fields'], Fields>
 }

@@ -14,7 +14,7 @@ export interface HostedRequest {
   readonly key: string
   /** The value to write; null for a read. */
   readonly value: number | null
-  /** A read that only prepares a write. */
+  /** Set if the read is only a preliminary step of a write. */
   readonly isForWrite?: boolean
 }
 
@@ -33,7 +33,6 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
   readonly manager?: AnyProcess
   /** True if the manager's failover is blocked because too few replicas have responded to choose a primary safely. */
   isFailoverBlocked?(manager: NodeState<never, never>, nowUs: number): boolean
-  /** The types of the messages that the protocol's nodes exchange. */
   readonly messageTypes: readonly string[]
   /**
    * Returns the protocol's settings. Its timeouts must exceed `roundTripUs`, the round trip between the farthest nodes.
@@ -42,11 +41,11 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
   toMessage(request: HostedRequest, ctx: Pick<Ctx, 'id' | 'settings'>): Message
   /** Converts any message that is addressed to a session into a reply. */
   toReply(message: Message): HostedReply
-  /** The newest value of a key on this server, committed or not; 0 for none. */
+  /** Returns the newest value of a key on this server, whether or not it is committed, or 0 if there is none. */
   latest(state: NodeState<Disk, Memory>, key: string): number
-  /** Left out by a leaderless protocol, which offers `holdings` instead. */
+  /** Access to the replicated log. A leaderless protocol omits this and implements `holdings` instead. */
   readonly log?: HostedLog<Disk, Memory>
-  /** The values that a server has or is about to receive. */
+  /** Returns the key-value pairs that a server has on disk or is about to receive. */
   holdings?(disk: Disk, incoming: readonly Message[]): readonly (readonly [key: string, value: number])[]
 }
 
@@ -56,7 +55,7 @@ interface HostedLog<Disk, Memory> {
    * records it.
    */
   entriesOn(disk: Disk): readonly (object & { readonly stampUs?: number })[]
-  /** The term or epoch of the entry at an index, from 1; 0 if there is none. */
+  /** Returns the term or epoch of the entry at a 1-based index, or 0 if there is no such entry. */
   termAt(disk: Disk, index: number): number
   /** Returns the number of entries that the server has applied. */
   applied(memory: Memory): number

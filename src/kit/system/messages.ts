@@ -1,5 +1,5 @@
-// How messages are shown, from one table with a row per message type. A recorded message keeps only its scalars and the
-// lengths of its lists, so a row must use nothing else, except in `fullCaption`.
+// Describes how messages are displayed, using a table with one row per message type. A recorded message keeps only its
+// scalars and the lengths of its lists, so a row may use only those, except in `fullCaption`.
 
 import type { Message, NodeId } from '../../engine/process.ts'
 import type { Hue, Mark } from '../pictures/picture.ts'
@@ -7,7 +7,7 @@ import type { Sim } from './sim.ts'
 
 export interface MessageRow<M> {
   readonly mark: Mark | ((message: M) => Mark)
-  /** Follows the type in the one-line description: "token=33 file=2". */
+  /** Returns the text that follows the message type in the one-line description: "token=33 file=2". */
   readonly details?: (message: M) => string
   /** The message's color. Default: neutral. */
   readonly hue?: Hue | ((message: M) => Hue)
@@ -20,7 +20,10 @@ export interface MessageRow<M> {
    * and records.
    */
   readonly fullCaption?: (message: M, trigger?: Message) => string
-  /** Narrates an arrival that caused no note. Default: "n2 hears from n1: " and the description. */
+  /**
+   * Describes an arrival that caused no note. Default: "n2 hears from n1: " followed by the message's one-line
+   * description.
+   */
   readonly arrival?: (message: M, from: NodeId, to: NodeId) => string
 }
 

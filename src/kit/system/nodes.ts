@@ -1,4 +1,4 @@
-// Selects nodes by their process, which gives `disk` and `memory` their types.
+// Helpers that select nodes by process and narrow the types of their `disk` and `memory` accordingly.
 
 import type { NodeView } from '../../engine/observer.ts'
 

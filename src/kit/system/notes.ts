@@ -35,7 +35,10 @@ export interface SignatureOf<Names extends readonly unknown[], Fields> {
   }
 }
 
-/** The types of a table of notes. A field is a number unless `Fields` lists it. Trailing fields may be optional: `why?`. */
+/**
+ * Derives the note types from a table of notes. A field is a number unless `Fields` gives it another type. Trailing
+ * fields may be optional: `why?`.
+ */
 export type NotesOf<Table, Fields> = {
   readonly [Key in keyof Table as CodeOf<Key>]: SignatureOf<NamesOf<Key>, Fields>
 }
@@ -110,7 +113,10 @@ interface RecordedNote {
 /** Typed access to recorded notes outside of stories. */
 export interface NoteReader<Notes extends Signatures> {
   readNote<Note extends RecordedNote>(note: Note): Omit<Note, keyof RecordedNote> & NamedNote<Notes>
-  /** Builds a system's `lane` or `truth` function from one case per note code. It returns null for other notes. */
+  /**
+   * Builds a system's `lane` or `truth` function from one case per note code. The resulting function returns null for
+   * other notes.
+   */
   matchNotes<Value>(
     cases: { readonly [Code in keyof Notes]?: (fields: Notes[Code]['fields']) => Value | null },
   ): (code: string, params: readonly Scalar[]) => Value | null

@@ -10,12 +10,12 @@ type ValueOf<Spec> = Spec extends { readonly choices: readonly { readonly value:
     ? boolean
     : number
 
-/** One field per spec. A choice is the union of the values that it offers. */
+/** The settings type, with one field per spec. The type of a choice setting is the union of its values. */
 export type SettingsFrom<List extends readonly SettingSpec[]> = {
   readonly [Spec in List[number] as Spec['key']]: ValueOf<Spec>
 }
 
-/** The values that random runs draw from, for some of the settings. */
+/** For some of the settings, the values from which chaos runs draw. */
 export type Swarm<Values> = { readonly [Key in keyof Values]?: readonly Values[Key][] }
 
 type KeyWithBadDefault<Spec> = Spec extends SettingSpec
@@ -24,12 +24,18 @@ type KeyWithBadDefault<Spec> = Spec extends SettingSpec
     : Spec['key']
   : never
 
-/** No list has the field `defaultIsNotOffered`, so the compiler's error names the setting. */
+/**
+ * Causes a compile error if a setting's default is not one of its choices. It requires a field `defaultIsNotOffered`,
+ * which no list has, so that the error message names the setting.
+ */
 type ValidDefaults<Spec> = [KeyWithBadDefault<Spec>] extends [never]
   ? unknown
   : { readonly defaultIsNotOffered: KeyWithBadDefault<Spec> }
 
-/** Keeps keys and choices as types, and checks that the default of a choice is offered. */
+/**
+ * Preserves the keys and choices as literal types, and checks that the default of each choice setting is one of its
+ * choices.
+ */
 export function defineSettings<const List extends readonly SettingSpec[]>(
   specs: List & NoInfer<ValidDefaults<List[number]>>,
 ): readonly List[number][] {

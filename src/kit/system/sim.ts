@@ -31,8 +31,8 @@ export type SettingSpec<Key extends string = string> = {
   readonly title: string
   readonly help: string
   /**
-   * For a count, its effective maximum: the number of nodes that run `process` (less `minus`), or the value of another
-   * `setting`.
+   * The effective maximum of a count setting: the number of nodes that run `process`, reduced by `minus`, or the value
+   * of another `setting`.
    */
   readonly cap?: { readonly process: string; readonly minus?: number; readonly setting?: string }
 } & (
@@ -122,12 +122,15 @@ export interface RetainedNote {
   readonly params: readonly Scalar[]
 }
 
-/** The set of servers of which a leader needs a majority, for systems where that is not always all servers. */
+/**
+ * Determines which servers are voters when a leader needs a majority. Needed for systems in which not every server is
+ * always a voter.
+ */
 export interface Electorate {
   readonly first: (plan: Plan, servers: readonly NodeId[]) => readonly NodeId[]
   /**
-   * Returns the groups that each require a majority from this note on. An empty list means that the server is not a
-   * member. Returns null if the note changes nothing.
+   * Returns the voter groups that apply after this note. The server needs a majority in each group, and an empty list
+   * means that it is not a member. Returns null if the note changes nothing.
    */
   readonly after: (note: RetainedNote) => readonly (readonly NodeId[])[] | null
 }
@@ -139,7 +142,7 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
     readonly unsyncedWrites: number
     /** Running timers, with the times at which each was set and is due, in simulated µs. */
     readonly timers: KeyedBy<TimerName<S>, { readonly setUs: number; readonly dueUs: number }>
-    /** For each log on disk: how many leading items are synced. */
+    /** For each log on disk, the number of leading items that are synced. */
     readonly syncedLengths: Readonly<Record<string, number>>
     /** What `ctx.now()` and `ctx.wallNow()` would return now. */
     readonly clock: { readonly monotonicUs: number; readonly wallUs: number }
@@ -151,11 +154,17 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
   /** The rules that are currently disabled. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
   readonly faults: readonly ActiveFault[]
-  /** The gauge values from about a second ago (`overUs`), for computing rates. Only for systems with gauges. */
+  /**
+   * The gauge values from about a second ago, for computing rates. `overUs` is their exact age. Set only for systems
+   * with gauges.
+   */
   readonly lately?: { readonly values: readonly number[]; readonly overUs: number } | null
-  /** Only the nodes, the ring and the flow will be drawn, so costly parts of the picture may be left out. */
+  /**
+   * If true, only the nodes, the ring and the flow will be drawn, so the system may omit other costly parts of the
+   * picture.
+   */
   readonly isBrief?: boolean
-  /** The state of the current event's node before that event; null before the first event. */
+  /** The previous state of the node at which the current event happened. Null before the first event. */
   readonly before: NodeOf<S> | null
   readonly inFlight: readonly {
     readonly from: NodeId
@@ -190,7 +199,6 @@ export interface HistoryCheckOptions {
 
 /** The state left by operations that took place before the run began. */
 export interface InitialState {
-  /** The initial value of each key. */
   readonly held: Readonly<Record<string, Json>>
   /** Operations with an unknown outcome. Each may still take effect, or may never do so. */
   readonly unsettled: readonly Pick<Operation, 'f' | 'key' | 'value'>[]

@@ -85,7 +85,6 @@ export function pluralize(n: number, thing: string): string {
   return `${formatThousands(n)} ${thing}${n === 1 ? '' : 's'}`
 }
 
-/** Converts a share from 0 to 1 to a whole percentage. */
 export function percent(share: number): number {
   return Math.round(100 * share)
 }

@@ -10,7 +10,6 @@ import type { RuleSwitch, SettingSpec, Sim } from './sim.ts'
 
 export type SettingValue = number | boolean | string
 
-/** Every setting of the sim at its default. */
 export function defaultSettings(sim: Sim): Settings {
   return Object.fromEntries(sim.settings.map((spec) => [spec.key, spec.default]))
 }
@@ -48,7 +47,6 @@ function settingProblem(spec: SettingSpec, value: unknown): string | null {
   }
 }
 
-/** Validates a setting's key and value against the system's settings. */
 export function checkSetting(sim: Sim, key: string, value: unknown): Result<SettingValue> {
   const spec = sim.settings.find((candidate) => candidate.key === key)
   if (spec === undefined) {
@@ -74,8 +72,8 @@ export function readSetting(sim: Sim, key: string, text: string): Result<Setting
 const UNIT_US = { us: 1, µs: 1, ms: 1_000, s: 1_000_000 } as const
 
 /**
- * Parses "3400ms", "3.4s", "150us", or a number without a unit (taken to be in `bare`), into whole µs. Returns null for
- * any other text.
+ * Parses a time such as "3400ms", "3.4s" or "150us" into whole µs. A number without a unit is taken to be in the unit
+ * `bare`. Returns null for any other text.
  */
 export function readTimeUs(text: string, bare: 'us' | 'ms'): number | null {
   const match = /^(\d{1,12}(?:\.\d{1,6})?)(us|µs|ms|s)?$/.exec(text.trim())

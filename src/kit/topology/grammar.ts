@@ -1,4 +1,4 @@
-// The versions of the text that describes a design or a cluster, and what a parser reports besides its result.
+// Grammar versions for design and cluster text, and the notices and errors that their parsers report.
 
 import { type Refusal, refusal, type Span, type TextReading } from './topology.ts'
 
@@ -26,7 +26,7 @@ export function warning(text: string, component?: string): Notice {
 
 export class ParseError extends Error {
   readonly span: Span
-  /** Text that would repair the span. */
+  /** Text that would fix the error if it replaced the span. */
   readonly replacement: string | null
   constructor(message: string, { from, to }: Span, replacement: string | null = null) {
     super(message)

@@ -25,7 +25,7 @@ export function isUnnamedZone(name: string): boolean {
 
 export const BETWEEN_ZONES_US = 2_000
 
-/** The one-way latency between two regions for which the text gives none. */
+/** Returns the one-way latency between two regions if the text does not specify it. */
 export function defaultDistanceUs(a: string, b: string, betweenRegionsUs: number): number {
   const regionOf = (zone: string) => /^[a-z]{2}-[a-z]+-?\d/i.exec(zone)?.[0]
   return ZONE.test(a) && ZONE.test(b) && regionOf(a) === regionOf(b) ? BETWEEN_ZONES_US : betweenRegionsUs
@@ -68,7 +68,7 @@ export function parseDistance(text: string, regions: readonly string[]): Distanc
   return null
 }
 
-/** Every unordered pair, in the order of the list. */
+/** Returns every unordered pair of regions, in list order. */
 export function pairsOf(regions: readonly string[]): (readonly [string, string])[] {
   return regions.flatMap((a, i) => regions.slice(i + 1).map((b) => [a, b] as const))
 }

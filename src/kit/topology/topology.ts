@@ -64,12 +64,12 @@ export interface Refusal extends Span {
 export type TextReading<T> = { readonly ok: true; readonly value: T } | Refusal
 export type TopologyReading = TextReading<Topology>
 
-/** The nodes that a text describes. */
+/** The result of parsing a text into nodes. */
 export type NodesReading =
   | {
       readonly ok: true
       readonly value: readonly ScenarioNode[]
-      /** Settings that the text names, such as `W=2`. They replace the scenario's. */
+      /** Settings that the text specifies, such as `W=2`. They override the scenario's settings. */
       readonly settings?: Settings
       readonly notices?: readonly Notice[]
     }
@@ -81,7 +81,7 @@ export function refusal(error: string, { from, to }: Span): Refusal {
 
 /** Larger designs would be unreadable on screen and too slow to simulate. */
 export const MAX_NODES = 200
-/** The stage draws every node of a cluster separately, and cannot fit more. */
+/** The maximum number of nodes in a cluster. The stage draws every node separately, and cannot fit more. */
 export const MAX_IN_CLUSTER = 30
 /** The maximum length of the design text in a link or run file. */
 export const MAX_LINE_LENGTH = 10_000
@@ -121,7 +121,7 @@ export function readTopology(text: string, parts: ReadMode = 'boxes'): TopologyR
   }
 }
 
-/** Finds every name in a text. */
+/** Matches every name in a text. */
 export const NAMES = /[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*/gu
 
 const TOKEN =
@@ -164,7 +164,8 @@ class Reader {
     const { mentions, regions, distances } = this
     const boxes = [...this.boxes.values()]
     const nodes = boxes.reduce((sum, { count }) => sum + count, 0)
-    // A cluster's total is checked by the cluster parser, which can name the first node over the limit.
+    // Check the node count only for designs. For clusters, the cluster parser checks it, because it can name the first
+    // node over the limit.
     if (this.parts === 'boxes' && nodes > MAX_NODES)
       this.fail(`This design has ${nodes} nodes; the limit is ${MAX_NODES}, users included`)
     return { boxes, mentions, regions, distances }

@@ -5,14 +5,14 @@ import { createWorld } from '../../engine/world.ts'
 import { type Knee, kneeOf, type LoadPoint, loadsAround, nextLoad } from '../../kit/metrics/knee.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 
-/** The request rates that the search starts with; none for a system without a fixed rate. */
+/** Returns the request rates that the search starts with, or an empty list for a system without a fixed rate. */
 export function loadsFor({ sim: { underLoad }, scenario: { topology } }: Place): readonly number[] {
   if (underLoad === undefined) return []
   const perS = underLoad.loadOf(topology)
   return perS === 0 ? [] : loadsAround(perS, underLoad.scaleOutOf(topology))
 }
 
-/** Null for a system without a fixed request rate. */
+/** Runs the capacity search. Returns null for a system without a fixed request rate. */
 export function findKnee(sims: readonly Sim[], document: RunDocument): Knee | null {
   const place = scenarioOf(sims, document)
   const loads = loadsFor(place)
@@ -23,7 +23,7 @@ export function findKnee(sims: readonly Sim[], document: RunDocument): Knee | nu
   return kneeOf(points)
 }
 
-/** Measures one load. The run's interventions are left out. */
+/** Measures the design at one request rate, without the run's interventions. */
 export function tryLoad({ sim, scenario }: Place, document: RunDocument, perS: number): LoadPoint {
   if (sim.underLoad === undefined) throw new Error(`assertion failed: ${sim.id} is under load`)
   return sim.underLoad.measure(scenario.topology, perS, (topology) => {

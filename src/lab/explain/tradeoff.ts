@@ -31,11 +31,11 @@ type Figure = Metric & { readonly better: NonNullable<TradeoffRow<Story>['better
 interface Column {
   readonly frame: Frame
   readonly figures: readonly Figure[]
-  /** Titles of the guarantees that broke, starting with those that the variant's rule switch is meant to break. */
+  /** The titles of the violated guarantees. Those that the variant's rule switch is meant to break come first. */
   readonly broken: readonly string[]
 }
 
-/** Smaller differences between durations are noise from the seed, and get no verdict. */
+/** A smaller relative difference between durations is treated as random noise, so neither run is marked as better. */
 const MIN_RELATIVE_DIFFERENCE = 0.1
 const MAX_DEFAULT_ROWS = 4
 
@@ -49,7 +49,7 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
   }
   const base = withoutContrast(document, place.scenario)
   const variant = produce(base, (draft) => applyContrast(draft, contrast.change))
-  // The author's conclusion is only known to be true of the unchanged lesson.
+  // Use the author's conclusion only for the unmodified lesson, because it may not hold after the user's changes.
   const title = isStock(place, base)
     ? tradeoff.title
     : `${tradeoff.sides[0].name} vs ${tradeoff.sides[1].name}`

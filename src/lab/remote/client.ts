@@ -193,7 +193,7 @@ export function connectLab(begin: () => Wire): Lab {
     return state
   }
   const onEnd = (ended: HostConnection) => {
-    // There may be no call in flight, so make one to let the lab detect that the worker has stopped.
+    // No call may be pending, so make a call now to let the lab detect that the worker has stopped.
     if (ended === line) void lab.fingerprint()
   }
   let line = connectOverWire(begin(), told, onEnd)

@@ -1,6 +1,6 @@
-// The `Lab` methods that the client forwards to the session under the same name. Their signatures come from `Lab`: the
-// compiler rejects a name whose session method takes other arguments or returns another value, and a `Lab` method
-// that is neither listed here nor written out in the client.
+// The `Lab` methods that the client forwards to the session under the same name. Their signatures come from `Lab`, so
+// the compiler rejects a listed method if the session's version has different arguments or a different result. It also
+// rejects any `Lab` method that is neither listed here nor implemented in the client.
 
 import type { LabState } from '../session/state.ts'
 import type { Verb, Verbs } from './host.ts'
@@ -8,7 +8,10 @@ import type { Lab } from './lab.ts'
 
 type Shared = keyof Lab & Verb
 type ResultOf<K extends Shared> = Awaited<ReturnType<Lab[K]>>
-/** A method that resolves to the new state needs no result from the session. */
+/**
+ * The signature that the session's method must have. If the `Lab` method resolves to the new state, the session's
+ * method may return anything.
+ */
 type Implementation<K extends Shared> = (
   ...args: Parameters<Lab[K]>
 ) => ResultOf<K> extends LabState ? unknown : ResultOf<K> | Promise<ResultOf<K>>

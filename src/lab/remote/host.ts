@@ -26,14 +26,12 @@ interface HostVerbs {
 /** The calls that the page can make by name: the current session's methods plus the host's own. */
 export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'open'> & HostVerbs
 export type Verb = keyof Verbs
-/** The result type of a call. */
 export type VerbResult<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
 export type Call = { [V in Verb]: { readonly verb: V; readonly args: Parameters<Verbs[V]> } }[Verb]
 
 export interface Answer {
   readonly value: unknown
   readonly state: LabState
-  /** Error message if the call failed. */
   readonly problem?: string | undefined
 }
 
@@ -89,8 +87,8 @@ export class Host {
   }
 
   /**
-   * Returns the current session, creating the default one if there is none. A session opened during the wait takes
-   * precedence.
+   * Returns the current session, creating the default one if there is none. If another session is opened while the
+   * default one is loading, that session takes precedence.
    */
   private async sessionNow(): Promise<Session> {
     const begun = this.session ?? (await this.begin())
@@ -98,7 +96,6 @@ export class Host {
     return this.session
   }
 
-  /** Creates a session for the default scenario. */
   private async begin(): Promise<Session> {
     const sims = await this.registry.of('')
     return createDefaultSession(sims, defaultPlace(sims))
@@ -126,7 +123,10 @@ export class Host {
     return { value: null, state: (await this.sessionNow()).state }
   }
 
-  /** An idle page calls this to prepare for offline use, so it also prefetches the chunk with the analysis tools. */
+  /**
+   * Lists the gallery's sections. An idle page calls this to prepare for offline use, so it also prefetches the chunk
+   * with the analysis tools.
+   */
   private async gallery(): Promise<GallerySection[]> {
     const [sims] = await Promise.all([this.registry.all(), import('../run/charts/charts.ts').catch(() => {})])
     return sims.map((sim) => ({
@@ -136,8 +136,8 @@ export class Host {
   }
 
   /**
-   * Reports an error on the session, which the failed call left unchanged. If its state cannot be computed, falls back
-   * to a new default session.
+   * Reports an error on the session, which the failed call left unchanged. If the session's state cannot be computed,
+   * falls back to a new default session.
    */
   private async recover(session: Session, trouble: InputProblem): Promise<Answer> {
     try {
@@ -151,7 +151,10 @@ export class Host {
   }
 }
 
-/** A lesson stays usable even if the steps for the user's own fault cannot be loaded or computed. */
+/**
+ * Returns the session's state, after adding lesson steps for the user's own faults. Errors in loading or computing
+ * those steps are ignored, so that the lesson stays usable.
+ */
 async function stateOf(session: Session): Promise<LabState> {
   await session.explainExperiment().catch(() => {})
   return session.state
@@ -197,7 +200,10 @@ function isBlockedUntilAnswered(session: Session, { verb, args }: Call): boolean
   return verb !== 'inject' || !isSameJson(args[0], session.state.press?.does)
 }
 
-/** Restores a stored session. Returns null if there is none for this scenario, or if another version stored it. */
+/**
+ * Restores a stored session. Returns null if there is none for this scenario, or if it was stored by another version of
+ * Netsplit.
+ */
 async function restoreSession(
   sims: readonly Sim[],
   reading: LinkReadResult,

@@ -55,8 +55,8 @@ export interface Lab {
    */
   seek(target: Target, asksFirst?: boolean): Promise<LabState>
   /**
-   * Adds an intervention at the playhead. On the main line, or if later events were already viewed, it creates a new
-   * branch and leaves the original run unchanged.
+   * Adds an intervention at the playhead. On the main branch, or if later events were already viewed, this creates a
+   * new branch and leaves the original run unchanged.
    */
   inject(command: Command): Promise<LabState>
   /** Adds several interventions as one undoable action: “Take down dublin”. */
@@ -72,7 +72,10 @@ export interface Lab {
    * intervention. Planned interventions listed in `without` are omitted.
    */
   setInterventions(list: readonly Intervention[], without?: readonly string[]): Promise<LabState>
-  /** Switches to another branch, even an evicted one, at its last playhead position. 'main' is the main line. */
+  /**
+   * Switches to another branch, at its last playhead position. This also works for a branch that was evicted from the
+   * visible list. The main branch has the id 'main'.
+   */
   branch(id: string): Promise<LabState>
   /** Shows another run side by side with the current one. Null ends the comparison. */
   compare(against: ComparisonTarget | null): Promise<LabState>
@@ -103,13 +106,13 @@ export interface Lab {
   rehearse(): Promise<LabState>
   /** Evaluates a question's probe against the run. Returns null if the question has no probe. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
-  /** Steps, notes and the right answer, for the speaker. */
+  /** Returns the story's steps, speaker notes and correct answer, for the presenter. */
   script(): Promise<Script>
-  /** Lines of the feed for the rows in [from, to). */
+  /** Returns the feed lines for the rows in [from, to). */
   feed(from: number, to: number): Promise<readonly FeedLine[]>
   /** Returns the actions available at the playhead for a node, or the global actions if `node` is null. */
   menu(node: string | null): Promise<readonly MenuItem[]>
-  /** The chain of causes behind an event, a message or a field of a node, as it was at the playhead. */
+  /** Returns the causal chain behind an event, a message or a node's field, as of the playhead. */
   why(asked: WhyQuery): Promise<Chain>
   /** Returns explanations of why expected events have not happened: for one node, or the most relevant ones overall. */
   whyNot(node?: string | null): Promise<readonly WhyNotQuestion[]>
@@ -130,14 +133,20 @@ export interface Lab {
   runUntil(wish: Until | string | readonly (Until | string)[], options?: UntilOptions): Promise<UntilResult>
   /** Returns every operation up to the playhead, with the checkers' verdicts. */
   judge(): Promise<Judgement>
-  /** State of one node, or of all, as plain JSON. */
+  /** Returns the state of one node, or of all nodes, as plain JSON. */
   state(node?: string): Promise<unknown>
-  /** A lesson and its variant, or a sandbox under two settings, side by side; null if there is no other side. */
+  /**
+   * Compares a lesson with its variant, or a sandbox under two settings. Returns null if there is nothing to compare
+   * with.
+   */
   tradeoff(alternative?: number): Promise<TradeoffPicture | null>
   outcome(): Promise<RunOutcome>
-  /** Each action with its consequences. It looks ahead of the playhead, so that Next can go to the following line. */
+  /**
+   * Lists each action with its consequences. The result includes lines beyond the playhead, so that Next can go to the
+   * following line.
+   */
   account(): Promise<Account>
-  /** Replaces the story with the account up to the playhead. It can be undone. */
+  /** Replaces the story with the "What happened" account up to the playhead. This change can be undone. */
   saveAccountAsStory(): Promise<LabState>
   fingerprint(): Promise<string>
   /** A link to the run, at the playhead by default. */
@@ -149,8 +158,8 @@ export interface Lab {
   /** Returns every message, timer, write and operation that a fault affected. Null if the id is not that of a fault. */
   receipt(fault: string): Promise<ImpactPicture | null>
   /**
-   * Returns the run as columns for the space-time diagram: only the part beyond `have`, or everything if `have` is
-   * null.
+   * Returns the run as columns for the space-time diagram. The result covers only the rows after those in `have`, or
+   * starts at the beginning if `have` is null.
    */
   diagram(have: LoadedRows | null): Promise<DiagramPart>
   /** Returns time series of the metrics for the run and for the comparison run. */
@@ -161,28 +170,34 @@ export interface Lab {
    * null if the system does not support request tracing.
    */
   request(which: RequestSelector): Promise<RequestReport | null>
-  /** Validates a system's text. Returns null if `setLine` would accept it. */
+  /** Validates design or cluster text. Returns null if `setLine` would accept it. */
   checkLine(line: string): Promise<LineProblem | null>
   /**
    * Parses grammar 2 text into components and calls with all their options. Returns null for a system without designs.
    */
   readDesign(text: string): Promise<TextReading<DesignModel> | null>
-  /** The challenge of the open scenario, if it has one. */
   challenge(): Promise<ChallengeBrief | null>
   /**
-   * Returns a design's cost in the open challenge, and the values that grading overrides. Null if it cannot be graded.
+   * Returns a design's cost in the open challenge, and the values that grading overrides. Returns null if the design
+   * cannot be graded.
    */
   priceDesign(text: string): Promise<PricedDesign | null>
   /** Lists what would change if the current text were parsed with grammar 2, one sentence per change. */
   previewUpgrade(): Promise<Result<readonly string[]>>
-  /** Returns the request rates (req/s) at which the system can be load-tested. Empty if it has no load. */
+  /**
+   * Returns the request rates (req/s) at which the system can be load-tested. The list is empty if the system has no
+   * fixed request rate.
+   */
   loads(): Promise<readonly number[]>
   tryLoad(perS: number): Promise<LoadPoint>
   /** Returns the run document including the playhead. Simulated futures start from it. */
   moment(): Promise<RunDocument>
   /** Lists every scenario that can be opened, grouped by system. */
   gallery(): Promise<readonly GallerySection[]>
-  /** While set, frames leave out what only Inspect shows, so that their cost does not grow with the run. */
+  /**
+   * Turns brief frames on or off. A brief frame omits the data that only the Inspect view shows, so that its cost does
+   * not grow with the run.
+   */
   setBrief(isBrief: boolean): void
   /** Clears `LabState.trouble`. */
   dismiss(): void

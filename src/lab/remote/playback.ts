@@ -62,7 +62,7 @@ export type PlaybackEvent =
   | { readonly type: 'END' }
   /** The lab reports its position. */
   | { readonly type: 'ARRIVED'; readonly us: number }
-  /** The run changed. Everything after `knownUs` is newly recorded. */
+  /** The run has changed. Everything after `knownUs` is newly recorded. */
   | { readonly type: 'RUN'; readonly stops: readonly Stop[]; readonly knownUs: number }
 
 const playbackMachine = setup({
@@ -158,7 +158,7 @@ function moveBy({ cursorUs }: PlaybackContext, byUs: number): Partial<PlaybackCo
   return { cursorUs: us, target: { us: Math.floor(us) } }
 }
 
-/** The first stop after the cursor that this tick would pass. */
+/** Returns the first stop that the cursor would pass during this tick, or null. */
 function nextStop(context: PlaybackContext, elapsedMs: number): Stop | null {
   const { cursorUs, stops, journey } = context
   const until = cursorUs + passedUs(context, elapsedMs)
@@ -167,7 +167,7 @@ function nextStop(context: PlaybackContext, elapsedMs: number): Stop | null {
   return firstOf(ahead.filter(({ us }) => us > cursorUs && us <= until))
 }
 
-/** A stop the cursor ran past before that stretch of the run was recorded. */
+/** Returns the first stop that the cursor passed before that part of the run had been recorded, or null. */
 function passedStop(
   { cursorUs }: PlaybackContext,
   { stops, knownUs }: Extract<PlaybackEvent, { type: 'RUN' }>,
@@ -254,8 +254,8 @@ function isPlaying(playback: Playback): boolean {
 }
 
 /**
- * True if the target is past the end of the run. The lab records up to any requested time, so falling short means that
- * the run has ended.
+ * True if the target is past the end of the run. The lab records up to any requested time, so if the recording ends
+ * before the target, the run itself has ended.
  */
 function isPastRunEnd(asked: Target, { frame }: LabState): boolean {
   return 'us' in asked && asked.us > frame.endUs

@@ -1,5 +1,5 @@
-// Rejects a pending call with the reason if the lab stops. For callers that have no restart button and would otherwise
-// wait forever.
+// If the lab stops, rejects a pending call with the reason. This is for callers that have no restart button and would
+// otherwise wait forever.
 
 import type { Lab } from './lab.ts'
 

@@ -40,7 +40,7 @@ export async function runUntil(
     const looked: SliceResult = await look({ until, step, begun, asksFirst })
     const isOff = isOvertaken()
     if (isOff || signal?.aborted === true) {
-      // Discard the extra recording only if no other command has run, because that command may depend on it.
+      // Discard what the search recorded, unless another command has run since and may depend on that recording.
       if (!isOff && looked.kind === 'further')
         await look({ until, step, begun: looked.begun, isGivenUp: true })
       const says = isOff ? 'Stopped looking: something else was done to the run' : 'Stopped looking'

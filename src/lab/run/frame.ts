@@ -35,7 +35,9 @@ export interface ClientStatus {
   readonly isGroup?: true
   /** Recent history as `SLOTS` slots of `SLOT_US` each. The last slot contains the present. */
   readonly slots: readonly SlotState[]
-  /** Set while the client's requests keep going unanswered. The duration counts from the first unanswered request. */
+  /**
+   * Set while the client's requests keep going unanswered. The duration is measured from the first unanswered request.
+   */
   readonly outage: { readonly durationUs: number; readonly hasErrors: boolean } | null
   /** What was wrong with the client's latest reply, such as "stale"; null if nothing was. */
   readonly wrongAnswer: string | null
@@ -53,7 +55,7 @@ export interface FeedLine {
   readonly kind: 'boot' | 'deliver' | 'lost' | 'timer' | 'synced' | 'intervention'
   /** One plain sentence, at most 25 words. */
   readonly text: string
-  /** Further sentences: reasons, refusals, what did not happen. */
+  /** Additional sentences about the event, such as reasons, rejections and actions not taken. */
   readonly also: readonly string[]
   /** The rule or paper section behind the event, such as "§5.4.1". */
   readonly rule: string | null
@@ -63,7 +65,9 @@ export interface FeedLine {
   readonly landmark: Landmark['kind'] | null
   /** The row of the event that caused this one; null for a boot or an intervention. */
   readonly cause: number | null
-  /** In a "Why?" explanation, marks one of the events that together form an anomaly. It must not be omitted. */
+  /**
+   * Set in a "Why?" explanation if this event is part of the evidence for an anomaly. Such a line must not be omitted.
+   */
   readonly isEvidence?: true
 }
 
@@ -110,7 +114,7 @@ export interface Frame {
   readonly row: number
   /** Events recorded so far in this run. */
   readonly rows: number
-  /** The playhead in simulated time: at least the row's time, before the next row's. */
+  /** The playhead's simulated time. It is at or after the time of `row`, and before the time of the next row. */
   readonly atUs: number
   readonly rowAtUs: number
   /** The time of the next event; null at the end of the recording. */
@@ -140,7 +144,7 @@ export interface Frame {
   readonly now: FeedLine | null
   readonly changes: readonly FieldChange[]
   readonly faults: readonly FaultChip[]
-  /** What clients experienced up to here; null when the page shows only what one node knows. */
+  /** The results that clients observed up to this moment. Null in a node's local view. */
   readonly clients: MeasuredOutcome | null
   readonly clientStatus: readonly ClientStatus[]
   readonly promises: readonly GuaranteePicture[]
@@ -149,7 +153,7 @@ export interface Frame {
   readonly settings: Readonly<Record<string, number | boolean | string>>
   /** The rules that are disabled at this moment. If there are any, the run is unsafe. */
   readonly brokenRules: readonly string[]
-  /** The number of events in the same microsecond as the current event, including it. */
+  /** The number of events in the current event's microsecond, including the current event. */
   readonly ties: number
 }
 
@@ -187,7 +191,7 @@ export interface RunInfo {
     readonly fromUs: number
     readonly untilUs: number | null
     readonly title: string
-    /** The node that the fault crashes or pauses, whose lane is hatched; null for other faults. */
+    /** For a crash or pause, the affected node, whose lane is hatched. Null for other faults. */
     readonly node: string | null
   }[]
   /** All interventions in execution order, including disabled ones. */
@@ -199,7 +203,8 @@ export interface RunInfo {
     readonly show?: StepFigure
   }[]
   /**
-   * Set once the user has intervened: the steps for the lesson view, and the time up to which it measures the outcome.
+   * Set once the user has intervened. It holds the steps for the lesson view, and the time up to which that view
+   * measures the outcome.
    */
   readonly experiment?: { readonly steps: RunInfo['beats']; readonly untilUs: number }
   /** For runs with continuous traffic, the outcome up to the story's opening. */

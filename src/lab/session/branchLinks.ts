@@ -12,7 +12,7 @@ import { type Branch, createTree } from './tree.ts'
 
 const OPENED = 'opened'
 
-/** Collects the branches to put in a link. Returns null if there is only the main line and no comparison. */
+/** Collects the branches to put in a link. Returns null if there is only the main branch and no comparison. */
 export function collectLinkedBranches(
   branches: Branches,
   against: ComparisonTarget | null,
@@ -37,12 +37,15 @@ function besideOf(against: ComparisonTarget | null, place: number | null): LinkC
   return { name: against.name, settings: against.settings ?? {}, broken: against.broken ?? null }
 }
 
-/** Returns the path from the main line down to `branch`, inclusive. */
+/** Returns the path from the main branch down to `branch`, inclusive. */
 function ancestry(branches: Branches, branch: Branch | null): readonly Branch[] {
   return branch === null ? [] : [...ancestry(branches, branches.parentOf(branch)), branch]
 }
 
-/** Creates the branch tree for a link: either its single run, or that run and its ancestors with the run selected. */
+/**
+ * Creates the branch tree for a link. The tree holds the link's run, which is selected, and any ancestors that the link
+ * carries.
+ */
 export function createBranchesFromLink({ document, family }: LinkReadResult, scenario: Scenario): Branches {
   const main = family?.branches[0]?.document ?? withoutPlayhead(document)
   const branches = new Branches(scenario, createTree(main, document.story, document.handout !== undefined))
@@ -64,8 +67,8 @@ export function mergeLinkedBranches(
 }
 
 /**
- * Returns the existing branch with the same run, or adds a new one. A link's main line that differs from ours becomes a
- * child of ours.
+ * Returns the existing branch that has the same run, or adds a new branch. If the link's main branch differs from the
+ * session's, it is added as a child of the session's main branch.
  */
 function branchFor(
   branches: Branches,

@@ -1,5 +1,5 @@
-// Operations on the tree of runs. Edits never discard a run: on the main line, or if later events were already viewed,
-// an edit creates a new branch. Every operation can be undone, in reverse order.
+// Operations on the tree of runs. Edits never discard a run: on the main branch, or if later events were already
+// viewed, an edit creates a new branch. Every operation can be undone, in reverse order.
 
 import { produce } from 'immer'
 import type { RunDocument } from '../../document/document.ts'
@@ -23,7 +23,7 @@ import {
 } from './tree.ts'
 
 const MAX_BRANCH_NAME_LENGTH = 60
-/** Older actions can still be edited, but no longer undone. */
+/** The size of the undo history. Older actions can still be edited, but can no longer be undone. */
 const MAX_UNDO_ENTRIES = 500
 
 /** A branch as the page lists and draws it. */
@@ -118,12 +118,12 @@ export class Branches {
     return this.find((branch) => branch.id === id)
   }
 
-  /** Returns the first branch that matches, in creation order (the main line is first), or null. */
+  /** Returns the first matching branch in creation order, starting with the main branch, or null. */
   find(isIt: (branch: Branch) => boolean): Branch | null {
     return this.all.find(isIt) ?? null
   }
 
-  /** Returns the nearest ancestor that has not been evicted, or null for the main line. */
+  /** Returns the nearest ancestor that has not been evicted, or null for the main branch. */
   parentOf(branch: Branch): Branch | null {
     const parent = this.grewFrom(branch)
     return parent !== null && this.asideIds.has(parent.id) ? this.parentOf(parent) : parent
@@ -167,7 +167,7 @@ export class Branches {
     return true
   }
 
-  /** Starts an unrelated run as a branch of the main line at time 0, whichever branch is current. */
+  /** Starts an unrelated run as a child of the main branch at time 0, regardless of which branch is current. */
   startOver(playhead: Playhead, document: RunDocument, task?: string): void {
     const branch = this.newBranch(task === undefined ? 'Start over' : 'Practice', MAIN, 0, document)
     this.fork(task === undefined ? branch : { ...branch, task }, playhead, 'run')
@@ -179,7 +179,8 @@ export class Branches {
   }
 
   /**
-   * Sets the story that all branches share. With a null title, the change joins the latest edit and is undone with it.
+   * Sets the story that all branches share. If `title` is null, the change is merged into the latest edit and is undone
+   * with it.
    */
   tell(story: OwnStory | null, title: string | null): void {
     if (title !== null) this.did(title, this.all)
@@ -203,7 +204,7 @@ export class Branches {
     return this.named(current.id) === null ? this.show(this.grewFrom(current)!.id) : null
   }
 
-  /** Undoes the latest edit and removes it from the redo history. Used when its run cannot be computed. */
+  /** Undoes the latest edit and removes it from the redo history. Used when the edited run cannot be computed. */
   takeBack(): void {
     this.undo()
     this.change({ versions: this.tree.versions.slice(0, this.tree.at + 1) })
@@ -249,7 +250,7 @@ export class Branches {
     return this.version.of === 'list' && this.version.after?.branch === this.tree.current
   }
 
-  /** Returns the branch's parent. Falls back to the main line if the parent no longer exists. */
+  /** Returns the branch's parent. Falls back to the main branch if the parent no longer exists. */
   private grewFrom({ parent }: Branch): Branch | null {
     return parent === null ? null : (this.named(parent) ?? this.named(MAIN))
   }
@@ -308,8 +309,8 @@ export class Branches {
   }
 
   /**
-   * Makes a branch current. The playhead defaults to its last position. Falls back to the main line if the branch was
-   * dropped because of the branch limit.
+   * Makes a branch current. The playhead defaults to its last position in that branch. Falls back to the main branch if
+   * the branch was dropped because of the branch limit.
    */
   private show(branch: string, playhead = this.tree.visits[branch]!.playhead): Playhead {
     const id = this.named(branch) === null ? MAIN : branch

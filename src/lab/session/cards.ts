@@ -30,8 +30,8 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
 }
 
 /**
- * Returns the rule switches that a scenario demonstrates. The variant's rules count only if it changes nothing else,
- * because otherwise it does not show the effect of the switch alone.
+ * Returns the rule switches that a scenario demonstrates. The rules that its variant disables count only if the variant
+ * changes nothing else, because otherwise the variant does not isolate the effect of the switch.
  */
 export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
   const { rules: contrasted = [], ...more } = contrast?.change ?? {}

@@ -1,5 +1,5 @@
-// Compares the current run with another at the same moment. The other run is a branch, the main line, or the current
-// run with different settings or rules. The point of divergence is found by comparing their traces.
+// Compares the current run with another run at the same moment. The other run is either a branch or the current run
+// with different settings or rules. The point of divergence is found by comparing their traces.
 
 import { listedInterventions, type Place, type RunDocument } from '../../document/document.ts'
 import type { Trace } from '../../engine/trace.ts'
@@ -29,7 +29,7 @@ interface Consequence {
   readonly title: string
   readonly here: string
   readonly there: string
-  /** "+170 ms", "−1". Empty if the values are equal or not numeric. */
+  /** The difference between the two values, such as "+170 ms" or "−1". Empty if the values are equal or not numeric. */
   readonly difference: string
 }
 
@@ -85,7 +85,6 @@ export class Comparison {
     this.other = recordings.beside(document)
   }
 
-  /** The comparison run. */
   get recording(): Recording {
     return this.other
   }
@@ -217,8 +216,8 @@ function isSameMessage(a: Trace, b: Trace, row: number): boolean {
 }
 
 /**
- * Pairs up every metric that either run has. Outcome metrics come first; a system metric with the same title supplies
- * the value instead.
+ * Pairs up every metric that either run has, with outcome metrics first. If a system metric has the same title as an
+ * outcome metric, its value is used instead.
  */
 function compareMetrics(here: Frame, there: Frame): Consequence[] {
   const both = [here, there].map(({ clients, metrics }) => [

@@ -35,9 +35,9 @@ export function composeLabState(parts: SessionParts): LabState {
   const { recording, branches, playhead, comparison, localView } = parts
   const { document } = branches
   const { telling } = recording
-  // Compute this before the frame, because it may replay the run to other moments.
+  // Compute the prediction state before the frame, because doing so may replay the run to other moments.
   const prediction = predictionState(parts.prediction, recording)
-  // A practice task suggests no action: finding it is the exercise.
+  // Do not suggest an action during a practice task, because finding the action is the exercise.
   const press =
     branches.task === null
       ? nextActionOf(recording, document, playhead.row, () => recording.world(playhead).nodes)

@@ -1,5 +1,6 @@
-// A session's entry point for causal explanations: the account, "Why?", and the account as lesson or story steps. It is
-// loaded on first use, and reuses one builder for all runs with the same initial state.
+// A session's entry point for causal explanations. It builds the account ("What happened"), answers "Why?", and
+// converts the account into lesson or story steps. The module is loaded on first use, and reuses one builder for all
+// runs with the same initial state.
 
 import type { OwnStory } from '../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../document/storyLimits.ts'
@@ -30,7 +31,7 @@ export class Explainer {
   }
 
   account(recording: Recording, playhead: Playhead): Account {
-    // The user must be able to seek to every line, even one past the current end of the run.
+    // The user must be able to seek to every line of the account, even a line past the current end of the run.
     recording.allowSeeksUntil(lookAheadOf(playhead).us)
     return this.builderFor(recording).build(playhead, lookAheadOf(playhead))
   }
@@ -54,8 +55,8 @@ export class Explainer {
   }
 
   /**
-   * Builds lesson steps from the user's actions and their consequences, plus the consequences of later scenario actions
-   * that the story no longer narrates.
+   * Builds lesson steps from the user's actions and their consequences. Also includes the consequences of later
+   * scenario actions if the story no longer narrates those actions.
    */
   experiment(recording: Recording, { ids, untilUs }: OwnActions): Experiment {
     const { actions } = this.accountUntil(recording, { row: Number.POSITIVE_INFINITY, us: untilUs })
@@ -68,7 +69,8 @@ export class Explainer {
       if (ids.includes(action.id)) return [action, ...action.consequences]
       const news = action.consequences.filter(({ topic }) => topic !== 'verdict')
       if (action.kind === 'tell' || news.length === 0 || isTold(action.row)) return []
-      // Of the scenario's own actions, only lasting faults get a step. Setup such as aligning timers does not.
+      // Among the scenario's own actions, only persistent faults get a step. Setup actions, such as aligning timers, do
+      // not.
       return PERSISTENT.has(action.kind) ? [action, ...news] : news
     })
     return { steps: listSteps(lines).map(({ text, ...place }) => ({ ...place, say: text })), untilUs }

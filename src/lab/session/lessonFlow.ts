@@ -1,5 +1,6 @@
-// The order of a lesson: story, takeaway, variant, trade-off, next lesson. Links, undo and Inspect also move through a
-// lesson, so no actor holds the phase: each transition starts from the phase that the run is in.
+// The state machine for the phases of a lesson: story, takeaway, variant, trade-off, next lesson. Links, undo and
+// Inspect also move through a lesson, so the current phase is not stored. Each transition derives it from the state of
+// the run.
 
 import { createMachine, transition } from 'xstate'
 

@@ -8,8 +8,8 @@ import { NEXT } from '../run/words/next.ts'
 import type { LabState } from './state.ts'
 
 /**
- * Returns the scenario's own action at the opening of an unmodified run. After that it returns Next, or null if no step
- * is left.
+ * At the opening of an unmodified run, returns the action that the scenario defines. Otherwise returns Next, or null if
+ * no step is left.
  */
 export function nextActionOf(
   recording: Recording,

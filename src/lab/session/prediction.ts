@@ -1,5 +1,5 @@
 // The story's prediction question: the user's answer, the feedback shown, and how much of the run may be revealed
-// before the answer.
+// before the user answers.
 
 import type { Horizon } from '../run/diagram/visibleRun.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -51,8 +51,8 @@ export function questionBetween(
 }
 
 /**
- * Returns how much of the run may be shown. Until the question is answered, that is only up to the question or the
- * playhead, whichever is later.
+ * Returns how much of the run may be shown. While the question is unanswered, the run is shown only up to the question
+ * or the playhead, whichever is later.
  */
 export function horizonOf(
   { chosen, skipped }: PredictionChoice,

@@ -56,14 +56,14 @@ import type { LabState, LineProblem } from './state.ts'
 import type { ProbeResult, Script } from './story/script.ts'
 import type { Search, SliceResult } from './until/search.ts'
 
-/** Maximum number of "why not" questions returned when none is specific to the selected node. */
+/** Maximum number of general "why not" questions. They are returned when no question concerns the selected node. */
 const MAX_GENERAL_QUESTIONS = 3
 
 export interface LinkOptions {
   readonly at?: 'start' | 'playhead'
   /** The views that the page shows. */
   readonly see?: readonly string[]
-  /** An audience link has no notes or branches, its question is open, and `at` defaults to the start. */
+  /** A link for an audience has no notes or branches, its question is unanswered, and `at` defaults to the start. */
   readonly for?: 'audience'
 }
 
@@ -116,7 +116,10 @@ export class SessionQueries {
     return this.shown
   }
 
-  /** The unanswered question of a handout, after which all events must stay hidden. Null otherwise. */
+  /**
+   * The unanswered question of a run that was shared with a candidate or an audience, or null. All events after that
+   * question must stay hidden.
+   */
   get curtain(): RunInfo['predict'] {
     return this.branches.isHanded && this.prediction === UNANSWERED ? this.recording.telling.predict : null
   }
@@ -141,7 +144,7 @@ export class SessionQueries {
     return menuFor(this.recording.place.sim, this.world(), node)
   }
 
-  /** The chain of causes behind an event, a message or a field, as it was at the playhead. */
+  /** Returns the causal chain of an event, a message or a field's value at the playhead. */
   async why(asked: WhyQuery): Promise<Chain> {
     const chain = (await this.explainer()).why(this.recording, asked, this.playhead)
     return this.curtain === null ? chain : redactChain(this.curtain, chain)
@@ -207,7 +210,10 @@ export class SessionQueries {
     return impactOf(this.recording.timeline, this.known(), id)
   }
 
-  /** Validates a system's text. Returns the error and its position, or null if the text is valid. */
+  /**
+   * Validates the text that describes a cluster or design. Returns the error and its position, or null if the text is
+   * valid.
+   */
   checkLine(line: string): LineProblem | null {
     const refusal = findRefusal(this.recording.place.sim, line, grammarForEdits(this.document))
     if (refusal === null) return null
@@ -237,7 +243,9 @@ export class SessionQueries {
     return listUpgradeChanges(sim, scenario.line!, scenario.topology)
   }
 
-  /** Returns the request rates (req/s) at which the system can be load-tested. Empty if it has no load. */
+  /**
+   * Returns the request rates (req/s) at which the system can be load-tested. Empty if the system does not model load.
+   */
   async loads(): Promise<readonly number[]> {
     const { loadsFor } = await import('../explain/knee.ts')
     return loadsFor(this.recording.place)
@@ -278,7 +286,10 @@ export class SessionQueries {
     return explainer.accountUntil(recording, playhead, { row: curtain.row, us: curtain.atUs })
   }
 
-  /** Adds the account of the user's own actions to the steps of a lesson. The host calls it before it shows the state. */
+  /**
+   * Adds the user's own actions and their consequences to the steps of a lesson. The host calls this method before
+   * publishing the state.
+   */
   async explainExperiment(): Promise<void> {
     const { recording } = this
     if (recording.hasExperiment || this.branches.isHanded || this.branches.story !== null) return
@@ -331,8 +342,8 @@ export class SessionQueries {
   }
 
   /**
-   * Returns the run as columns for the space-time diagram, from the end of `have` up to the last event that may be
-   * shown.
+   * Returns the run in columnar form for the space-time diagram. The result starts after the rows already loaded
+   * (`have`) and ends at the last event that may be shown.
    */
   async diagram(have: LoadedRows | null): Promise<DiagramPart> {
     const { diagramPart } = await import('../run/diagram/diagramPart.ts')

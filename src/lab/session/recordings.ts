@@ -31,8 +31,8 @@ export class Recordings {
   }
 
   /**
-   * Returns the run of a document and makes it the current one. Its intended length is at least that of the previous
-   * run.
+   * Returns the run of a document and makes it the current run. Its intended length is extended to at least the length
+   * of the previous run.
    */
   of(document: RunDocument): Recording {
     const last = this.kept.at(-1)

@@ -1,4 +1,4 @@
-// Explains why a seek did not reach its target, so that no key, button or call fails silently.
+// Explains why a seek did not reach its target, so that a key press, button or API call never fails silently.
 
 import type { Target } from '../run/timeline/seek.ts'
 import type { LabState } from './state.ts'

@@ -71,7 +71,7 @@ export class Session extends SessionQueries {
     this.shown = null
   }
 
-  /** Records one more slice of a run that is not yet recorded to its intended length. */
+  /** Records the next slice of the run, if the run has not yet reached its intended length. */
   recordOn(): void {
     this.recording.recordOn()
     this.recordings.makeRoom()
@@ -154,7 +154,8 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * Replaces the system with the one that `line` describes. Interventions on nodes that no longer exist are dropped.
+   * Replaces the cluster or design with the one that `line` describes. Interventions on nodes that no longer exist are
+   * dropped.
    */
   setLine(line: string, edit: LineEdit = {}): void {
     const { title = 'Change the system', renamed = {}, grammar = grammarForEdits(this.document) } = edit
@@ -233,7 +234,7 @@ export class Session extends SessionQueries {
   }
 
   predict(choice: number | 'skip'): void {
-    // A candidate cannot change their answer, because answering revealed the rest of the run.
+    // An interview candidate cannot change their answer, because answering revealed the rest of the run.
     if (this.branches.isHanded && this.prediction !== UNANSWERED) return
     this.prediction = toPredictionChoice(choice, this.recording)
     this.retell()
@@ -247,12 +248,12 @@ export class Session extends SessionQueries {
     if (read?.ok === false) return this.refuse(read.error, JSON.stringify(story))
     const goesOn = isTyping && branches.lastTitle === title && !branches.canRedo
     branches.tell(read?.value ?? null, goesOn ? null : title)
-    // Skip the question, so that it does not interrupt its own author.
+    // Skip the question, so that the author is not interrupted by it while editing.
     this.prediction = SKIPPED
     this.retell()
   }
 
-  /** Replaces the story with the account up to the playhead. */
+  /** Replaces the story with one generated from the account ("What happened") up to the playhead. */
   async saveAccountAsStory(): Promise<void> {
     const story = (await this.explainer()).story(this.recording, this.playhead)
     if (story === null)
@@ -272,8 +273,8 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * Opens another run of the same scenario, as an undoable edit. If the link carries branches, merges them and switches
-   * to the linked one.
+   * Opens another run of the same scenario, as an undoable edit. If the link includes branches, merges them into the
+   * session and switches to the branch that the link points to.
    */
   open(reading: LinkReadResult, original: string): void {
     this.trouble = null

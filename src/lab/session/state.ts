@@ -26,7 +26,7 @@ export interface ScenarioCard {
   readonly minutes: number
   readonly after: string | null
   readonly contrast: string | null
-  /** The names of the story's run and of its variant: "Sync", "Async". */
+  /** The display names of the original run and of its variant, such as "Sync" and "Async". */
   readonly sides?: readonly string[]
   /** The rule switches that the scenario or its variant flips. */
   readonly switches?: readonly string[]
@@ -39,7 +39,7 @@ export interface ScenarioCard {
    * configuration.
    */
   readonly beside: ComparisonTarget | null
-  /** The open scenario's cluster as editable text. Null in the gallery and for systems without a board. */
+  /** The open scenario's cluster as editable text. Null in the gallery and for systems without a cluster editor. */
   readonly line: string | null
 }
 
@@ -58,7 +58,7 @@ export interface SimCard {
   /** Duration of each simulated future, or null for the default. */
   readonly futureUs: number | null
   readonly legend: Legend | null
-  /** The building blocks for a user-defined cluster. Null for systems without a board. */
+  /** The building blocks for a user-defined cluster. Null for systems without a cluster editor. */
   readonly kit: ClusterKit | null
   /** System-specific events that a run-until search can target. */
   readonly marks: readonly MarkUntil[]
@@ -73,7 +73,10 @@ export interface LabState {
   readonly status: 'loading' | 'ready'
   readonly scenario: ScenarioCard
   readonly sim: SimCard
-  /** The current system as text, whether the user may edit it, and its grammar. Null if the system has no text form. */
+  /**
+   * The text of the current cluster or design, whether the user may edit it, and its grammar version. Null if the
+   * system has no text form.
+   */
   readonly line: { readonly text: string; readonly isOwn: boolean; readonly grammar: Grammar } | null
   /**
    * The editable user-written story. Null if there is none, or if the run was shared with a candidate or an audience.
@@ -83,7 +86,7 @@ export interface LabState {
   readonly here: StoryMoment
   /** True if the current story was written by the user rather than supplied by the scenario. */
   readonly isOwnStory: boolean
-  /** No script is running: the scenario has none, or the user has left it. */
+  /** True if no script is running, because the scenario has none or the user has left it. */
   readonly isSandbox: boolean
   /**
    * True if the run was shared with a candidate or an audience. Events after its question stay hidden until it is
@@ -128,7 +131,9 @@ export interface LabState {
     readonly skipped: boolean
     readonly feedback: string | null
     readonly answer: number | null
-    /** The step at which the run shows the answer. Set once an option of a built-in story is chosen. */
+    /**
+     * The row of the step that reveals the answer. Set only for a built-in story, once the user has chosen an option.
+     */
     readonly answerRow?: number
   } | null
 }
@@ -144,7 +149,7 @@ export interface LineProblem {
 
 /** Optional details about an edit to the system's text. */
 export interface LineEdit {
-  /** For undo: "Add n4". */
+  /** The undo label, such as "Add n4". */
   readonly title?: string
   /** Maps old node names to new ones, so that interventions follow a renamed node. */
   readonly renamed?: Readonly<Record<string, string>>

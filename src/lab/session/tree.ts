@@ -74,7 +74,7 @@ export interface Tree {
   readonly made: number
   readonly turns: number
   readonly visits: Record<string, Visit>
-  /** True for a handout to a candidate or an audience. The main line is the run they received. */
+  /** True if the run was shared with a candidate or an audience. The main line is then the run that they received. */
   readonly isHanded?: boolean
 }
 

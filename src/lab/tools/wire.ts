@@ -13,7 +13,7 @@ export interface Wire {
   end?(): void
 }
 
-/** A wire to a worker that the caller owns and can terminate. */
+/** A channel to a worker that the caller owns and can terminate. */
 export interface WorkerWire extends Wire {
   end(): void
 }

@@ -55,7 +55,10 @@ export function ActionMenu({ anchor, label, actions, onClose, isTitled = false }
   )
 }
 
-/** After Enter on a plain button, React Aria leaves the focus on the menu, where Enter does not reach the first item. */
+/**
+ * When Enter on a plain button opens the menu, React Aria focuses the menu itself, so a second Enter would not activate
+ * the first item. Forward the focus to that item.
+ */
 function forwardFocus(menu: HTMLElement | null): void {
   menu?.addEventListener('focus', () => menu.querySelector<HTMLElement>('[data-focused]')?.focus())
 }

@@ -1,4 +1,4 @@
-// A read-only link field with a copy button. The user can copy from the field where clipboard access is denied.
+// A read-only link field with a copy button. If clipboard access is denied, the user can copy from the field manually.
 
 import { useRef } from 'react'
 import { useWorkspace } from '../state/workspace.ts'

@@ -36,7 +36,8 @@ export function openDialog(workspace: Workspace, kind: 'knee' | 'estimate' | 'sh
 }
 
 /**
- * Opens the design editor. A lesson's design opens as a copy. From a drill, this returns to the design that was graded.
+ * Opens the design editor. A lesson's design is opened as a copy. If the user is watching a grading run, returns to the
+ * design that was graded.
  */
 export async function editDesign(workspace: Workspace): Promise<void> {
   const design = workspace.view.get().watched?.design

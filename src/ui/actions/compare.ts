@@ -1,4 +1,4 @@
-// Commands that compare the current run with a branch, or with itself under one different setting or rule.
+// Commands that compare the current run with another branch, or with a copy that differs in one setting or rule.
 
 import { settingText } from '../../kit/system/settingText.ts'
 import type { RuleSwitch, SettingSpec } from '../../kit/system/sim.ts'
@@ -30,7 +30,7 @@ export function compareSetting(workspace: Workspace, spec: SettingSpec): readonl
   })
 }
 
-/** Returns the comparison with a rule toggled: disabled if it is on, restored if it is off. */
+/** Returns the action that compares the run with a copy in which this rule is toggled. */
 export function compareRule(workspace: Workspace, { id, title }: RuleSwitch): Action {
   const { brokenRules } = workspace.lab.getState().frame
   const isBroken = brokenRules.includes(id)

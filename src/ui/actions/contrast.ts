@@ -3,7 +3,10 @@
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** Returns null if the scenario has no variant, or during a practice task, whose answer the variant would reveal. */
+/**
+ * Returns the action that switches to or from the variant. Null if the scenario has no variant, or during a practice
+ * task, because the variant would reveal the answer.
+ */
 export function contrastAction({ lab, player }: Workspace): Action | null {
   const { scenario, isContrast, task } = lab.getState()
   if (scenario.contrast === null || task !== null) return null

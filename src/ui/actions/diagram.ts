@@ -1,4 +1,4 @@
-// Saving the space-time diagram as a picture. The code that draws it is loaded on demand.
+// Actions that save the space-time diagram as an image. The drawing code is loaded on demand.
 
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'

@@ -32,7 +32,7 @@ function svgOf(sheet: Sheet): Blob {
 }
 
 async function pngOf(sheet: Sheet): Promise<Blob> {
-  // Canvas text does not wait for fonts to load.
+  // Wait for the fonts, because a canvas draws text without waiting for them to load.
   await document.fonts.ready
   const canvas = document.createElement('canvas')
   canvas.width = SHEET.width * PNG_SCALE

@@ -73,7 +73,7 @@ function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[
   const put = (command: Command) => () => inject(workspace, command)
   const downWhy = isDown ? `${id} is down` : null
   const cutWhy = (way: 'out' | 'in') => (areCut(frame, linksBetween(frame, [id], way)) ? ALREADY_CUT : null)
-  // Disk faults are about the system under test, not its clients.
+  // Hide disk faults for clients, because those faults apply only to the system under test.
   const hidden =
     node.glyph === 'client' ? ['wipe', 'slowDisk', 'lyingDisk'].map((kind) => `node.${kind}.${id}`) : []
 

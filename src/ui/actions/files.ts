@@ -1,5 +1,5 @@
-// Saving a run in each file format, and opening a chosen or dropped file. The lab parses an opened run and reports any
-// errors.
+// Actions that save a run in each file format, and that open a chosen or dropped file. The lab parses the opened run
+// and reports any errors.
 
 import { fileText } from '../../document/links/fileText.ts'
 import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/explain/export/format.ts'
@@ -91,7 +91,7 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   else await openText(workspace, text)
 }
 
-/** Imports the text if it is a progress file, and returns whether it was. */
+/** Imports the text if it is a progress file. Returns true if it was imported. */
 async function tryImportProgress(text: string): Promise<boolean> {
   if (!text.includes('progress')) return false
   const { importProgress } = await import('../state/progress/storage.ts')

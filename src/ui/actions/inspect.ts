@@ -17,7 +17,7 @@ export function setInspecting({ view, prefs }: Workspace, isInspecting: boolean)
   view.set({ isInspecting })
 }
 
-/** Opens a tab without changing the stored preference, which only the Inspect toggle does. */
+/** Opens a tab without changing the stored preference. Only the Inspect toggle changes that preference. */
 function openTab({ view }: Workspace, inspectTab: InspectTab): void {
   view.set({ isInspecting: true, inspectTab })
 }

@@ -7,7 +7,10 @@ import type { Action } from './action.ts'
 export interface KeyQueueHost {
   /** True if no call is pending and the available actions are up to date. */
   readonly isSettled: () => boolean
-  /** True if a lesson step is queued but has not reached the lab, so that even a playhead move would overtake it. */
+  /**
+   * True if a lesson step is queued but has not reached the lab. Even a playhead move must then wait, or it would
+   * overtake the step.
+   */
   readonly isStepping: () => boolean
   /** Waits for all pending calls, and resolves to the system actions available at that point. */
   readonly settle: () => Promise<Offers>
@@ -39,7 +42,7 @@ export function createKeyQueue(desk: KeyQueueHost): { readonly press: (name: str
     press(name) {
       const action = desk.find(name)
       if (action === null) return false
-      // The palette never waits, or the text typed after it would be read as shortcuts.
+      // Open the palette immediately. Otherwise the query that the user types next would be handled as shortcuts.
       if (action.id === 'page.palette') desk.run(action)
       else if (waiting.length === 0 && !desk.isStepping() && (canRunImmediately(action) || desk.isSettled()))
         desk.run(action)

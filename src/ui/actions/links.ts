@@ -1,8 +1,8 @@
 // Builds shareable links, which include the page's URL.
 
 /**
- * Prefixes a fragment link with the page's URL. An inline (`about:`) page has no URL, so its links stay fragments,
- * which any Netsplit page can open.
+ * Prefixes a fragment link with the page's URL. An inline (`about:`) page has no URL, so the link is returned as a bare
+ * fragment, which any Netsplit page can open.
  */
 export function toAbsoluteLink(link: string): string {
   return link.startsWith('#') && location.protocol !== 'about:'

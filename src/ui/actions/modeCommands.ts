@@ -1,5 +1,5 @@
-// Commands that only one mode of the workspace has, such as a lesson or the cluster editor. While it is open, they
-// replace the common commands that have the same id or key.
+// Commands that are specific to one workspace mode, such as a lesson or the cluster editor. While that mode is active,
+// they replace the common commands with the same id or key.
 
 import { useEffect } from 'react'
 import { useWorkspace, type Workspace } from '../state/workspace.ts'

@@ -38,8 +38,8 @@ export function formatLinks(links: readonly Link[]): string {
 }
 
 /**
- * Formats links, omitting those of spare nodes. Those links are cut too, so that a node that joins later cannot bridge
- * the cut.
+ * Formats links for display, omitting the links of spare nodes. The omitted links are still cut, so that a node that
+ * joins later cannot bridge the partition.
  */
 export function describeLinks(frame: Frame, links: readonly Link[]): string {
   const inUse = links.filter((link) => link.every((id) => !nodeOf(frame, id)?.isOutside))
@@ -59,7 +59,6 @@ export function linksBetween(
   return links.filter(([from, to]) => !(clients.has(from) && clients.has(to)))
 }
 
-/** True if every one of these links is already cut. */
 export function areCut({ cluster }: Frame, links: readonly Link[]): boolean {
   return links.every(([from, to]) =>
     cluster.links.some(
@@ -70,7 +69,7 @@ export function areCut({ cluster }: Frame, links: readonly Link[]): boolean {
   )
 }
 
-/** "n1", "n1 and n2", "n1, n2 and n3". */
+/** Formats a list as "n1", "n1 and n2" or "n1, n2 and n3". */
 export function formatNameList(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`
 }

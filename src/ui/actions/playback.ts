@@ -3,7 +3,7 @@
 import { opened } from '../state/openLink.ts'
 import type { Workspace } from '../state/workspace.ts'
 
-/** Pauses playback and returns a function that releases the hold. */
+/** Pauses playback and returns a function that resumes it if a sandbox was running. */
 export function holdPlayback(workspace: Workspace): () => void {
   const { lab, player, view } = workspace
   const { isPlaying, isOnJourney, direction } = player.getPlaying()
@@ -14,7 +14,7 @@ export function holdPlayback(workspace: Workspace): () => void {
     const isCovered = view.get().dialog !== null || view.get().isEditingCluster
     if (opened.get() === run && !lab.getState().isOwnStory && !isCovered) player.play()
   }
-  // A menu closes just before it reports the choice, which has to reach the lab first.
+  // A menu closes just before it reports the user's choice. Defer resuming, so that the choice reaches the lab first.
   return () => wasRunning && queueMicrotask(() => void lab.settled().then(resume))
 }
 

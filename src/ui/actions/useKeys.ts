@@ -37,14 +37,15 @@ export function useKeys(workspace: Workspace): void {
 }
 
 function run(workspace: Workspace, { id, title, why, run }: Action): void {
-  // The palette skips the queue, so keys that are still queued were pressed before it opened.
+  // An open overlay blocks shortcuts, except for the palette. The palette bypasses the key queue, so any key that is
+  // still queued was pressed before it opened.
   if (isOverlayOpen(workspace) && workspace.view.get().dialog?.kind !== 'palette') return
   if (isStopped(workspace)) return workspace.view.set({ notice: `${title}: start the lab again first` })
   if (why === null || id.startsWith('need.')) run()
   else workspace.view.set({ notice: `${title}: ${why}` })
 }
 
-/** True if the worker has stopped. Keys pressed then must not be queued and run after a restart. */
+/** True if the worker has stopped. Keys pressed in that state must not be queued, or they would run after a restart. */
 function isStopped({ lab }: Workspace): boolean {
   return lab.getState().stopped !== null
 }
@@ -56,7 +57,6 @@ function mayAct(workspace: Workspace, name: string, target: EventTarget | null):
   return isChord(name) || workspace.prefs.get().keysOn
 }
 
-/** True if an open dialog or menu is handling the keyboard. */
 function isOverlayOpen({ view }: Workspace): boolean {
   const { dialog, menu } = view.get()
   return dialog !== null || menu !== null

@@ -1,5 +1,5 @@
-// Prefetches the system actions for the current playhead and selection. Skipped during playback, when they change too
-// fast to use.
+// Prefetches the system actions for the current playhead and selection. Prefetching is skipped during playback, when
+// the actions change too fast to use.
 
 import { useEffect } from 'react'
 import { usePlaying } from '../state/player.ts'

@@ -95,7 +95,7 @@ async function goToCause(workspace: Workspace): Promise<void> {
   if (next !== undefined) player.seek({ row: next.row })
 }
 
-/** Steps toward the queried event along the displayed chain. At that event, continues to its first effect. */
+/** Steps along the displayed causal chain toward the queried event. From that event, steps to its first effect. */
 async function goToEffect(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace
   const { row } = lab.getState().frame

@@ -3,7 +3,7 @@
 import type { Json } from '../../kit/engineTypes.ts'
 import { milliseconds } from '../../kit/system/words.ts'
 
-/** "1,412 ms" */
+/** Formats a time, e.g. "1,412 ms". */
 export function formatSimTime(us: number): string {
   return `${milliseconds(us)} ms`
 }
@@ -13,7 +13,7 @@ export function formatGroupedInteger(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
-/** "votedFor" becomes "voted for"; indexes and ids stay as they are. */
+/** Formats a field name for display: "votedFor" becomes "voted for". Indexes and ids are unchanged. */
 export function fieldName(path: string): string {
   const parts = path.split('.')
   const named = parts[0] === 'disk' || parts[0] === 'memory' ? parts.slice(1) : parts
@@ -51,12 +51,15 @@ function short(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
 
-/** "in eu" or "in no region". The latter is stated explicitly, because no regional outage affects such a server. */
+/**
+ * Returns "in eu" or "in no region". A missing region is stated explicitly, because no regional outage affects such a
+ * server.
+ */
 export function describeRegion(region: string | null): string {
   return region === null ? 'in no region' : `in ${region}`
 }
 
-/** Rounded down, for reading at a glance: "3.6 s". */
+/** Formats a time in seconds, rounded down to one decimal, e.g. "3.6 s". */
 export function formatSeconds(us: number): string {
   return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
 }

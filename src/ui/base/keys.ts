@@ -2,7 +2,10 @@
 
 const isApple = typeof navigator !== 'undefined' && /Mac|iPhone|iPad/.test(navigator.platform)
 
-/** "Space", "k", "Shift+ArrowRight", "Mod+k", "?". Shift is named only where the character does not show it. */
+/**
+ * Returns the canonical name of a key press, such as "Space", "k", "Shift+ArrowRight", "Mod+k" or "?". Shift is
+ * included only if the character does not already imply it.
+ */
 export function keyName(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>,
 ): string {
@@ -50,7 +53,7 @@ export function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && !['radio', 'checkbox', 'button', 'range'].includes(target.type)
 }
 
-/** Composite widgets handle their own navigation keys. Only scrolling widgets also handle Page Up and Page Down. */
+/** Composite widgets handle their own navigation keys. Those that scroll also handle Page Up and Page Down. */
 const SCROLLS = '[role=menu],[role=listbox],[role=tree],[role=treegrid],[role=grid],input[type=range]'
 const COMPOSITES = `${SCROLLS},[role=slider],[role=separator],[role=tablist],[role=radiogroup],[role=toolbar],[aria-roledescription]:not([data-pointed] *, [data-pointed]),input[type=radio]`
 const PRESSED =

@@ -1,5 +1,5 @@
-// Lazy loading for the large views. Each loads on first use, or is prefetched once the page is idle so that it works
-// offline. This avoids Suspense, which keeps its fallback for 300 ms even when the module is already cached.
+// Lazy loading for the large views. Each view loads on first use, or is prefetched once the page is idle so that it
+// works offline. Suspense is not used, because it shows its fallback for 300 ms even when the module is already cached.
 
 import { type ComponentType, createElement, useEffect, useState } from 'react'
 import { createStore, useStore } from './store.ts'
@@ -21,7 +21,10 @@ export function lazyValue<T>(load: () => Promise<T>): (onError?: (error: unknown
   }
 }
 
-/** A failed download is thrown to the nearest error boundary. */
+/**
+ * Creates a component that loads on first render. If the download fails, the error is thrown to the nearest error
+ * boundary.
+ */
 export function lazyView<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback: ComponentType<NoInfer<Props>> = () => null,
@@ -35,7 +38,10 @@ export function lazyView<Props extends object>(
   }
 }
 
-/** Returns a function that cancels the prefetch. Nothing is prefetched in data saver mode. */
+/**
+ * Prefetches the lazy modules once the page is idle, except in data saver mode. Returns a function that cancels the
+ * prefetch.
+ */
 export function prefetchWhenIdle(fetchMore: () => void): () => void {
   const timer = setTimeout(() => {
     if (!savesData()) for (const load of [...loaders, fetchMore]) load()
@@ -49,7 +55,7 @@ function savesData(): boolean {
   return connection?.saveData === true
 }
 
-/** True once the page has been idle, for enhancements that must not delay the first render. */
+/** True once the page has been idle. Use it for enhancements that must not delay the first render. */
 export function useHasIdled(): boolean {
   return useStore(idle).isReached
 }

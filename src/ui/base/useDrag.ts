@@ -12,7 +12,10 @@ interface Drag {
 
 export interface DragHandlers {
   readonly accepts?: (target: Element) => boolean
-  /** The origin of the coordinates, by default the element itself. An element that moves needs a fixed one. */
+  /**
+   * The element that coordinates are relative to. Defaults to the dragged element, so set it to a fixed element if the
+   * dragged one moves.
+   */
   readonly container?: HTMLElement
   readonly start: (event: Drag) => void
   readonly move: (event: Drag) => void
@@ -50,8 +53,8 @@ export function useDrag(ref: RefObject<HTMLElement | null>, handlers: DragHandle
 }
 
 /**
- * Forwards events from the touched child to D3, because they stop bubbling if React removes that child.
- * A scrolling swipe is withheld, because D3 would cancel it.
+ * Forwards touch events from the touched child to D3, because they stop bubbling if React removes that child. Swipes
+ * that scroll the page are not forwarded, because D3 would cancel the scrolling.
  */
 function followTouch(element: HTMLElement, start: TouchEvent): void {
   const forward = (event: Event) =>

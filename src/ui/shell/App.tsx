@@ -48,7 +48,10 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
   )
 }
 
-/** The audience window and incident pages omit the lab's shortcuts, menus and dialogs. A replay has its own. */
+/**
+ * Renders the page for the current route. The audience window and incident pages omit the lab's shortcuts, menus and
+ * dialogs. A replay page provides its own.
+ */
 function Routed({ home }: { home: string }) {
   const route = useRoute(useWorkspace(), home)
   const title = useLabPart((state) => state.scenario.title)

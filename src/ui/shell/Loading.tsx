@@ -8,7 +8,7 @@ import { Stopped } from './Stopped.tsx'
 
 const POLL_MS = 300
 
-/** index.html shows the same frame until the scripts have loaded. */
+/** index.html shows the same placeholder layout until the scripts have loaded. */
 export function Loading({ text = 'Loading the system and simulating the run…' }: { readonly text?: string }) {
   const isStopped = useLabPart(({ stopped }) => stopped !== null)
   return (

@@ -27,13 +27,13 @@ const Knows = lazyView(async () => (await import('../features/panels/NodeKnowled
 interface Props {
   readonly mode: 'lesson' | 'sandbox' | 'design' | 'speaker' | 'audience'
   readonly header: ReactNode
-  /** The scene. */
+  /** The content of the scene slot. */
   readonly children: ReactNode
   readonly side?: ReactNode
   /** Set when the side panel needs user input. A side tool then appears below the panel instead of replacing it. */
   readonly keepsSide?: boolean
   readonly transport: ReactNode
-  /** Replaces the Inspect drawer. */
+  /** Content shown in place of the Inspect drawer. */
   readonly drawer?: ReactNode
   /** Set when the scene or the side panel draws frame details that are normally omitted during playback. */
   readonly needsDetails?: boolean

@@ -20,7 +20,7 @@ const MARKS: readonly Mark[] = [
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 
-/** Null for the default settings. */
+/** Serializes the settings for a link. Returns null for the default settings. */
 export function formatDiagramSettings(diagram: DiagramSettings): string | null {
   return serializeSettings(diagram) === serializeSettings(DEFAULT_DIAGRAM_SETTINGS)
     ? null

@@ -1,4 +1,4 @@
-// A lesson's Next and Back run one after another, because each depends on where the previous one ends.
+// Runs a lesson's Next and Back moves one at a time, because each move starts where the previous one ended.
 
 let last: Promise<unknown> = Promise.resolve()
 let pending = 0

@@ -20,15 +20,15 @@ const UNEDITED_CLUSTER_LINK = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
 const SANDBOX = /^#\/\w+\/sandbox/
 
 /**
- * Matches a link with no time, interventions or view options. Scripts open scenarios by name instead, and those start
- * paused.
+ * Matches a link with no time, interventions or view options, which may start playing when opened. Scripts open
+ * scenarios by name, which does not match, so their runs start paused.
  */
 const FRESH_LINK = /^#\/(?!.*[?&](t|x|see)=)/
 
 /** The lab state right after opening, used to detect edits. Null while a run is being opened. */
 export const opened = createStore({ state: null as LabState | null })
 
-/** The home page is shown until anything else is opened, by a link, a file or a script. */
+/** The home page is shown until a link, a file or a script opens something else. */
 export const homePage = createStore({ isShown: false })
 
 export function openHome(workspace: Workspace, scenario: string): Promise<LabState> {
@@ -71,7 +71,7 @@ export async function openLink(
   return state
 }
 
-/** The link to what is on the screen. */
+/** Returns a link to the current run and view. */
 export function linkHere({ lab, view }: Workspace, at: 'start' | 'playhead' = 'playhead'): Promise<string> {
   return lab.link({ at, see: writeView(view.get(), lab.getState()) })
 }

@@ -1,5 +1,6 @@
-// Playback on the page, and the only owner of the requestAnimationFrame loop. It ticks the playback state machine,
-// requests a new frame from the lab only when an event is crossed, and supplies the time to draw between events.
+// The player, which owns the page's only playback loop (requestAnimationFrame). It ticks the playback state machine,
+// requests a new frame from the lab only when the playhead passes an event, and supplies the time to draw between
+// events.
 
 import { useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
@@ -36,7 +37,7 @@ export interface Player {
   slower(): void
   /** Stops playback and moves to the target. */
   seek(target: Target): void
-  /** Animates the run up to a later step. If called during playback, it jumps there instead. */
+  /** Animates the run up to a later step. If called during playback, jumps to that step instead. */
   playTo(step: { readonly row: number; readonly atUs: number }): void
 }
 
@@ -85,8 +86,8 @@ export function createPlayer(
     for (const listener of momentListeners) listener()
   }
   /**
-   * Whether an unanswered prediction blocks this move because it would reveal the future. A second step skips the
-   * prediction.
+   * Whether an unanswered prediction blocks this move, because the move would reveal later events. Stepping a second
+   * time skips the prediction.
    */
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
@@ -105,7 +106,7 @@ export function createPlayer(
   const sendUnlessHeld = (type: 'PLAY' | 'TOGGLE' | 'FASTER') => {
     if (playing.isPlaying || !isHeld(null)) playback.send({ type })
   }
-  /** After a manual pause between two events, moves the lab to the time that is drawn. */
+  /** After a manual pause between two events, seeks the lab to the time currently on screen. */
   const settle = () => {
     const { stoppedBy, cursorUs } = playback.getSnapshot().context
     if (stoppedBy === null) void lab.seek({ us: Math.max(0, Math.floor(cursorUs)) }, true)
@@ -239,7 +240,7 @@ export function useMoment(player: Player): number {
   return useSyncExternalStore(player.onMoment, player.nowUs)
 }
 
-/** The maximum number of characters of a question and its options that fit the default layout. */
+/** A question and its options fit the default layout if together they have at most this many characters. */
 const MAX_SHORT_QUESTION_CHARS = 260
 
 export function isQuestionLong({ run: { predict } }: LabState): boolean {

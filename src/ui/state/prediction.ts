@@ -10,7 +10,10 @@ export interface PredictionResult {
   readonly feedback: string | null
 }
 
-/** Null if nothing was predicted, or no option is right. */
+/**
+ * Returns the result of the user's prediction. Null if the user made no prediction or the question has no correct
+ * option.
+ */
 export function findPredictionResult({ prediction, run }: LabState): PredictionResult | null {
   const chosen = run.predict?.options[prediction?.chosen ?? -1]
   const answer = run.predict?.options[prediction?.answer ?? -1]
@@ -25,8 +28,8 @@ export function findPredictionResult({ prediction, run }: LabState): PredictionR
 }
 
 /**
- * The options with their stored indices, rotated by a hash of the story's id: most stories list the right answer second.
- * A custom story (null) keeps its author's order.
+ * Returns the options with their stored indices. Most stories list the correct answer second, so the order is rotated
+ * by a hash of the story's id. A custom story (`storyId` is null) keeps its author's order.
  */
 export function orderOptions(options: readonly string[], storyId: string | null) {
   const hash = [...(storyId ?? '')].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 65_521, 0)

@@ -15,7 +15,7 @@ export interface Prefs {
   /** Whether the Inspect drawer is open when a run is opened. */
   readonly isInspecting: boolean
   readonly isPresenting: boolean
-  /** The height of the drawer. Null: the default. */
+  /** The height of the drawer, or null for the default. */
   readonly drawerPx: number | null
 }
 
@@ -33,7 +33,6 @@ const KEY = 'netsplit.prefs'
 /** Version 1 had no version field, and stored a layout and its pane sizes. */
 const VERSION = 2
 
-/** The notice shown when preferences cannot be saved. */
 const PREFS_NOT_SAVED_NOTICE =
   'This browser stores nothing for this page: your choices last until you close it'
 

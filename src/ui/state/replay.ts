@@ -9,7 +9,7 @@ export interface ReplayLinks {
 
 let pendingOrigin: string | null = null
 
-/** `origin` completes "Back to …". */
+/** Opens a replay. `origin` is the name of the current page, shown as "Back to …". */
 export function openReplay({ run, safer }: ReplayLinks, origin: string): void {
   pendingOrigin = origin
   goTo(`#/replay?${new URLSearchParams({ run, ...(safer !== null && { safer }) })}`)

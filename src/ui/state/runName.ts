@@ -3,8 +3,8 @@
 import type { LabState } from '../../lab/session/state.ts'
 
 /**
- * A story compared with its variant uses the name of its side of the trade-off ("2PC", "Saga"). Other runs use their
- * branch name.
+ * Returns the run's name. When a story is compared with its variant, this is the name of the story's side of the
+ * trade-off, such as "2PC" or "Saga". Other runs use their branch name.
  */
 export function nameOpenRun({ branches, scenario, compare }: LabState): string {
   const current = branches.find(({ isCurrent }) => isCurrent)

@@ -1,10 +1,13 @@
-// Starting a sandbox at a speed at which its messages can be followed.
+// Starts a sandbox at a playback speed that lets the user follow its messages.
 
 import type { LabState } from '../../lab/session/state.ts'
 import { RATES } from './player.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Traffic under load is drawn as streams. Custom clusters have longer timeouts than lessons, so they play faster. */
+/**
+ * Returns the initial playback speed. A system under load plays in real time, because its traffic is drawn as streams.
+ * Custom clusters have longer timeouts than lessons, so they play faster than lessons.
+ */
 function watchableUsPerSecond({ frame, line }: LabState): number {
   if (frame.flow !== null) return 1_000_000
   return line?.isOwn ? 250_000 : 100_000

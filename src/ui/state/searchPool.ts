@@ -1,10 +1,11 @@
-// Workers for the tasks of `src/lab/tools/search`, apart from the one that holds the run. Whoever starts a pool ends it.
+// A pool of workers for the tasks of `src/lab/tools/search`, separate from the worker that holds the run. The caller
+// that starts a pool must terminate it.
 
 import { connectRunner } from '../../lab/tools/pool/requestSearch.ts'
 import type { Runner } from '../../lab/tools/pool/tasks.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Each worker loads its own copy of the system. */
+/** The pool size is capped, because each worker loads its own copy of the system. */
 const MAX_WORKERS = 8
 
 export interface SearchPool {
@@ -13,7 +14,7 @@ export interface SearchPool {
   readonly end: () => void
 }
 
-/** By default, one worker per core. */
+/** Starts a worker pool. The default size is one worker per core, up to `MAX_WORKERS`. */
 export function startSearchPool(
   { startSearchWorker }: Pick<Workspace, 'startSearchWorker'>,
   size = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 2),

@@ -1,4 +1,4 @@
-// The tabs of the Inspect drawer, and which of them a run has.
+// The tabs of the Inspect drawer, and which tabs are available for a run.
 
 import type { LabState } from '../../lab/session/state.ts'
 import type { InspectTab, Measure, PlacementView, View } from './view.ts'
@@ -33,11 +33,14 @@ export const BARS: readonly (readonly [Measure, string])[] = [
   ['load', 'Requests'],
 ]
 
-/** The other tabs would give away what a single node does not know. */
+/** The tabs available in a node's local view. The other tabs would reveal information that the node does not have. */
 const LOCAL_TABS: readonly InspectTab[] = ['clients', 'logs', 'node']
 const DETAILED_TABS: readonly InspectTab[] = ['transactions', 'logs', 'node', 'events', 'clients', 'charts']
 
-/** The list must be the same for brief and full frames, or tabs would appear and disappear with playback. */
+/**
+ * Lists the available tabs. The list must be the same for reduced and full frames, or tabs would appear and disappear
+ * when playback starts and stops.
+ */
 export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): readonly InspectTab[] {
   if (seen !== null) return LOCAL_TABS
   const isOffered: Partial<Record<InspectTab, boolean>> = {
@@ -50,7 +53,7 @@ export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): rea
   return (Object.keys(TAB_TITLES) as InspectTab[]).filter((tab) => isOffered[tab] ?? true)
 }
 
-/** Null while the drawer is closed. */
+/** Returns the open tab, or null while the drawer is closed. */
 export function findOpenTab(
   { isInspecting, inspectTab }: Pick<View, 'isInspecting' | 'inspectTab'>,
   state: Pick<LabState, 'frame' | 'seen'>,
@@ -66,7 +69,10 @@ export function needsFullFrames(tab: InspectTab | null): boolean {
   return tab !== null && DETAILED_TABS.includes(tab)
 }
 
-/** The default comes first. Ranges of keys lie side by side, not on a circle. */
+/**
+ * Lists the placement views, with the default first. Range partitioning defaults to the ruler, because key ranges do
+ * not form a ring.
+ */
 export function listPlacementViews({ frame }: Pick<LabState, 'frame'>): readonly PlacementView[] {
   const views = PLACEMENT_VIEWS.map(([id]) => id)
   return frame.ring?.ranges ? ['ruler', ...views.filter((id) => id !== 'ruler')] : views

@@ -43,7 +43,7 @@ export type OpenDialog =
   | {
       readonly kind: 'palette' | 'compare' | 'keys' | 'share' | 'go' | 'odds' | 'until' | 'knee' | 'estimate'
     }
-  /** `rename`: the branch to rename. */
+  /** `rename` is the id of the branch to rename. */
   | { readonly kind: 'branches'; readonly rename?: string }
   | { readonly kind: 'impact'; readonly fault: string }
   | { readonly kind: 'choice'; readonly item: MenuItem }
@@ -62,7 +62,7 @@ export interface RequestedChain {
   readonly past: string
 }
 
-/** A run of the grader that is open in place of the design. */
+/** A grading run that the user is watching in place of the design. */
 export interface WatchedDrill extends DrillResult {
   /** Identifies the run as it was graded. */
   readonly runKey: string
@@ -78,18 +78,17 @@ export interface DiagramSettings {
   readonly span: { readonly from: number; readonly to: number } | null
   readonly hiddenMarks: readonly Mark[]
   readonly hiddenNodes: readonly string[]
-  /** Consecutive local events share a column. */
+  /** If true, consecutive local events share a column. */
   readonly isCollapsed: boolean
-  /** The event list is shown beside the diagram. */
+  /** If true, the event list is shown beside the diagram. */
   readonly hasList: boolean
 }
 
 export interface View {
-  /** The Inspect drawer is open. */
   readonly isInspecting: boolean
-  /** Null: the default tab of the run. */
+  /** The selected tab, or null for the run's default tab. */
   readonly inspectTab: InspectTab | null
-  /** The workspace is enlarged for a projector. */
+  /** True while the workspace is enlarged for a projector. */
   readonly isPresenting: boolean
   readonly selection: Selection | null
   readonly dialog: OpenDialog | null
@@ -104,26 +103,26 @@ export interface View {
    * frame.
    */
   readonly summedUp: string | null
-  /** The sandbox shows its replay with another setting. */
+  /** True while the sandbox shows the comparison with a replay under another setting. */
   readonly isComparing: boolean
-  /** Two compared runs are overlaid in one picture. */
+  /** If true, two compared runs are overlaid in one picture. */
   readonly isFolded: boolean
   /** The time range that the lanes show. */
   readonly spanUs: number
   readonly asked: RequestedChain | null
-  /** The events filter takes the focus once it is mounted, and resets this. */
+  /** Requests focus for the events filter. The filter takes the focus once it is mounted, and then resets this flag. */
   readonly wantsFilterFocus: boolean
   /** Cancels the search in progress. */
   readonly search: AbortController | null
   readonly diagram: DiagramSettings
-  /** Null: the default view of the placement scheme. */
+  /** The selected placement view, or null for the placement scheme's default view. */
   readonly placement: PlacementView | null
   /** The placement key whose lookup path is shown. */
   readonly key: string | null
   /** The measure shown by the bars in the middle of the ring. */
   readonly bars: Measure
   readonly isEditingCluster: boolean
-  /** Which page shows an editable design. Null: the default of its scenario. */
+  /** Which page shows an editable design, or null for the scenario's default. */
   readonly designView: DesignView | null
   /** The text of an edited design that cannot run yet. The run still uses the last valid design. */
   readonly draft: string | null
@@ -144,7 +143,10 @@ export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
   return sim.kit !== null && line?.isOwn === true && !isHanded
 }
 
-/** A candidate gets the canvas too, unless a question was asked about this very design. */
+/**
+ * Whether the design canvas is available. A candidate gets the canvas too, unless the design was shared with a custom
+ * story that asks about it.
+ */
 export function hasCanvas({ sim, line, isHanded, isOwnStory }: LabState): boolean {
   return sim.kit === null && line?.isOwn === true && !(isHanded && isOwnStory)
 }

@@ -34,7 +34,8 @@ function inTab(inspectTab: InspectTab): Partial<View> {
 
 type Choices = Readonly<Record<string, Partial<View>>>
 
-// Released links name layouts, tabs and figures that no longer exist. Each opens its nearest equivalent.
+// Links from earlier releases may name layouts, tabs and figures that no longer exist. Each such name maps to its
+// nearest current equivalent.
 const LAYOUTS: Choices = { learning: {}, debugging: inTab('messages'), presenting: { isPresenting: true } }
 const TABS: Choices = {
   ...Object.fromEntries(Object.keys(TAB_TITLES).map((tab) => [tab, inTab(tab as InspectTab)])),
@@ -125,7 +126,7 @@ const VIEW_PARTS: readonly ViewPart[] = [
       oneOf('bars', text, Object.fromEntries(BARS.map(([bars]) => [bars, { ...inTab('placement'), bars }]))),
   },
   {
-    // Not written for a custom story, because its link must open on the story.
+    // This part is omitted for a custom story, whose link must open the story rather than the cluster editor.
     name: 'board',
     write: (view, state) =>
       view.isEditingCluster && canEditCluster(state) && !state.isOwnStory ? 'open' : null,
@@ -176,7 +177,7 @@ function unknownPart(name: string): string {
   return `unknown part of the view: ${quoted(name)}; try ${VIEW_PARTS.map((one) => one.name).join(', ')}`
 }
 
-/** "node:n3", "link:n1:n4", "message:17". */
+/** Serializes a selection, e.g. "node:n3", "link:n1:n4" or "message:17". */
 function formatSelection(thing: StageItem): string {
   return thing.kind === 'link' ? `link:${thing.a}:${thing.b}` : `${thing.kind}:${thing.id}`
 }

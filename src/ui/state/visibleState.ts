@@ -1,5 +1,5 @@
 // The state to display: the global state, or one node's local view of it. Commands use the global state. Figures and
-// panels use this one, so that a local view reveals nothing the node does not know.
+// panels use the displayed state, so that a local view reveals nothing that the node does not know.
 
 import type { LabState } from '../../lab/session/state.ts'
 

@@ -21,11 +21,11 @@ export interface Workspace {
   readonly offers: Store<Offers>
   /** Starts one worker per core, for simulating possible futures of the run. */
   readonly startFutures: () => readonly WorkerWire[]
-  /** Starts a second lab, for slow work that must not block the first. */
+  /** Starts a second lab, for slow work that must not block the main lab. */
   readonly startSpare: () => SpareLab
-  /** One worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
+  /** Starts one worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
-  /** Only in a replay, which has a lab of its own: the page's workspace, where files are opened. */
+  /** The page's main workspace, in which files are opened. Set only in a replay, which has a lab of its own. */
   readonly parent?: Workspace
 }
 

@@ -14,7 +14,10 @@ interface MemberLoad {
   readonly isNew: boolean
 }
 
-/** Assigns the partitions in this order, each to the member with the fewest for its weight. */
+/**
+ * Assigns the partitions in the given order. Each goes to the member that has the fewest partitions relative to its
+ * weight.
+ */
 export function assignAllPartitions(order: readonly number[], members: readonly Member[]): string[] {
   const hands = memberLoadsOf([], members, order.length, null)
   const owners: string[] = new Array(order.length).fill('')
@@ -83,7 +86,6 @@ function moveToFairShare(hand: MemberLoad, hands: readonly MemberLoad[], owners:
   while (hand.count - 1 >= hand.fair) transferPartition(hand, emptiest(others), owners)
 }
 
-/** Moves the last partition of `from` to `to`. */
 function transferPartition(from: MemberLoad, to: MemberLoad, owners: string[]): void {
   owners[owners.lastIndexOf(from.member.id)] = to.member.id
   from.count--

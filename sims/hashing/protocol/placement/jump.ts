@@ -37,15 +37,18 @@ export const jump: Scheme = {
   },
 }
 
-/** Bucket of a 64-bit key, given as its two halves, among `buckets`; the paper's figure 1. */
+/**
+ * Returns the bucket of a 64-bit key, which is passed as two 32-bit halves. This is the algorithm in figure 1 of the
+ * paper.
+ */
 export function jumpHash(high: number, low: number, buckets: number): number {
   let [hi, lo] = [high >>> 0, low >>> 0]
   let bucket = -1
   let next = 0
   while (next < buckets) {
     bucket = next
-    // key * 2862933555777941757 + 1 in 32-bit halves: the full product of the low halves, plus the cross terms in the
-    // high half.
+    // Computes key * 2862933555777941757 + 1 in 32-bit halves: the full product of the low halves, with the cross terms
+    // added to the high half.
     const product = timesPlusOne(lo)
     hi = (product.carry + Math.imul(hi, LOW) + Math.imul(lo, HIGH)) >>> 0
     lo = product.low

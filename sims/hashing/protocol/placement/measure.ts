@@ -29,9 +29,12 @@ export function countsOf(owners: Uint16Array, members: number): readonly number[
 }
 
 export interface Evenness {
-  /** The fullest member's load over its fair share. */
+  /** The fullest member's load divided by its fair share. */
   readonly maxOverMean: number
-  /** The standard deviation around 1 of each member's load divided by its fair share. */
+  /**
+   * The standard deviation of the members' relative loads around 1. A relative load is a member's load divided by its
+   * fair share.
+   */
   readonly sdOverMean: number
 }
 

@@ -61,7 +61,10 @@ export function indicesOf(owners: readonly string[], members: readonly Member[])
   return owners.map((owner) => index.get(owner) ?? 0)
 }
 
-/** The distinct owners of the partitions from `from` onward, wrapping around. Members without a partition come last. */
+/**
+ * Lists the distinct owners of the partitions, starting at partition `from` and wrapping around. Members without a
+ * partition come last.
+ */
 export function ownersFrom(table: readonly number[], from: number, members: number): readonly number[] {
   const met: number[] = []
   for (let step = 0; step < table.length && met.length < members; step++) {

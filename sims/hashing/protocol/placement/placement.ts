@@ -19,7 +19,7 @@ export interface PlacementOptions {
   readonly parts: number
   /** For bounded loads: how far a node may exceed its fair share. 0.25 means 25% more. */
   readonly epsilon: number
-  /** Entries of Maglev's table, a prime. */
+  /** The size of Maglev's lookup table, which must be prime. */
   readonly tableSize: number
   /** Seeds every hash, so that each cluster has a different ring. */
   readonly salt: number
@@ -69,7 +69,7 @@ export type SchemeId =
 
 export interface Scheme {
   readonly id: SchemeId
-  /** "Hash ring with virtual nodes" */
+  /** The display name, such as "Hash ring with virtual nodes". */
   readonly title: string
   readonly paper: string
   /**
@@ -91,7 +91,10 @@ export interface Scheme {
         before: PartitionAssignment | null,
       ) => PartitionAssignment)
     | null
-  /** Requires at least one member. `before` is only an optimization, and never changes the result. */
+  /**
+   * Builds the placement, which requires at least one member. The previous placement, `before`, only speeds this up and
+   * never changes the result.
+   */
   place(
     members: readonly Member[],
     options: PlacementOptions,

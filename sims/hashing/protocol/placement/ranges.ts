@@ -57,7 +57,7 @@ export function rangeOf(key: string, starts: readonly string[]): number {
   return Math.max(0, firstWhere(starts.length, (range) => starts[range]! > key) - 1)
 }
 
-/** Splits the range that contains `key` just before it, and assigns the upper part to `owner`. */
+/** Splits the range that contains `key` so that the upper part starts at `key`, and assigns that part to `owner`. */
 export function splitAt(deal: PartitionAssignment, key: string, owner: string): PartitionAssignment {
   const { owners, starts = [''] } = deal
   const at = rangeOf(key, starts)

@@ -16,7 +16,7 @@ export interface Point {
   readonly of: number
 }
 
-/** The limit at which a position and a member index still pack into one exact double. */
+/** The largest number of members for which a position and a member index still pack exactly into one double. */
 export const MAX_MEMBERS = 65_536
 const CIRCLE = 4_294_967_296
 

@@ -8,7 +8,10 @@
 import { covers } from '../sql.ts'
 import { type Committed, isSeenByAll, type Store, sees, type Transaction } from './mvcc.ts'
 
-/** Checked after each statement and at commit. The victim is the pivot or, if that has committed, `in`. */
+/**
+ * Whether the transaction must abort because it is part of an in → pivot → out structure. Called after each statement
+ * and at commit. The victim is the pivot, or the `in` transaction if the pivot has already committed.
+ */
 export function isInDangerousStructure(store: Store, transaction: Transaction): boolean {
   const concurrent = listConcurrent(store, transaction)
   const outs = concurrent.filter((other) => hasConflict(transaction, other))
@@ -16,14 +19,18 @@ export function isInDangerousStructure(store: Store, transaction: Transaction): 
   if (out === undefined) return false
   if (outs.some(({ hasConflictOut }) => hasConflictOut)) return true
   const active = store.active.filter((other) => other !== transaction && !other.isCommitting)
-  // §4.1: a read-only `in` matters only if its snapshot includes `out`.
+  // The read-only optimization (§4.1): a read-only `in` transaction can cause an anomaly only if its snapshot includes
+  // `out`.
   const later = concurrent
     .slice(concurrent.indexOf(out))
     .filter(({ writes, snapshot }) => writes.length > 0 || sees(snapshot, out.xid))
   return [...active, ...later].some((other) => hasConflict(other, transaction))
 }
 
-/** Predicate locks outlive their transaction, because a concurrent one may still write into them. */
+/**
+ * Retains a committed transaction's predicate locks, because a concurrent transaction may still write into the locked
+ * ranges.
+ */
 export function rememberCommit(store: Store, transaction: Transaction): void {
   const { xid, snapshot, reads, writes } = transaction
   if (snapshot === null) return

@@ -1,6 +1,6 @@
 // Executes statements with the semantics of PostgreSQL (chapter 13 of its manual). Readers use a snapshot and never
-// wait. Writers hold a row lock until their transaction ends. The levels differ in two places: when the snapshot is
-// taken, and what a writer does about a row that has changed since then. Serializable adds the SSI check.
+// wait. Writers hold a row lock until their transaction ends. The isolation levels differ in two ways: when the
+// snapshot is taken, and how a writer handles a row that has changed since then. Serializable adds the SSI check.
 
 import type { Rules } from '../../system.ts'
 import { covers, isWrite, type Level, type Row, type SqlError, type Statement } from '../sql.ts'
@@ -77,7 +77,7 @@ function select(store: Store, { xid, snapshot }: Transaction, range: Statement, 
   return found
 }
 
-/** UPDATE, DELETE and SELECT FOR UPDATE. */
+/** Executes an UPDATE, a DELETE or a SELECT FOR UPDATE. */
 function modify(store: Store, transaction: Transaction, statement: Statement, rules: Rules): Attempt {
   const { xid, snapshot, level } = transaction
   const { verb, key } = statement
@@ -85,7 +85,8 @@ function modify(store: Store, transaction: Transaction, statement: Statement, ru
   let index = row?.versions.findIndex((version) => isVisible(version, snapshot!, xid)) ?? -1
   if (row === undefined || index < 0) return []
   for (; isSuperseded(store, row.versions[index]!, xid); index++) {
-    // First updater wins. Read committed instead continues with the newer version.
+    // The first updater wins, so this transaction aborts. At read committed, it continues with the newer version
+    // instead.
     if (level !== 'read-committed' && !rules.noWriteConflictCheck) return 'writeConflict'
     if (row.versions[index]!.isDeleted) return []
   }
@@ -128,7 +129,10 @@ function write(store: Store, { xid, writes }: Transaction, row: VersionedRow, va
   if (!writes.includes(row.key)) writes.push(row.key)
 }
 
-/** The transaction that would close a cycle in the wait-for graph is the deadlock victim. */
+/**
+ * Makes the transaction wait for the lock holder. If waiting would close a cycle in the wait-for graph, the transaction
+ * is the deadlock victim.
+ */
 function wait(
   store: Store,
   transaction: Transaction,
@@ -164,7 +168,10 @@ export function resumeWaiters(store: Store, rules: Rules): void {
   }
 }
 
-/** Decides the outcome. If the transaction is then `isCommitting`, the caller logs that and calls `finishCommit`. */
+/**
+ * Decides whether the transaction commits or aborts. If `isCommitting` is set afterwards, the caller must log the
+ * commit and call `finishCommit`.
+ */
 export function startCommit(store: Store, transaction: Transaction): void {
   const { xid, session, request, level } = transaction
   if (level === 'serializable') {
@@ -180,7 +187,7 @@ export function finishCommit(store: Store, { xid, session, request, writes }: Tr
   store.effects.push({ kind: 'committed', xid, session, request, rowsWritten: writes.length })
 }
 
-/** `error` is null for ROLLBACK. */
+/** Aborts the transaction. `error` is null for an explicit ROLLBACK. */
 export function abort(store: Store, { xid, session, request }: Transaction, error: SqlError | null): void {
   for (const row of store.rows) {
     if (row.lockedBy !== xid) continue

@@ -40,7 +40,10 @@ export function tryAcquirePermit(
   return true
 }
 
-/** A canceled probe has no outcome, so its permit must go to another call or the breaker would never decide. */
+/**
+ * Releases the permit of a canceled probe. Such a probe has no outcome, so unless another call takes its place the
+ * breaker would stay half-open forever.
+ */
 export function releaseProbe(breaker: Breaker, sentUs: number): void {
   if (breaker.state === 'half' && sentUs >= breaker.halfOpenUs) breaker.probes--
 }

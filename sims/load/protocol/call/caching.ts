@@ -12,15 +12,16 @@ function keyIn({ cache }: CallPlan, key: number): number {
   return cache?.keyspace === undefined ? key : key * cache.keyspace[1] + cache.keyspace[0]
 }
 
-/** The request as this callee sees it. */
+/** Returns the request metadata with its key translated into the callee's cache keyspace, if the callee has one. */
 export function cacheKeyOf(about: RequestMetadata | null, plan: CallPlan): RequestMetadata | null {
   if (plan.cache?.keyspace === undefined || about?.key === undefined) return about
   return Object.assign({}, about, { key: keyIn(plan, about.key) })
 }
 
 /**
- * Returns the error to report for a finished call, or '' if the caller can bypass the cache. A timeout of a healthy
- * inline cache stays an error: its origin is slow, and calling the origin again would double the load.
+ * Returns the error to report for a finished call, or '' if the caller can bypass the cache. A timeout from a healthy
+ * inline cache remains an error, because it means that the origin is slow, and calling the origin directly would double
+ * its load.
  */
 export function onCacheEnd(
   job: Job,
@@ -71,8 +72,8 @@ export function updateCaches(
 }
 
 /**
- * Invalidates the key only on the servers that this caller reads it from. Caches in other regions keep their copy until
- * it expires.
+ * Invalidates the key only on the cache servers that this caller reads from. Caches in other regions keep their copy
+ * until it expires.
  */
 function invalidate(call: Call, plan: CallPlan, key: number, version: number, ctx: LoadCtx): void {
   const servers = plan.choose === 'key' ? [route(call, plan, key, ctx)] : call.usable

@@ -337,7 +337,10 @@ export function onCallTimer<Memory extends CallerMemory>(
   return false
 }
 
-/** Calls to a cache server that was just marked unhealthy end now, while there is still time to read the origin. */
+/**
+ * Aborts the calls to a cache server that was just marked unhealthy, so that there is still time to read from the
+ * origin.
+ */
 function abandonUnhealthy<Memory extends CallerMemory>(
   memory: Memory,
   call: Call,
@@ -359,7 +362,7 @@ function timeOut<Memory extends CallerMemory>(
   done: OnCallsDone<Memory>,
 ): void {
   const nowUs = ctx.now()
-  // The timer fires early if the clock slowed down after it was set.
+  // The timer can fire early if the clock slowed down after the timer was set.
   if ((memory.tries.list[call.first]?.dueUs ?? 0) > nowUs) return resetTimeoutTimer(memory, call, nowUs, ctx)
   for (;;) {
     const first = call.first < 0 ? null : memory.tries.list[call.first]!

@@ -1,5 +1,5 @@
-// A caller's state for each dependency, and its upkeep: health checks, ejection sweeps, and options that change during
-// a run.
+// Maintains a caller's state for each dependency: runs health checks and ejection sweeps, and applies options that
+// change during a run.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -35,7 +35,10 @@ export interface Call extends ListEnds {
   /** True once the periodic sweep that ends ejections has been started. */
   isSwept: boolean
   active: number
-  /** Null unless the callee's servers have roles. */
+  /**
+   * The client library's state for tracking the leader. Null unless the callee's servers have roles, such as leader and
+   * replica.
+   */
   driver: Driver | null
   // Running totals of attempts: all, retries, successes and failures.
   asked: number
@@ -163,7 +166,10 @@ export function onAlive(calls: readonly Call[], from: NodeId, { round }: Alive, 
   }
 }
 
-/** Handles the news that a server has started or stopped. Its health state is reset, but its counters are preserved. */
+/**
+ * Handles a notification that a server has started or stopped. The server's health state is reset, but its counters are
+ * preserved.
+ */
 export function onReady(calls: readonly Call[], from: NodeId, { isOn }: Ready, ctx: LoadCtx): void {
   for (const call of calls) {
     const plan = plansOf(ctx)[call.box]!

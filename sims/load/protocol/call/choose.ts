@@ -11,7 +11,7 @@ export interface BalancerState {
   turn: number
 }
 
-/** Each key lives on exactly one server, and no other can answer for it. */
+/** Whether the callee is sharded: each key lives on exactly one server, and no other server can serve it. */
 export function isSharded(plan: CallPlan): boolean {
   return plan.choose === 'key' && plan.ownsKeys === true
 }
@@ -41,7 +41,10 @@ function chooseByWeight(usable: readonly number[], weights: readonly number[], d
   return usable[0] ?? -1
 }
 
-/** Rendezvous hashing: a key stays on its fallback when further servers fail. */
+/**
+ * Picks the fallback server for a key by rendezvous hashing, so that the choice does not change when other servers
+ * fail.
+ */
 function fallbackFor(key: number, usable: readonly number[]): number {
   const weight = (server: number): number => mix(mix(key) + server)
   return usable.reduce((best, server) => (weight(server) > weight(best) ? server : best), usable[0] ?? -1)

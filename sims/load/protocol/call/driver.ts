@@ -71,7 +71,10 @@ function probeShard({ driver }: Call, plan: CallPlan, member: number, ctx: LoadC
   }
 }
 
-/** Marks the shard's leader as suspect. Returns true if `server` is the leader and was not already suspect. */
+/**
+ * Marks the shard's leader as suspect if it is `server`. Returns true if the leader was not already suspect and has now
+ * been marked.
+ */
 function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean {
   const { first } = shardOf(plan, server)!
   if (driver!.leaders[first] !== server || driver!.terms[first] === -1) return false
@@ -79,7 +82,10 @@ function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean 
   return true
 }
 
-/** A write to a leaderless database is not sent again, because nothing would stop it from being applied twice. */
+/**
+ * Resends a read to another replica. Writes to a leaderless database are not resent, because nothing would stop them
+ * from being applied twice.
+ */
 function failOverRead(memory: CallerMemory, one: CallAttempt, plan: CallPlan, ctx: LoadCtx): void {
   const { driver } = memory.calls[one.call]!
   const shard = shardOf(plan, one.server)!

@@ -18,7 +18,10 @@ export interface Health {
   /** True while the latest health check has no reply. */
   isAsked: boolean
   errors: number
-  /** Multiplier of the ejection time: up by one per ejection, down by one per sweep that finds the server in service. */
+  /**
+   * The multiplier of the ejection time. Each ejection increments it, and each sweep that finds the server in service
+   * decrements it.
+   */
   ejections: number
   /** The time at which the server's ejection ends, or 0 if it is not ejected. */
   outUntilUs: number

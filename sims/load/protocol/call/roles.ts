@@ -1,4 +1,4 @@
-// What a caller knows about the roles of its callee's servers, and which of them should get a request.
+// Tracks what a caller knows about the roles of a dependency's servers, and picks the server for each request.
 
 import type { CallPlan, GroupPlan } from '../../../../src/design/plan.ts'
 import { MAX_OPEN } from './attempts.ts'
@@ -11,7 +11,9 @@ export interface Driver {
   readonly leaders: number[]
   /** The leader's term, or -1 once the leader is suspect, so that any server's claim to leadership is accepted. */
   readonly terms: number[]
-  /** `probed` becomes `silent` if no reply arrives before the next round. */
+  /**
+   * The status of each server. A `probed` server becomes `silent` if it does not reply before the next round of probes.
+   */
   readonly statuses: ('up' | 'probed' | 'silent')[]
   /** For each open-call slot, the number of the call that opened its connection, or -1. */
   readonly connections: number[]
@@ -35,7 +37,10 @@ export function freshDriver({ to }: CallPlan): Driver {
   }
 }
 
-/** Null for a server without a role, which a balancer may have among its targets. */
+/**
+ * The shard that a server belongs to. Null for a server without a role, since a balancer's targets may include such
+ * servers.
+ */
 export function shardOf({ groups = [] }: CallPlan, server: number): Shard | null {
   for (const group of groups) {
     const offset = server - group.first
@@ -66,7 +71,7 @@ export function pickMember(driver: Driver, plan: CallPlan, { group, first }: Sha
     if (cost < lowest) [best, lowest] = [[], cost]
     if (cost === lowest) best.push(server)
   }
-  // The counter of a shared rate limit must stay on one server.
+  // Requests to a shared rate limit counter must always go to the same server.
   return best[plan.counts ? 0 : driver.turn++ % best.length]!
 }
 
@@ -77,7 +82,10 @@ export function connectionOf({ connections }: Driver, c: number): number {
   return connections[slot]!
 }
 
-/** A failed write may still take effect. On the same connection, the next write would make the protocol discard it. */
+/**
+ * Closes a call's connection so that it is not reused. A failed write may still take effect, but the protocol would
+ * discard it after a later write on the same connection.
+ */
 export function closeConnection({ connections }: Driver, c: number): void {
   if (c % MAX_OPEN < connections.length) connections[c % MAX_OPEN] = -1
 }

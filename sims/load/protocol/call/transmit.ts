@@ -24,7 +24,10 @@ export interface CallerMemory {
   agenda: Entry[]
 }
 
-/** A shared rate limit is one counter, so all requests under it must reach the same shard. */
+/**
+ * The key by which a request is routed. Requests to a shared rate limit are routed by the limit key, so that they all
+ * reach the shard that holds its counter.
+ */
 export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)
   return limit === null ? (job.about?.key ?? job.size) : hashOf(limit.whose)

@@ -45,7 +45,7 @@ export interface CacheMemory extends ServiceMemory {
   fills: Record<string, Fetch>
   /** Write-back keys that have not been flushed to the store yet. */
   unsaved: number[]
-  /** The boot time. Replies to requests from before this time must not fill the cache. */
+  /** The boot time. Replies to requests sent before this time must not fill the cache. */
   sinceUs: number
   // Running totals of reads.
   hits: number
@@ -89,7 +89,7 @@ export const cache: Process<Versions, CacheMemory> = {
   },
 }
 
-// Reading.
+// Handling reads.
 
 function lookUp(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const { key, writes = false } = memory.jobs.list[at]!.about ?? {}
@@ -134,8 +134,8 @@ function miss(memory: CacheMemory, at: number, key: number, why: MissReason, ctx
 }
 
 /**
- * Real misses count toward the configured rate. The credit is capped, so that a cold start is not followed by a long
- * run of hits.
+ * Counts a miss. Real misses count toward the configured miss rate, but only up to a cap, so that a cold start is not
+ * followed by a long run of hits.
  */
 function countMiss(memory: CacheMemory): void {
   memory.misses++
@@ -150,7 +150,11 @@ function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReaso
   ctx.send(from!, stamp({ type: 'Answer', n, c, why: '', missedUs: ctx.now() }, callEpoch))
 }
 
-/** The TTL counts from the miss, so a delayed fill cannot outlive it. After a restart, earlier invalidations are forgotten. */
+/**
+ * Stores a value that a caller read from the origin. The TTL counts from the miss, so a delayed fill does not extend
+ * it. Fills for misses from before a restart are ignored, because the cache has forgotten the invalidations from that
+ * time.
+ */
 function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ctx: LoadCtx): void {
   if (missedUs < memory.sinceUs) return
   fill(
@@ -209,7 +213,10 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   }
 }
 
-/** Without versions, a read caches whatever the origin answered, and a write drops it. */
+/**
+ * Updates the cache from an unversioned response: a read caches whatever the origin returned, and a write invalidates
+ * the entry.
+ */
 function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
   const { about, atUs } = memory.jobs.list[at]!
   if (about!.writes) return drop(memory.entries, key)
@@ -257,7 +264,7 @@ function put(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void
   if (gone !== null && memory.unsaved.includes(gone)) flushDirtyKeys(memory, ctx)
 }
 
-// Writing.
+// Handling writes.
 
 function onWriteAcknowledged(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
   const { policy, tellsOthers } = cachePlan(ctx)

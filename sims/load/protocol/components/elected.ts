@@ -1,8 +1,9 @@
-// Leader election by a lease in a database of the design, as Kubernetes controllers do it (client-go's leaderelection).
-// The lease is one number that only a compare-and-set changes. Its holder renews it, and a standby takes it once it has
-// seen the same number for a whole lease, so clocks need not agree. The number at acquisition is the fencing token.
+// Leader election using a lease stored in one of the design's databases, as Kubernetes controllers do (client-go's
+// leaderelection). The lease is a single number that is changed only by compare-and-set. The holder renews the lease by
+// changing the number. A standby takes over once it has seen the same number for a full lease duration, so clocks need
+// not agree. The number at acquisition is the fencing token.
 //
-// The lease is checked when a request arrives. A holder that pauses after that still finishes the request.
+// The lease is checked when a request arrives. A holder that pauses after that check still finishes the request.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
@@ -18,7 +19,10 @@ import { finishRequest, type ServiceMemory } from './service.ts'
 
 const LEASE_KEY = -1
 const RENEWALS_PER_LEASE = 5
-/** The holder stops early, because its clock may run slower than a standby's. */
+/**
+ * The holder treats the lease as valid for only this fraction of its duration, because the holder's clock may run
+ * slower than a standby's.
+ */
 const VALID_SHARE = 0.8
 
 export function withLeaderElection<Memory extends ServiceMemory>(
@@ -70,7 +74,10 @@ function admits(lease: Lease, from: NodeId, m: LoadMessage, ctx: LoadCtx): boole
   return false
 }
 
-/** A standby reads the lease with a compare-and-set that cannot succeed. */
+/**
+ * Renews or acquires the lease. A standby that may not take over yet only reads the lease, by sending a compare-and-set
+ * that cannot succeed.
+ */
 function renew(memory: ServiceMemory, ctx: LoadCtx): void {
   const lease = memory.lease!
   const { box, election } = boxPlan(ctx)

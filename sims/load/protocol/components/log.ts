@@ -225,7 +225,7 @@ function assignPartitions({ disk, memory }: State, group: Group, ctx: LogCtx): v
   })
 }
 
-// Records.
+// Delivering records.
 
 function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): void {
   const isThere = ({ part, offset }: PendingFetch) => memory.parts[part]!.length > offset

@@ -78,7 +78,8 @@ const SERVICE: ServiceHooks<ServiceMemory> = {
 }
 
 /**
- * Defines the process of a component that serves requests. `besides` creates the additional memory fields of its kind.
+ * Defines the process of a component that serves requests. `besides` creates the memory fields that are specific to
+ * this kind of component.
  */
 export function defineService<Memory extends ServiceMemory>(
   name: string,
@@ -238,7 +239,7 @@ function serveWaiting<Memory extends ServiceMemory>(
   }
 }
 
-// Work.
+// Processing requests.
 
 function serve<Memory extends ServiceMemory>(
   memory: Memory,

@@ -134,7 +134,10 @@ const REQUESTS_PER_FIELD = 64
 const FIELDS_PER_FAN_OUT = 1024
 const TWO_32 = 4294967296
 
-/** False if the idempotency key is known. Keys are kept in short frozen lists, which checkpoints share. */
+/**
+ * Records the request's idempotency key. Returns false if the key was already recorded. Keys are kept in short frozen
+ * lists, which checkpoints can share.
+ */
 function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: LoadCtx): boolean {
   const lineage = about!.tags?.lineage ?? 0
   const name = `keys ${Math.floor(n / REQUESTS_PER_FIELD)}.${lineage % FIELDS_PER_FAN_OUT}`

@@ -20,7 +20,7 @@ import { POISON_SIZE } from '../queue/messages.ts'
 export interface UsersMemory extends CallerMemory {
   /** The sequence number of the latest request. */
   n: number
-  /** The rate at which the next arrival was drawn. `nextUs` is the time of that arrival. */
+  /** The request rate that was in effect when the next arrival was drawn. `nextUs` is the time of that arrival. */
   rate: number
   nextUs: number
   /** Closed-loop users in their think time, ordered by when it ends. */

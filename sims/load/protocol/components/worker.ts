@@ -65,7 +65,8 @@ export const worker: Process<Versions, WorkerMemory> = {
     const { memory } = state
     memory.finished = []
     const consumer = memory.consumers.find(({ log }) => log === from)
-    // A worker may also produce to the log that it consumes.
+    // A worker may also produce to the log that it consumes, so a message from the log can be a reply to one of the
+    // worker's own calls.
     const isReply = m.type === 'Answer' || m.type === 'Alive'
     if (consumer !== undefined && !isReply) onConsumerMessage(consumer, m, ctx)
     else if (m.type === 'Job') {
@@ -127,7 +128,7 @@ function consume(state: State, ctx: LoadCtx): void {
   }
 }
 
-/** A rejected record must be retried, or its partition would wait forever. */
+/** Schedules a retry for a rejected log record, which would otherwise block its partition forever. */
 function rejected({ consumers }: WorkerMemory, { from, ask }: Waiting<Ask>, ctx: LoadCtx): void {
   const consumer = consumers.find(({ log }) => log === from)
   if (consumer !== undefined) endRecord(consumer, ask.job!, false, ctx.now())

@@ -41,7 +41,7 @@ export interface Consumer {
 export interface Consuming {
   /** One per log. */
   consumers: Consumer[]
-  /** The time since which several partitions have been competing for the worker, or null while it keeps up. */
+  /** The time at which several partitions began competing for the worker, or null while the worker keeps up. */
   backlogSinceUs: number | null
 }
 
@@ -57,7 +57,10 @@ function takePlan(box: string, ctx: LoadCtx): TakePlan {
   return workerPlan(ctx).takes[box]!
 }
 
-/** A session too short for the default interval gets three heartbeats per timeout. */
+/**
+ * The heartbeat interval. If the session timeout is too short for the default interval, a third of the timeout is used
+ * instead.
+ */
 function heartbeatUs(box: string, ctx: LoadCtx): number {
   const { logSessionUs: sessionUs } = takePlan(box, ctx)
   const isShort = sessionUs !== undefined && sessionUs < HEARTBEAT_US + HEARTBEAT_SLACK_US
@@ -128,7 +131,10 @@ export function onConsumerMessage(consumer: Consumer, m: LoadMessage, ctx: LoadC
   else if (m.type === 'Records') onRecords(consumer, m, ctx)
 }
 
-/** Retained partitions continue. Revoked partitions stop after their current record, and then the consumer rejoins. */
+/**
+ * Applies a new partition assignment. Retained partitions continue to be processed. Revoked partitions stop after their
+ * current record, and then the consumer rejoins.
+ */
 function onAssign(consumer: Consumer, { generation, parts }: Assign): void {
   if (generation < consumer.generation) return
   const mine = new Set(parts.map(([part]) => part))
@@ -168,8 +174,9 @@ function onRecords(consumer: Consumer, { part, offset, jobs }: Records, ctx: Loa
 }
 
 /**
- * Starts the next record, at most one per partition; null if none is ready. A short backlog is drained partition by
- * partition, like one Kafka poll. If it outlasts MAX_GREEDY_US, partitions are served round robin so that none starves.
+ * Starts the next record, with at most one in progress per partition. Returns null if none is ready. A short backlog is
+ * drained partition by partition, like one Kafka poll. If the backlog lasts longer than MAX_GREEDY_US, partitions are
+ * served round robin so that none starves.
  */
 export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; record: JobDelivery } | null {
   const ready = worker.consumers.flatMap(({ log, lanes }) =>

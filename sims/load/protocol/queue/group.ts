@@ -90,8 +90,8 @@ export function assign(group: Group, partitions: number): readonly (readonly num
 }
 
 /**
- * Spreads partitions as evenly as possible. A member keeps its partitions up to its share. Its surplus is reassigned
- * only after it has given those partitions up.
+ * Spreads partitions as evenly as possible. A member keeps its current partitions up to its fair share. Any surplus
+ * partitions are reassigned only after the member has released them.
  */
 function sharesOf(members: readonly Member[], partitions: number): readonly (readonly number[])[] {
   const order = [...members.keys()].sort(

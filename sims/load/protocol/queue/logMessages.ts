@@ -14,7 +14,7 @@ export interface Join {
   readonly done: Offsets
 }
 
-/** Ends a rebalance: the member's partitions, and the offsets to resume from. */
+/** Ends a rebalance by giving a member its partitions and the offsets to resume from. */
 export interface Assign {
   readonly type: 'Assign'
   readonly generation: number

@@ -53,7 +53,7 @@ export interface Extend extends Stamped {
   readonly job: number
 }
 
-/** The work is done: the job can be deleted. */
+/** Acknowledges a processed job, so that the queue can delete it. */
 export interface JobDone extends Stamped {
   readonly type: 'Done'
   readonly n: number

@@ -9,7 +9,7 @@ import { captionMoment, nodeAt, plan, requestStatsOf, serverStatsOf } from '../m
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5
 const END = 9
-/** Shortly before the first query returns. */
+/** This delay puts the peak shortly before the first query returns. */
 const PEAK_AFTER_US = 450_000
 
 /**
@@ -32,7 +32,7 @@ function queriesAfterExpiry(story: Story): number {
   return story.count('miss', ({ atUs }) => atUs >= first.atUs && atUs < first.atUs + 1 * S)
 }
 
-/** True if the database received about as many requests as there were such misses. */
+/** True if the database received about as many requests as there were misses after the expiry. */
 const didAllReachDatabase = (story: Story) =>
   Math.abs((serverStatsOf(story, 'db', OPEN, END)?.came ?? 0) - queriesAfterExpiry(story)) <= 3
 

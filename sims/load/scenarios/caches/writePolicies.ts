@@ -13,7 +13,10 @@ reader (0 req/s, 1 key, 0% writes) -> api`
 
 type Round = 1 | 2
 const ROUND_MS = 1000
-/** Milliseconds into a round. The history keeps only reads that are at least 250 ms apart. */
+/**
+ * The time of each step, in milliseconds from the start of its round. Reads must be at least 250 ms apart to be
+ * recorded in the history.
+ */
 const AT = { write: 100, read: 250, crash: 400, restart: 500, reread: 600 }
 
 const timeMs = (round: Round, step: keyof typeof AT) => (round - 1) * ROUND_MS + AT[step]
@@ -43,7 +46,10 @@ function response(story: Story, round: Round, step: 'write' | 'read' | 'reread')
   )
 }
 
-/** The round's write, if it was acknowledged under this policy. Only write-back acknowledges it before db has it. */
+/**
+ * Returns the round's write if it was acknowledged under this policy. Only write-back acknowledges a write before the
+ * database has it.
+ */
 function acknowledged(story: Story, round: Round, policy: CachePlan['policy']) {
   const write = response(story, round, 'write')
   return write?.fields.policy === policy && (write.fields.stored === round) === (policy !== 'back')

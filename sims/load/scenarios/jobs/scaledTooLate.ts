@@ -1,5 +1,6 @@
 // Lesson: an autoscaler helps only with gradual changes in load. It measures periodically, utilization tops out at
-// 100%, and servers take time to start. After the spike it keeps them for its stabilization window.
+// 100%, and servers take time to start. After a spike, it keeps the extra servers until its stabilization window has
+// passed.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold, type NarratedMoment, withFields } from '../../../../src/kit/index.ts'
@@ -37,13 +38,19 @@ function spikeMoment(story: Story): NarratedMoment | null {
   return memory === null || perS >= 25 ? null : captionMoment(row, 'users', [memory.servers, perS])
 }
 
-/** The moment for the prediction: one second after the spike, because its effect is not yet visible when it begins. */
+/**
+ * The moment at which the lesson asks for a prediction. It is one second after the spike begins, because the effect is
+ * not visible at first.
+ */
 function predictionMoment(story: Story): NarratedMoment | null {
   const moment = spikeMoment(story)
   return moment === null ? null : { ...moment, row: story.at((SPIKE + 1) * S) }
 }
 
-/** The first new server becoming ready, or null unless capacity is still too low at that time. */
+/**
+ * The note for the first new server becoming ready, provided that capacity is still too low at that time. Otherwise
+ * null.
+ */
 function firstStarted(story: Story): StoryNote | null {
   const note = story.first('started', undefined, SPIKE * S)
   return note !== null && note.atUs < (SPIKE + (outageSeconds(story) ?? 0)) * S ? note : null

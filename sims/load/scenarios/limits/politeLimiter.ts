@@ -11,7 +11,7 @@ import { meanLatency } from '../tradeoffRows.ts'
 const LINE =
   'users(0/s, evenly, 5s timeout) -> gate(at most 10/s, bursts of 20, leaky bucket, 8 workers, 1ms)'
 const FROM = 1
-/** Allows for twenty requests, one millisecond apart. */
+/** The end of the burst, chosen so that it contains twenty requests one millisecond apart. */
 const UNTIL = 1.0205
 const END = 4
 

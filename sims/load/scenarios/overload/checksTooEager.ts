@@ -30,7 +30,10 @@ function isFlapping(story: Story): boolean {
   return failed(story) > 0.2 && story.first('takenOut', undefined, (OVER + 5) * S) !== null
 }
 
-/** Matches a server that is marked unhealthy while its health checks wait in its queue. */
+/**
+ * Builds a filter for notes in which a server is marked unhealthy while its health checks are still waiting in its
+ * queue.
+ */
 const hasQueuedChecks =
   (story: Story) =>
   ({ fields, row }: StoryNote<'takenOut'>) =>

@@ -1,4 +1,4 @@
-// Lesson: an outage leaves a backlog. Only spare capacity drains it, and a busy system has little.
+// Lesson: an outage leaves a backlog that only spare capacity can drain, and a busy system has little spare capacity.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration } from '../../../../src/kit/index.ts'

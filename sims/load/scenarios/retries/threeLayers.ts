@@ -27,7 +27,10 @@ function retries(story: Story, box: string): StoryNote<'again'> | null {
   )
 }
 
-/** The first retry by orders, or null unless stock has used all four of its attempts by then. */
+/**
+ * The first retry by the `orders` service, provided that `stock` has used all four of its attempts by then. Otherwise
+ * null.
+ */
 function ordersRetry(story: Story): StoryNote<'again'> | null {
   const note = retries(story, 'orders')
   const db = note === null ? null : nodeAt(story, 'db', note.row, 'store').memory

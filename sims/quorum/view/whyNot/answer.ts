@@ -69,7 +69,6 @@ function explainClientLink(scene: Scene, coordinator: Replica, client: string, m
   return `${client}’s request to ${id}, or the answer, was lost in the network`
 }
 
-/** Explains a wait for the coordinator's quorum. */
 function explainQuorumWait(
   scene: Scene,
   { id }: Replica,

@@ -1,5 +1,5 @@
-// Two leaders are shut down in one run: the first after a leadership transfer, the second without. Each pause is measured
-// until the next leader's first commit.
+// Two leaders are shut down in one run: the first after a leadership transfer, the second without one. Each outage is
+// measured until the next leader's first commit.
 
 import {
   crash,

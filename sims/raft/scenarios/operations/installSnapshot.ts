@@ -19,7 +19,7 @@ import { firstNoteAt, momentIf, n1LeadsAt, valuesOf } from '../moments.ts'
 
 const OPENS_MS = 190
 const N3_LOG_LENGTH = 3
-/** Includes the new leader's no-op entry. */
+/** The last log index, including the new leader's no-op entry. */
 const LAST_INDEX = N3_LOG_LENGTH + 500
 const history = Array.from({ length: LAST_INDEX - 1 }, (_, i) => entry(1, 'xyz'[i % 3]!, i + 1, i + 1))
 const diskOf = (id: string) => ({

@@ -43,8 +43,8 @@ const waits = (story: Story) =>
   )
 
 /**
- * The note at which n2 truncates x=1 from its log, provided that `isAcknowledged` matches whether the client had
- * received an OK.
+ * The note at which n2 truncates x=1 from its log. `isAcknowledged` selects whether the client must have received an OK
+ * by then or must not have.
  */
 function overwritten(story: Story, isAcknowledged: boolean): StoryNote<'truncated'> | null {
   return momentIf(

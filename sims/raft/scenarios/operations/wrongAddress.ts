@@ -1,5 +1,5 @@
-// A single-server cluster adds an unreachable voter. From then on every commit needs both servers, including the one
-// that would undo the change.
+// A single-server cluster adds an unreachable voter. From then on every commit needs both servers, so even the entry
+// that would undo the change cannot commit.
 
 import { cut, guaranteesHold, isolateFromServers, MS, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'

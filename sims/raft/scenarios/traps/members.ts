@@ -5,7 +5,7 @@ import { withSpares } from '../cluster.ts'
 import { adminRequest, at, crash, cut, during, tell, timeout, write } from './schedule.ts'
 import { onIntervention, onNote, type Trap } from './trap.ts'
 
-/** Two voters promote a learner, and the leader crashes as soon as that is committed. */
+/** A cluster of two voters promotes a learner, and the leader crashes as soon as the promotion is committed. */
 const PROMOTION = {
   topology: withSpares(2, 1, 1),
   // A short timeout keeps the run short: the liveness check allows 20 maximum election timeouts without a leader.

@@ -43,13 +43,13 @@ export interface Trap {
   readonly right: readonly TrapCaption[]
   /** The captions that follow in the run with the bug. */
   readonly wrong: readonly TrapCaption[]
-  /** What the events of `right` prove. */
+  /** The claim that holds in the correct run, as shown by the events of `right`. */
   readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
 }
 
-/** The comparison rows for each guarantee. Latency is omitted, because being faster is no reason to choose a bug. */
+/** The comparison rows for each guarantee. Latency is omitted, because lower latency does not justify a bug. */
 const HARM_ROWS: Readonly<Record<string, readonly TradeoffRow[]>> = {
   noLostWrite: [lostWrites],
   freshReads: [staleReads],

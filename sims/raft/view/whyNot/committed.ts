@@ -30,9 +30,12 @@ import {
   unresponsiveReason,
 } from './scene.ts'
 
-/** Only this many uncommitted entries are explained, oldest first, because the later ones wait for them. */
+/**
+ * Only this many uncommitted entries are explained, oldest first, because later entries are only waiting for the
+ * earlier ones.
+ */
 const MAX_OPEN = 6
-/** More servers than this are counted rather than named. */
+/** A list of more servers than this is shown as a count instead of by name. */
 const MAX_NAMED = 5
 
 export function commitQuestions(scene: Scene): readonly WhyNotQuestion[] {
@@ -204,7 +207,7 @@ function carries(message: Message, index: number): boolean {
   return prevLogIndex < index && index <= prevLogIndex + entries.length
 }
 
-/** Explains the first entry in this server's log that the leader does not have, which will be overwritten. */
+/** Explains why the first entry in this server's log that the leader lacks will be overwritten. */
 function conflictingEntryQuestions(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []

@@ -151,7 +151,7 @@ function voteGiven({ id, disk }: UpServer): readonly Fact[] {
     : [{ holds: false, text: `It voted for ${votedFor} in term ${currentTerm}` }]
 }
 
-/** A fact for the most recent leader, if it stepped down on seeing a higher term. */
+/** If this server was the most recent leader and stepped down on seeing a higher term, returns a fact that says so. */
 function termsLed({ view, servers }: Scene, { id, disk }: UpServer): readonly Fact[] {
   const leaders: Readonly<Record<string, string>> = view.truth.leaders
   const highest = Math.max(...servers.map((server) => server.disk.currentTerm))
@@ -202,7 +202,9 @@ function vote(scene: Scene, up: UpServer, voter: Server): Fact {
   return { holds: false, text: `${voter.id} has not answered: ${unanswered(scene, up, voter)}` }
 }
 
-/** The reason for a refused vote, tested in the same order as the voter does (Figure 2, RequestVote). */
+/**
+ * The reason for a refused vote. The conditions are tested in the order that the voter uses (Figure 2, RequestVote).
+ */
 function refusal({ id, disk, memory }: UpServer, voter: Server): string {
   const { currentTerm, votedFor } = voter.disk
   if (currentTerm > disk.currentTerm) return `, and is already in term ${currentTerm}`

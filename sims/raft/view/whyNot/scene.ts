@@ -34,7 +34,7 @@ export type Leader = Server & { readonly memory: Memory }
 export interface Scene {
   readonly view: PictureView
   readonly servers: readonly Server[]
-  /** The leader with the highest term. An older one may not know yet that it was deposed. */
+  /** The leader with the highest term. A leader from an older term may not know yet that it was deposed. */
   readonly leader: Leader | null
   /** Entries that some server ever committed. */
   readonly committed: Truth['committed']
@@ -71,12 +71,14 @@ function leaderOf(servers: readonly Server[]): Leader | null {
   )
 }
 
-/** The term of the server's entry at `index`. For a compacted entry, this is the term of the committed one. */
+/**
+ * The term of the server's entry at `index`. If the entry was compacted, returns the term of the committed entry at
+ * that index.
+ */
 export function termOf({ committed }: Pick<Scene, 'committed'>, { disk }: Server, index: number): number {
   return termAt(disk, index) ?? committed[index - 1]?.entry.term ?? 0
 }
 
-/** Whether the server has the entry with this index and term. */
 export function hasEntry(
   scene: Pick<Scene, 'committed'>,
   server: Server,
@@ -90,7 +92,7 @@ export function serverOf({ servers }: Scene, id: NodeId): Server {
   return servers.find((server) => server.id === id)!
 }
 
-/** Why a server does not respond to any other, or null if it does. */
+/** The reason why a server responds to no other server, or null if it is responsive. */
 export function unresponsiveReason(scene: Scene, id: NodeId): string | null {
   return (
     haltText(scene.view, id) ??

@@ -39,7 +39,7 @@ function answerOf(scene: Scene): Answer {
   return explainChangeInProgress(scene, base)
 }
 
-/** The configuration is announced but not yet active. */
+/** Explains a configuration that is announced but not yet active. */
 function explainNotReady(scene: Scene, { members, epoch }: Configuration): Answer {
   const first = members[0]!
   return {
@@ -60,7 +60,7 @@ function reachFact({ view }: Scene, from: string, id: string): Fact {
     : { holds: true, text: `${id} can be reached from ${from}` }
 }
 
-/** No change is in progress, because the master has not yet timed out the current primary. */
+/** Explains why no failover has started: the master has not yet timed out the current primary. */
 function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer {
   const { master, view } = scene
   if (base === null) return { say: 'The failover manager has only just started', facts: [], rule: null }
@@ -76,7 +76,7 @@ function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer 
   }
 }
 
-/** A configuration change is in progress, and the fence has been sent. */
+/** Explains a configuration change that is in progress, after the fence has been sent. */
 function explainChangeInProgress({ master, view, replicas }: Scene, base: Configuration | null): Answer {
   const { fenced } = master!.memory!.change!
   const members = base?.members ?? replicas.map(({ id }) => id)

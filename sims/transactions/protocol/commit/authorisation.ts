@@ -1,5 +1,5 @@
-// How a participant handles the payment provider's reply, or a timeout, while its vote waits for a payment
-// authorization.
+// Handles the payment provider's reply, or a timeout, at a participant that needs a payment authorization before it can
+// vote.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { lookUp, sendHoldRequest, settle } from '../payment/hold.ts'

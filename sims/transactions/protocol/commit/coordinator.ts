@@ -43,9 +43,9 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
 }
 
 /**
- * Paxos Commit logs no decision on the coordinator, so after a restart it could not recognize a retried request. It
- * therefore logs the transaction before contacting any participant, and looks up the outcome on recovery (Helland 2007;
- * not part of the protocol).
+ * Logs the transaction before any participant is contacted. Paxos Commit logs no decision on the coordinator, so
+ * without this record a restarted coordinator could not recognize a retried request. The outcome is looked up on
+ * recovery (Helland 2007; not part of the protocol).
  */
 function logBegin(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site)
@@ -142,8 +142,8 @@ export function onTransactionDue(state: State, transaction: Transaction, ctx: Si
 }
 
 /**
- * Replies to a participant's inquiry with the known outcome, or with the presumed one if there is no record. Sends
- * nothing while undecided.
+ * Replies to a participant's inquiry with the known outcome, or with the presumed outcome if there is no record. Sends
+ * nothing while the transaction is undecided.
  */
 export function onInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx): void {
   const { tx, council } = m

@@ -7,7 +7,7 @@ import type { Outcome } from '../state.ts'
 
 export interface CrashPoint {
   readonly id: string
-  /** For example, "after yes". */
+  /** The name of the crash point, such as "after yes". */
   readonly title: string
   /** The node that crashes. 'participant' means the second participant. */
   readonly who: 'coordinator' | 'participant'

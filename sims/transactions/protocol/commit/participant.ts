@@ -85,7 +85,8 @@ function finishWork(state: State, task: Task, ctx: SiteCtx): void {
   ctx.note(task.versions === undefined ? 'worked' : 'workedFreely', task.tx, keysOf(task.ops).length)
   if (task.isLast) return castVote(state, task, ctx)
   sendWorked(state, task, ctx)
-  // Breaks two-phase locking, which releases a lock only once no more will be acquired at any site.
+  // This bug violates two-phase locking, under which a transaction releases no lock until it has acquired all its locks
+  // at every site.
   if (ctx.broken.readLocksEarly === true) releaseLocks(state, task.tx, task.ops, ctx, 'shared')
 }
 
@@ -212,7 +213,7 @@ function ackRecipient(task: Task | undefined, from: NodeId): NodeId {
   return task?.coordinator ?? from
 }
 
-/** The ack is sent once the record that it confirms is on disk. */
+/** Acknowledges the outcome. The ack is held until the outcome record is on disk. */
 function acknowledge(state: State, to: NodeId, tx: string, ctx: SiteCtx): void {
   post(state, to, { type: 'Ack', tx }, ctx)
 }

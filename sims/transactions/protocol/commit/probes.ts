@@ -1,14 +1,15 @@
 // Distributed deadlock detection by edge chasing. When a transaction must wait at a site, the site sends a probe to
 // each blocker's coordinator, which forwards it to the sites where the blocker may itself be waiting. Those sites
 // forward it to the next blockers. A probe that returns to its initiator has found a cycle. The victim is the
-// transaction that began waiting last. Probes carry its name, so every probe around a cycle picks the same victim. The
-// victim has not voted, so aborting it is safe even if the cycle has since dissolved.
+// transaction that began waiting last. Probes carry the victim's id, so every probe around a cycle picks the same
+// victim. The victim has not voted, so aborting it is safe even if the cycle has since dissolved.
 //
-// Lock queues are FIFO, so when the last transaction joins a cycle, all its other edges already exist. It is therefore
-// enough to send probes when a wait begins and to forward each one once. If a probe is lost, the lock timeout ends the
-// deadlock.
+// Lock queues are FIFO, so when the last transaction joins a cycle, all other edges of the cycle already exist. It is
+// therefore enough to send probes when a wait begins and to forward each probe once. If a probe is lost, the lock
+// timeout ends the deadlock.
 //
-// Based on Chandy, Misra and Haas 1983, with the coordinator as the controller that knows where its process waits.
+// Based on Chandy, Misra and Haas 1983. The coordinator plays the role of their controller, which knows where its
+// process is waiting.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { GiveWay, Probe } from '../messages.ts'
@@ -39,7 +40,9 @@ function waitOf({ tx, sinceUs }: Task, ctx: SiteCtx): Wait {
   return { last: tx, lastAt: ctx.id, lastUs: sinceUs }
 }
 
-/** The tasks that block this one at this site. Saga steps are excluded, because they never wait at another site. */
+/**
+ * The tasks that block the given task at this site. Saga steps are excluded, because they never wait at another site.
+ */
 function blockers({ memory }: State, { tx, ops }: Task): readonly Task[] {
   return blockersOf(memory.locks, tx, keysOf(ops)).flatMap((other) => memory.tasks[other] ?? [])
 }

@@ -42,7 +42,10 @@ export function proposeAbort(state: State, from: NodeId, { tx, presumption }: In
   propose(state, { tx, purpose: 'inquire', expect: null, value: ABORT, inquirer: from, presumption }, ctx)
 }
 
-/** An attempt from before a restart may have committed, so the client's response waits for the request's cell. */
+/**
+ * Confirms an abort with the Raft cluster before the client gets a reply, because an attempt from before a coordinator
+ * restart may have committed.
+ */
 export function confirmAbort(state: State, { tx, request, client, parts }: Transaction, ctx: SiteCtx): void {
   if (state.disk.epoch === 1 || writersOf(parts).length === 0) return
   const { requests } = state.memory
@@ -121,7 +124,7 @@ function onRedirect(
   ctx: SiteCtx,
 ): void {
   ctx.note('redirected', from, leaderHint ?? 'nobody')
-  // No hint means that an election is in progress. The resend timer retries later.
+  // A reply without a leader hint means that an election is in progress. The resend timer retries later.
   if (from !== proposal.server || leaderHint === null || leaderHint === from) return
   proposal.server = leaderHint
   send(state, proposal, ctx)
@@ -158,8 +161,9 @@ function tellInquirer(state: State, proposal: Proposal, outcome: Outcome, ctx: S
 }
 
 /**
- * Applies the cluster's decision. If another attempt at the same request committed instead, the client still gets a
- * commit with this attempt's reads, which are valid because they were made under locks.
+ * Applies the cluster's decision. If another attempt at the same request committed instead, the client is still told
+ * that the request committed. The reply carries this attempt's reads, which are valid because they were made under
+ * locks.
  */
 function onDecided(state: State, tx: string, outcome: Outcome, forClient: Outcome, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]

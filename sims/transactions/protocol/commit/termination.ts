@@ -1,6 +1,6 @@
 // Participant timeouts and termination. Before voting, a participant may abort unilaterally. After voting yes, it can
 // only ask the coordinator or, in cooperative termination, the other participants (Bernstein, Hadzilacos and Goodman,
-// section 7.4). If every node it reaches is also in doubt, it keeps waiting: no protocol can do better.
+// section 7.4). If every node it reaches is also in doubt, it blocks, which no protocol can avoid.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Inquiry, TransactionMessage, Unsure } from '../messages.ts'
@@ -40,7 +40,7 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
   const coordinator = coordinatorToAsk(task, ctx)
   ctx.note('inquires', task.tx, cooperative ? 'everybody' : coordinator)
   sendInquiry(state, task, coordinator, 'coordinator', ctx)
-  // Resend the vote to all acceptors: it may have been lost, and at first it went to only some of them.
+  // Resend the vote to all acceptors. The original may have been lost, and was sent to only some of them.
   if (task.council !== undefined) proposeOwn(state, task.tx, task.council, 'yes', task.council.acceptors, ctx)
   if (cooperative)
     for (const peer of task.writers) if (peer !== ctx.id) sendInquiry(state, task, peer, 'peer', ctx)
@@ -71,8 +71,8 @@ function sendInquiry(
 }
 
 /**
- * Handles a peer's inquiry. A participant that has not voted yet aborts, which resolves the transaction for all of
- * them.
+ * Handles a peer's inquiry. A participant that has not voted yet aborts, which resolves the transaction for all
+ * participants.
  */
 export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx): void {
   const { memory } = state
@@ -92,8 +92,8 @@ export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteC
 }
 
 /**
- * The reply of a participant that is also in doubt. In three-phase commit, a restarted participant says so, because it
- * will not finish the transaction on its own.
+ * The reply of a participant that is also in doubt. In three-phase commit, a restarted participant reports its restart,
+ * because it will not finish the transaction on its own.
  */
 function inDoubtReply({ tx, isRecovered }: Task, ctx: SiteCtx): TransactionMessage {
   if (isRecovered && isThreePhase(ctx)) return { type: 'StateTell', tx, standing: 'recovered' }

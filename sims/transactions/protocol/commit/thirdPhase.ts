@@ -39,8 +39,8 @@ export function commitAfterPreCommit(state: State, transaction: Transaction, ctx
 }
 
 /**
- * Adopts the outcome that the participants reached while the coordinator was down. Returns false if it was not waiting
- * for one.
+ * Adopts the outcome that the participants reached while the coordinator was down. Returns false if the coordinator was
+ * not waiting for an outcome.
  */
 export function onLearned(state: State, from: NodeId, tx: string, outcome: Outcome, ctx: SiteCtx): boolean {
   const transaction = state.memory.deals[tx]
@@ -60,8 +60,8 @@ function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx:
 }
 
 /**
- * Handles a report that a participant is in doubt and has also restarted. If all of them have, none can have committed
- * or will finish on its own, so the coordinator aborts. See Skeen 1981 on total failure.
+ * Handles a report that a participant has restarted and is in doubt. If all participants report this, none can have
+ * committed or will finish on its own, so the coordinator aborts. See Skeen 1981 on total failure.
  */
 export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx): boolean {
   const transaction = state.memory.deals[tx]

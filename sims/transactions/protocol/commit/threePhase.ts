@@ -54,7 +54,7 @@ export function onCoordinatorTimeout(state: State, task: Task, ctx: SiteCtx): vo
   if (!task.isPre && !heard.includes('pre')) return finish(state, task, 'abort', ctx)
   const uncertain = others(task, ctx).filter((peer) => task.standings?.[peer] === 'uncertain')
   if (uncertain.length === 0) return finish(state, task, 'commit', ctx)
-  // TR4: no participant commits until all survivors have the pre-commit.
+  // Termination rule TR4: no participant commits until all survivors have the pre-commit.
   task.isPre = true
   for (const peer of uncertain) {
     task.standings[peer] = 'pre'
@@ -81,8 +81,8 @@ export function onStateAsk(state: State, from: NodeId, { tx }: StateAsk, ctx: Si
 }
 
 /**
- * The state to report to a terminating peer. A participant that has not voted aborts now. Returns null after a restart,
- * because the participant may have missed messages and must not influence the outcome.
+ * The state to report to a peer that is running termination. A participant that has not voted aborts now. Returns null
+ * after a restart, because the participant may have missed messages and must not influence the outcome.
  */
 function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): TerminationState | null {
   const { tasks, decided } = state.memory

@@ -13,7 +13,7 @@ function acceptanceOf({ memory }: State, tx: string, council: AcceptorGroup): Ac
   return memory.acceptances[tx]
 }
 
-/** Phase 2a. */
+/** Handles a phase 2a proposal. */
 export function onPropose(state: State, from: NodeId, m: Propose, ctx: SiteCtx): void {
   const acceptance = acceptanceOf(state, m.tx, m.council)
   touch(state, m.tx)
@@ -101,7 +101,7 @@ function logAcceptance(
   acceptance.after = state.memory.syncs + state.memory.pending
 }
 
-/** Phase 2b. */
+/** Sends the phase 2b message. */
 function sendAccepted(state: State, acceptance: Acceptance, to: NodeId, ctx: SiteCtx): void {
   const { tx, whole } = acceptance
   const message: Accepted = { type: 'Accepted', tx, ballot: whole, kept: acceptedVotesOf(acceptance) }
@@ -141,7 +141,10 @@ function recordOf(acceptance: Acceptance, kind: AcceptorRecord['kind']): Accepto
   }
 }
 
-/** Rebuilds the acceptor's state after a crash. A transaction's latest record holds all of it. */
+/**
+ * Rebuilds the acceptor's state for a transaction after a crash. The transaction's latest record holds the complete
+ * state.
+ */
 export function acceptanceFrom({ tx, council, ballot, kept, kind }: AcceptorRecord): Acceptance {
   const bySite = Object.fromEntries(kept.map((one) => [one.site, one]))
   return { tx, council, promised: ballot, kept: bySite, whole: kind === 'accepted' ? ballot : -1, after: 0 }

@@ -9,19 +9,20 @@
 // proposal, so the vote is a phase 2a message sent directly to the acceptors. An acceptor holds the votes in memory
 // until it has all of them, forces them to its log in one record, and sends the leader one phase 2b message for all
 // instances. The leader is the coordinator that received the client's request. The transaction commits once a majority
-// has accepted yes in every instance. The leader need not force this outcome to its log, because it can be recovered.
+// has accepted yes in every instance. The leader need not force this outcome to its log, because the outcome can be
+// recovered.
 //
-// In the normal case F+1 acceptors are enough, so votes go only to them. The others take part if a reply is missing.
-// If the leader times out or crashes, a coordinator starts a higher ballot for all instances at once. It asks the
+// In the normal case F+1 acceptors are enough, so votes go only to them. The others take part if a reply is missing. If
+// the leader times out or crashes, a coordinator starts a higher ballot for all instances at once. It asks the
 // acceptors to promise to reject lower ballots and to report what they have accepted (phases 1a and 1b). Once a
-// majority has replied, it proposes in each instance the vote accepted in the highest ballot, or no if there is none,
-// since that participant may never have voted (phases 2a and 2b). Any two majorities overlap, so a chosen value is
-// preserved.
+// majority has replied, it proposes in each instance the vote accepted in the highest ballot (phases 2a and 2b). If no
+// vote was accepted, it proposes "no", since that participant may never have voted. Any two majorities overlap, so a
+// chosen value is preserved.
 //
-// In ballot 0 a participant proposes only yes, and only after its prepare record is on disk, so it never proposes two
-// different values. It need not propose no: once the abort is in its own log, yes can never be chosen in its instance,
-// and the leader aborts as soon as it is notified. (A read-only participant logs nothing. Its no is chosen in a higher
-// ballot, in case it voted earlier.)
+// In ballot 0 a participant proposes only "yes", and only after its prepare record is on disk, so it never proposes two
+// different values. It need not propose "no": once the abort is in its own log, "yes" can never be chosen in its
+// instance, and the leader aborts as soon as it is notified. (A read-only participant logs nothing and may have voted
+// earlier, so its "no" vote must be chosen in a higher ballot.)
 
 import { majoritySize, type NodeId } from '../../../../src/kit/index.ts'
 import type { AcceptorGroup, Part } from '../messages.ts'
@@ -51,14 +52,14 @@ export function majorityOf({ acceptors }: AcceptorGroup): number {
   return majoritySize(acceptors.length)
 }
 
-/** The majority to which votes are sent first. */
+/** The majority of acceptors to which votes are sent first. */
 export function firstAcceptors(council: AcceptorGroup): readonly NodeId[] {
   return council.acceptors.slice(0, majorityOf(council))
 }
 
 /**
- * A ballot above `highest` for this leader. Each acceptor owns a disjoint set of ballot numbers, so no two lead the
- * same ballot.
+ * Returns a ballot above `highest` for this leader. Each acceptor owns a disjoint set of ballot numbers, so no two
+ * leaders use the same ballot.
  */
 export function ballotAbove(highest: number, leader: NodeId, { acceptors }: AcceptorGroup): number {
   const round = Math.floor(highest / acceptors.length) + 1

@@ -1,4 +1,5 @@
-// A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as accepted.
+// Handles early votes. A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as
+// accepted.
 
 import type { AcceptedVote, AcceptorGroup } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'

@@ -1,8 +1,8 @@
-// The Paxos Commit leader. Normally the coordinator that received the request leads, and learns from the acceptors what
-// they accepted. A higher ballot starts if it times out or restarts, or if a participant in doubt asks another
-// coordinator. That ballot re-proposes any vote that may have been chosen, and proposes no for the rest. A leader that
-// is preempted by a higher ballot steps down, unless it owes a client a reply. It then backs off, so that two leaders
-// do not preempt each other forever.
+// The Paxos Commit leader. Normally the leader is the coordinator that received the request, and it learns from the
+// acceptors what they accepted. A higher ballot starts if the leader times out or restarts, or if a participant in
+// doubt asks another coordinator. That ballot re-proposes any vote that may have been chosen, and proposes "no" in the
+// other instances. A leader that is preempted by a higher ballot steps down, unless a client is waiting for its reply.
+// In that case it backs off, so that two leaders do not preempt each other forever.
 
 import { type NodeId, proposalToAdopt } from '../../../../src/kit/index.ts'
 import type {
@@ -27,8 +27,8 @@ import { type OpenTransaction, openTransaction } from './earlyVotes.ts'
 // Ballot 0, which the participants lead.
 
 /**
- * Handles a no vote, which bypasses the acceptors. A writer's no is in its log and final, so the leader aborts
- * immediately. A reader's no must be chosen in a higher ballot.
+ * Handles a "no" vote, which bypasses the acceptors. If the participant writes, its vote is logged and final, so the
+ * leader aborts immediately. A read-only participant's "no" must be chosen in a higher ballot.
  */
 export function onRefusal(
   state: State,
@@ -65,8 +65,8 @@ export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx
 }
 
 /**
- * In faster Paxos Commit, participants learn of a commit first and the leader learns it from their ack. Returns false
- * if the transaction is not open.
+ * In faster Paxos Commit, participants learn of a commit first and the leader learns of it from their ack. Returns
+ * false if the transaction is not open.
  */
 export function learnCommitFromAck(
   state: State,
@@ -144,7 +144,7 @@ function ballotTimeoutUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteC
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
 }
 
-/** Phase 1b. */
+/** Handles a phase 1b promise. */
 export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx): void {
   const transaction = openTransaction(state, m.tx)
   if (transaction === null || transaction.phase !== 'claims' || transaction.lead.ballot !== m.ballot)
@@ -156,7 +156,7 @@ export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx
   if (left <= 0) propose(state, transaction, ctx)
 }
 
-/** Phase 2a: proposes in each instance the vote accepted in the highest ballot, or no if there is none. */
+/** Phase 2a: proposes in each instance the vote accepted in the highest ballot, or "no" if no vote was accepted. */
 function propose(state: State, transaction: OpenTransaction, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction
   const { ballot } = lead
@@ -174,8 +174,8 @@ function propose(state: State, transaction: OpenTransaction, ctx: SiteCtx): void
 }
 
 /**
- * Handles preemption by a higher ballot. A leader that only took over steps down; participants will inquire again if
- * the new leader crashes.
+ * Handles preemption by a higher ballot. A leader that took over from the original coordinator steps down; participants
+ * will inquire again if the new leader crashes.
  */
 export function onOutbid(state: State, from: NodeId, { tx, ballot }: Outbid, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
@@ -194,7 +194,7 @@ function isOwn({ council }: OpenTransaction, ctx: SiteCtx): boolean {
 
 // The outcome.
 
-/** Adopts an outcome determined by another leader, which also notifies the participants. */
+/** Adopts an outcome determined by another leader. That leader also notifies the participants. */
 export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
   if (transaction === null) return ctx.note('notMine', from, tx, 'outcome')

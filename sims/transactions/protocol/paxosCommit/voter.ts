@@ -1,5 +1,5 @@
 // The Paxos Commit participant. It proposes its vote in ballot 0 of its own instance. In faster Paxos Commit it also
-// receives phase 2b directly, and commits once a majority has accepted every yes.
+// receives phase 2b messages directly, and commits once a majority has accepted a yes vote in every instance.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Choice } from '../messages.ts'
@@ -8,7 +8,7 @@ import { log, post } from '../site/siteLog.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { majorityOf } from './acceptorGroup.ts'
 
-/** Proposes this site's vote in ballot 0. A yes must be backed by a forced prepare record. */
+/** Proposes this site's vote in ballot 0. A yes vote must be backed by a forced prepare record. */
 export function proposeOwn(
   state: State,
   tx: string,

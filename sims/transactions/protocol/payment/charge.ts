@@ -40,7 +40,7 @@ export function startProviderCall(
   if (!isEarly) sendPaymentRequest(state, pendingStep, ctx)
 }
 
-/** Compensates a charge whose outcome is unknown, by requesting a refund either way. */
+/** Compensates a charge whose outcome is unknown, by requesting a refund whether or not the charge succeeded. */
 export function refundUnknown(state: State, from: NodeId, message: Undo | Event, ctx: SiteCtx): void {
   const id = undoName(stepName(message.tx, message.step))
   const pendingStep: PendingStep = {

@@ -87,8 +87,8 @@ export function recoveredHold({ tx, card, amount }: HoldRecord): Hold {
 export type HoldRecord = Extract<PaymentRecord, { kind: 'holding' | 'settled' }>
 
 /**
- * Resumes a hold after a restart. It waits if the transaction is in doubt, is captured if it committed, and is voided
- * otherwise.
+ * Resumes a hold after a restart. The hold stays open if the transaction is in doubt, is captured if the transaction
+ * committed, and is voided otherwise.
  */
 export function resumeHold(
   hold: Hold,

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Step, Undo } from '../messages.ts'
 
-/** What a site logs before it asks a provider for money. */
+/** The record that a site logs before it requests a payment from the provider. */
 export type PaymentRecord = {
   readonly role: 'payment'
   readonly tx: string

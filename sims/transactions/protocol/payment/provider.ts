@@ -27,7 +27,7 @@ interface Card {
 export interface ProviderMemory {
   /** The latest ledger entry for each idempotency key. */
   charges: Record<string, ProviderRecord>
-  /** By card: the totals of all ledger entries. */
+  /** Maps each card to the totals of its ledger entries. */
   cards: Record<string, Card>
   /** For the observer: the key that the latest event changed, or empty if none. */
   touched: string

@@ -29,7 +29,6 @@ export interface Refund {
   readonly key: string
 }
 
-/** Requests the status of a key. */
 export interface Lookup {
   readonly type: 'Lookup'
   readonly key: string

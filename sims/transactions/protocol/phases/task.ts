@@ -1,5 +1,5 @@
-// Ending a participant's part of a transaction, for every protocol: applying or discarding its writes, releasing its
-// locks and logging the outcome.
+// Ends a participant's part of a transaction, under every protocol: applies or discards its writes, releases its locks
+// and logs the outcome.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Presumption } from '../messages.ts'

@@ -5,7 +5,10 @@ import type { Part } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
 import type { CoordinatorRecord, Outcome, SiteCtx, State, Transaction } from '../state.ts'
 
-/** A new transaction in the work phase. Written as one object literal because it runs for every transaction. */
+/**
+ * Creates a transaction in the work phase. It is built as a single object literal for speed, because this runs for
+ * every transaction.
+ */
 export function freshTransaction(
   {
     tx,
@@ -41,8 +44,8 @@ export function writersOf(parts: readonly Part[]): readonly NodeId[] {
 }
 
 /**
- * Whether `site` votes as soon as its work is done, without a Prepare. Only the last site of sequential work may, and
- * not under presumed commit, where the begin record must be on disk first.
+ * Whether `site` votes as soon as its work is done, without a Prepare. Only the last site in sequential work may do so.
+ * It is not allowed under presumed commit, where the begin record must be on disk first.
  */
 export function isLastVoter({ presumption, parts }: Transaction, site: NodeId, ctx: SiteCtx): boolean {
   const { workOrder, lastVotes } = ctx.settings

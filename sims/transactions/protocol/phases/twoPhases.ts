@@ -17,8 +17,8 @@ import { isOptimistic, readersLeave } from './validation.ts'
 export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, presumption, parts } = transaction
   const writers = writersOf(parts)
-  // In three-phase commit, a recovering coordinator asks the logged sites for the outcome, so omit readers that leave
-  // at the vote.
+  // In three-phase commit, a recovering coordinator queries the sites in its begin record. Omit read-only participants
+  // if the read-only optimization applies, because they drop out after voting.
   const isLeft = isThreePhase(ctx) && readersLeave(writers, isOptimistic(ctx), ctx)
   const sites = isLeft ? writers : parts.map(({ site }) => site)
   transaction.phase = 'votes'
@@ -66,11 +66,11 @@ function notifySite(state: State, transaction: Transaction, site: NodeId, ctx: S
 }
 
 /**
- * Whether the coordinator must retain the outcome until all sites have acked. It need not if the outcome is the
- * presumed one.
+ * Whether the coordinator must retain the outcome until all sites have acked. No acks are needed for the presumed
+ * outcome.
  */
 function needsAcks({ presumption, outcome }: Transaction, ctx: SiteCtx): boolean {
-  // The Raft cluster stores decisions permanently.
+  // No acks are needed, because the Raft cluster stores decisions permanently.
   if (isReplicated(ctx)) return false
   return presumption === 'nothing' || presumption !== outcome
 }

@@ -15,8 +15,8 @@ export function isOptimistic(ctx: Pick<SiteCtx, 'settings'>): boolean {
 }
 
 /**
- * By row: the transaction that wrote its current value. No transaction writes a row twice, so this identifies a
- * version.
+ * Maps each row to the transaction that wrote its current value. No transaction writes a row twice, so the writer
+ * identifies the version.
  */
 export function versionsOf({ rows }: Memory, ops: readonly Op[]): Readonly<Record<string, string>> {
   return Object.fromEntries(keysOf(ops).map((key) => [key, rows[key]?.by ?? '']))
@@ -50,22 +50,26 @@ export function lockValidated({ memory }: State, { tx, ops, versions }: Task, ct
 }
 
 /**
- * Whether a read-only participant may leave at its vote. This is safe if it held locks during the work or if no site
- * writes, because all reads were then valid at one instant. Otherwise two transactions that each read what the other
- * writes could both pass (write skew).
+ * Whether the read-only optimization applies, so that this participant can drop out after voting. That is safe if it
+ * held locks during the work or if no site writes, because all reads were then valid at one instant. Otherwise two
+ * transactions that each read what the other writes could both pass validation (write skew).
  */
 export function mayLeaveAtVote({ effects, writers, versions }: Task, ctx: SiteCtx): boolean {
   return effects.length === 0 && readersLeave(writers, versions !== undefined, ctx)
 }
 
 /**
- * Whether read-only participants leave at the vote and skip phase two. `isFree` means that they worked without locks.
+ * Whether the read-only optimization applies, so that read-only participants drop out after voting and skip phase two.
+ * `isFree` means that they worked without locks.
  */
 export function readersLeave(writers: readonly NodeId[], isFree: boolean, ctx: SiteCtx): boolean {
   return ctx.settings.readOnly && (!isFree || writers.length === 0)
 }
 
-/** The read-only rows that an optimistic task must lock again after a crash. undefined for a task that uses locking. */
+/**
+ * The rows that an optimistic task only read, and must lock again after a crash. undefined for a task that uses
+ * locking.
+ */
 export function readsToKeep({ ops, versions }: Task): readonly string[] | undefined {
   return versions === undefined ? undefined : keysOf(ops).filter((key) => modeOf(ops, key) === 'shared')
 }

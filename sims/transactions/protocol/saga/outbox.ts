@@ -1,6 +1,6 @@
 // Choreographed sagas, with a transactional outbox. Each event tells a site what to do and determines the next event.
-// That event is stored in the same log record as the change, so neither exists without the other, and it is resent
-// until acknowledged.
+// The next event is stored in the same log record as the site's change, so that both are written atomically, and is
+// resent until it is acknowledged.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Got, Order, ReadValue } from '../messages.ts'

@@ -73,7 +73,7 @@ function sendCurrentStep(state: State, saga: Saga, ctx: SiteCtx): void {
   post(state, site, { type, tx, step, ops: withReadValues(ops, saga.values) }, ctx)
 }
 
-/** The wait for a reply grows with each attempt, and always allows for a lock timeout. */
+/** The timeout for a step's reply. It backs off with each attempt, and always leaves time for a lock timeout. */
 export function retryAfterUs(attempts: number, settings: TransactionSettings): number {
   return settings.lockTimeoutUs + backoffUs(attempts, settings)
 }
@@ -152,8 +152,8 @@ function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
 }
 
 /**
- * Handles a timeout by retrying. Once a step's retries are used up it is compensated too, since it may have run. A
- * compensation is retried until it succeeds.
+ * Handles a timeout by retrying. A step whose retries are used up is compensated along with the earlier steps, since it
+ * may have run. A compensation is retried until it succeeds.
  */
 export function onSagaDue(state: State, saga: Saga, ctx: SiteCtx): void {
   const { stepRetries } = ctx.settings

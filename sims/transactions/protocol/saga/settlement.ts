@@ -1,4 +1,4 @@
-// How a saga step handles the payment provider's reply or a timeout.
+// Handles the payment provider's reply, or a timeout, for a saga step.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { lookUp, sendPaymentRequest } from '../payment/charge.ts'

@@ -129,7 +129,7 @@ function failsAtRandom(ops: readonly Op[], ctx: SiteCtx): boolean {
   return ctx.random('step fails') < stepFails
 }
 
-/** Logs the step's change and its follow-up event in one record. The locks are released once that is on disk. */
+/** Logs the step's change and its follow-up event in one record. The locks are released once the record is on disk. */
 export function conclude(
   state: State,
   pendingStep: PendingStep,

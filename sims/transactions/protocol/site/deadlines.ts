@@ -1,5 +1,6 @@
-// A site's deadlines. Thousands may be pending, so they are stored in one sorted list and the next is found without a
-// scan. Deletion is lazy: a postponed or orphaned deadline stays in the list until it expires or the list is compacted.
+// A site's deadlines. Thousands may be pending, so they are stored in one sorted list and the next deadline is found
+// without a scan. Deletion is lazy: a postponed or orphaned deadline stays in the list until it expires or the list is
+// compacted.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
 import type { Memory } from '../state.ts'
@@ -81,8 +82,8 @@ export function takeDue({ agenda }: Memory, nowUs: number): Due {
 }
 
 /**
- * Yields the items that are still due, in insertion order. Each is checked just before it is yielded, because handling
- * an earlier one may change it.
+ * Yields the items that are still due, in insertion order. Each item is checked just before it is yielded, because
+ * handling an earlier item may change its deadline.
  */
 export function* stillDue<T extends { readonly dueUs: number }>(
   all: Readonly<Record<string, T>>,

@@ -6,7 +6,7 @@ export type Mode = 'shared' | 'exclusive'
 export interface Lock {
   readonly tx: string
   readonly mode: Mode
-  /** When the lock was granted or, while queued, requested, on the site's clock. */
+  /** When the lock was granted or, if it is still queued, when it was requested. Measured on the site's clock. */
   readonly sinceUs: number
 }
 
@@ -15,7 +15,7 @@ interface RowLocks {
   queue: Lock[]
 }
 
-/** By row. Rows with no holders and no waiters have no entry. */
+/** Maps each row to its locks. Rows with no holders and no waiters have no entry. */
 export type LockTable = Record<string, RowLocks>
 
 /** Whether `mode` is compatible with the current holders. They all share one mode, so checking the first is enough. */
@@ -89,14 +89,14 @@ function grantNext(row: RowLocks, nowUs: number): readonly string[] {
 }
 
 /**
- * The first of these rows that the transaction does not hold yet. Holders are searched from the end, where the latest
- * grants are.
+ * The first of these rows on which the transaction does not hold a lock yet. Holders are searched from the end of the
+ * list, where the latest grants are.
  */
 export function firstMissingLock(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
   return keys.find((key) => table[key]?.holders.findLast((lock) => lock.tx === tx) === undefined)
 }
 
-/** The id of one transaction that holds the row, for display. */
+/** The id of one transaction that holds a lock on the row, for display. */
 export function holderOf(table: LockTable, key: string): string {
   return table[key]?.holders[0]?.tx ?? 'nobody'
 }

@@ -1,7 +1,7 @@
-// Three ways to deduplicate a retried request. An idempotency key is stored before the work begins, and later with its
-// result, which a retry receives. Checking first and storing the key at the end lets two concurrent attempts both run.
-// A unique constraint prevents the second attempt, but can report only that the id already exists. Based on Helland
-// 2007.
+// Implements three ways to deduplicate a retried request. (1) An idempotency key is stored before the work begins and
+// later updated with the result, which a retry receives. (2) The key is checked first but stored only at the end, which
+// lets two concurrent attempts both run. (3) A unique constraint prevents the second attempt, but can report only that
+// the id already exists. Based on Helland 2007.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Order } from '../messages.ts'

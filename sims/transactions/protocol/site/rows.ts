@@ -76,7 +76,7 @@ export function apply({ memory }: State, tx: string, effects: readonly Effect[])
   for (const effect of effects) memory.rows[effect.key] = rowOf(effect, tx)
 }
 
-/** Releases the transaction's locks. Waiters that are granted one resume at the end of this event. */
+/** Releases the transaction's locks. Waiters that are granted a lock as a result resume at the end of this event. */
 export function releaseLocks(
   { memory }: State,
   tx: string,

@@ -16,7 +16,7 @@ export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
 }
 
 /**
- * Requests a sync of all writes so far. One sync runs at a time, and at most one more is queued, which covers
+ * Requests a sync of all writes so far. One sync runs at a time, and at most one more is queued. The queued sync covers
  * everything written before it starts.
  */
 function force({ memory }: State, ctx: SiteCtx): void {
@@ -61,7 +61,8 @@ export function wakeAt({ memory }: State, dueUs: number, ctx: SiteCtx): void {
 }
 
 export function touch({ memory }: State, tx: string): void {
-  // There is usually only one entry, and a push onto an empty array would allocate room for many.
+  // Use an array literal for the first entry. There is usually only one, and a push onto an empty array would allocate
+  // room for many.
   if (memory.touched.length === 0) memory.touched = [tx]
   else if (!memory.touched.includes(tx)) memory.touched.push(tx)
 }

@@ -45,7 +45,6 @@ export function nodesOf(text: string): Built {
   return read.ok ? (distancesProblem(text, read.value.distances) ?? build(read.value)) : read
 }
 
-/** The kind of each component, by name. */
 type Kinds = ReadonlyMap<string, string>
 
 interface Problem extends Span {

@@ -16,7 +16,7 @@ export interface OptionSpec {
   readonly about: OptionScope
   readonly phrase: Phrase
   readonly key: string
-  /** The value that a phrase without a number sets. */
+  /** The value to set if the phrase contains no number. */
   readonly value: Json | null
   /** The allowed range of the value. */
   readonly min: number
@@ -120,7 +120,7 @@ export const OPTIONS: readonly OptionSpec[] = [
 
   option('scaled', 'scales from {count}', 'min', 'Minimum and initial number of servers', {
     min: 1,
-    // Leaves room for the users and for one server to add.
+    // Leave room within the node limit for the users node and for one additional server.
     max: MAX_NODES - 2,
   }),
   option('scaled', 'target {share}', 'target', 'Target utilization', { min: 0.01, max: 1 }),

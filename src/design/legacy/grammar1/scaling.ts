@@ -1,10 +1,10 @@
-// Adds autoscaling to a component. All of its servers exist from the start, but only the first ones are on. An
+// Adds autoscaling to a component. All of its servers exist from the start, but only the minimum number are running. An
 // autoscaler node starts and stops the others.
 
 import type { Json, ScenarioNode } from '../../../kit/index.ts'
 import type { CallPlan, ScaledPlan, ScalerPlan } from '../../plan.ts'
 
-/** The autoscaling options: those of the autoscaler, and the startup time of a server. */
+/** The autoscaler's options, plus the startup time of a server. */
 export type Scaling = Omit<ScalerPlan, 'box' | 'to'> & Pick<ScaledPlan, 'startUs'>
 
 export const SCALING_DEFAULTS: Scaling = {

@@ -128,8 +128,8 @@ const CHANGES_MEANING =
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
 /**
- * True for descriptive text such as "long polling" or "images": words that are neither an option of any kind nor a
- * misspelled option.
+ * True for descriptive text such as "long polling" or "images", which matches no option of any component kind and is
+ * not a misspelled option.
  */
 export function isDescription(text: string): boolean {
   return (
@@ -241,7 +241,7 @@ function unknownOption(source: Fragment, name: string, kind: Kind): ParseError {
   const owners = KINDS.filter(
     (other) => matchOptions(rephrase(source.text, other.kind), optionsOfKind(other.kind)) !== null,
   )
-  // Server options are shared by many kinds. Suggest another kind only if the option is specific to one or two.
+  // Many kinds share the server options. Suggest another kind only if at most two kinds support this option.
   const owner = owners.length < 3 ? owners[0] : undefined
   if (owner !== undefined && !/^[\d.]+$/.test(text)) {
     const subject = owner.kind === 'users' ? 'users' : `a ${nounOf(owner.kind)}`

@@ -16,7 +16,7 @@ import { type Call, type Graph, hasExplicitKind, type Subject } from './subjects
 /** Arrow label for a call that is made concurrently with the caller's previous call. */
 export const PARALLEL = 'parallel'
 
-/** Option keys that always apply to calls to the component, wherever they are written. */
+/** Keys of the options that always apply to a component's incoming calls, wherever they are written. */
 const ABOUT_CALLEE = ['optional', 'share', 'operations', 'sharedLimit']
 /**
  * Spellings that applied to a component's incoming calls in grammar version 1. They keep that meaning for

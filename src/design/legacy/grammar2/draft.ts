@@ -12,7 +12,7 @@ export interface Mention extends Span {
   /** Mentions with the same key are one component. */
   readonly key: string
   readonly count: number | null
-  /** True if the count precedes the name: "3 servers" as opposed to "servers x3". */
+  /** True if the count precedes the name, as in "3 servers", and false for "servers x3". */
   readonly isCountFirst: boolean
   readonly options: readonly Fragment[]
   /** The kind written after a colon, as in "sessions:cache"; null if there is none. */

@@ -51,7 +51,7 @@ export function mask({ text, from, to }: Fragment): string {
 }
 
 export interface Split {
-  /** Always one more part than separators. Parts can be empty. */
+  /** There is always one more part than there are separators. Parts can be empty. */
   readonly parts: readonly Fragment[]
   readonly separators: readonly Fragment[]
 }

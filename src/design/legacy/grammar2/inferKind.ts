@@ -1,4 +1,4 @@
-// Decides the kind of each component from what was written, its name, its place in the graph and its options.
+// Infers the kind of each component from any explicit kind, its name, its position in the call graph and its options.
 
 import { ParseError, warning } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'
@@ -50,7 +50,7 @@ function kindBeforeCallees(name: string, callees: readonly string[]): Kind | nul
   return isRedis && callees.every((callee) => JOB_RUNNER.test(callee)) ? 'queue' : null
 }
 
-/** True if the name alone gives this kind, so that the serializer can leave the kind out. */
+/** True if the parser would infer this kind from the name, so that the serializer can omit the kind. */
 export function isKindImplied(
   name: string,
   kind: Kind,

@@ -1,5 +1,5 @@
-// Moves settings to the component or arrow that they affect. Users write them wherever they read well, such as the
-// request rate on an arrow, or an arrow's purpose in the callee's brackets.
+// Moves settings to the component or arrow that they affect. Users often write them elsewhere, for example the request
+// rate on an arrow, or an arrow's purpose in the callee's brackets.
 
 import { editDistance } from '../../../kit/util/suggestions.ts'
 import { KINDS, type Kind, kindOfName } from '../../kinds.ts'

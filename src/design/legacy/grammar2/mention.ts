@@ -105,7 +105,7 @@ const COUNTED_COMPONENT =
   /^\d+ (?:\w+ )?(?:worker|consumer|user|client|replica|standby|secondarie|follower|slave)s?$/i
 const TRAILING_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORTHANDS, ...CALL_OPTIONS]
 
-/** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
+/** True if a list item is an option of the previous item, such as "5ms" in "api 3 pods, 5ms". */
 export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
   if (mask(previous).includes(': ') && !text.includes(':')) return true
   if (/ with /.test(mask(previous)) && matchOptions(text, CALL_OPTIONS) !== null) return true

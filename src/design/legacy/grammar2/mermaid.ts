@@ -1,5 +1,5 @@
-// Mermaid flowcharts. Labels name the components and carry their options; styling is ignored. The mermaid package is
-// not used because it needs a DOM and is larger than the whole page.
+// Parses Mermaid flowcharts. Labels name the components and carry their options; styling is ignored. The mermaid
+// package is not used because it needs a DOM and is larger than the whole page.
 
 import { note, ParseError } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'

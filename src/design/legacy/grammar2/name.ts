@@ -12,7 +12,7 @@ const VERB =
   /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|every|or|not|no|without|by|on|for|per|if|plus|stores|connects?|queries|talks?)$/i
 /** Verbs that count as nouns at the end of a name, as in "news feeds". */
 const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
-/** Products whose names would read like a sentence. */
+/** Matches product names that contain "for", which would otherwise be mistaken for a sentence. */
 const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
 const PURPOSE = /^(\w+(?: \w+)?) for (\w+(?: \w+)?)$/
 
@@ -23,7 +23,7 @@ export function toName(text: string): string {
 }
 
 export function parseName(fragment: Fragment, isLabel: boolean): Pick<Mention, 'name' | 'key'> {
-  // "redis for sessions" is "sessions redis", because the last word gives the kind.
+  // Reorder "redis for sessions" to "sessions redis", because the last word determines the kind.
   const text = fragment.text.replace(PURPOSE, (all, thing: string, purpose: string) =>
     kindOfName(thing) !== null && (kindOfName(purpose) ?? 'users') === 'users' ? `${purpose} ${thing}` : all,
   )

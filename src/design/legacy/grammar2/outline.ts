@@ -14,9 +14,9 @@ const HEADING =
   /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
 /** A label in front of a chain, such as "audio:" in "audio: listeners -> cdn". */
 const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)(?:[^\p{L}\n]*?|\([^\n)]*\) *)(?:[-=]+>|→))/gmu
-/** "api:" above indented lines of "key: value", as in YAML. */
+/** Matches a YAML-style block: a name such as "api:" followed by indented "key: value" lines. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
-/** "on a miss" after a name. It is redundant, because a cache only reads its origin on a miss. */
+/** Matches "on a miss" after a name. The phrase is redundant, because a cache only reads its origin on a miss. */
 const ON_MISS = /([\p{L}\p{N})])(,? +(?:on|if) (?:a )?(?:cache )?miss)(?= *(?:[-=]+>|→|$))/gimu
 /** Indented lines that begin with an arrow. */
 const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n]+){2,}/g
@@ -89,8 +89,8 @@ function isPathName(name: string, next: string): boolean {
 }
 
 /**
- * Indented arrow lines normally continue one chain. If a database appears in the middle, marks them as branches of the
- * line above instead, because a database makes no calls.
+ * Marks indented arrow lines as branches of the line above if a database appears in the middle, because a database
+ * makes no calls. Otherwise the lines continue one chain.
  */
 function markBranches(list: string, notices: Notice[]): string {
   const lastNameOf = (line: string) =>

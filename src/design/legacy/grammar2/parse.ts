@@ -23,9 +23,9 @@ import { buildGraph } from './subjects.ts'
 
 export interface ParsedDesign {
   readonly design: Design
-  /** The components whose kind the text does not state. */
+  /** The names of the components whose kind was inferred rather than stated in the text. */
   readonly inferred: readonly string[]
-  /** Where each component is first named. */
+  /** The position of each component's first mention in the text. */
   readonly spans: ReadonlyMap<string, Span>
   readonly notices: readonly Notice[]
 }

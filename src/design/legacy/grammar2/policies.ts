@@ -45,8 +45,8 @@ export function findPolicy(name: string): Policy | undefined {
 }
 
 /**
- * Removes a policy pseudo-component from the calls: each call into it is joined with the calls out of it, and gets the
- * policy's options.
+ * Removes a policy pseudo-component from the call graph. Its callers are connected directly to its callees, and those
+ * calls get the policy's options.
  */
 export function foldPolicy(box: Subject, calls: readonly Call[], notices: Notice[]): Call[] {
   const { name, mentions } = box

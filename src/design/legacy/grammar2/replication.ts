@@ -1,4 +1,4 @@
-// Turns the many ways to describe a replicated or sharded database into its options.
+// Converts the various descriptions of a replicated or sharded database into database options.
 
 import { note, ParseError } from '../../../kit/topology/grammar.ts'
 import { groupSizeOf, modeOf, PRIMARY_MODES, replicationOf } from '../../database.ts'
@@ -13,8 +13,8 @@ import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject }
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
 
 /**
- * Collects the database settings implied by the components written as its replicas, and by the labels on the arrows to
- * them.
+ * Collects a database's settings from the components that are written as its replicas, and from the labels on the
+ * arrows to those replicas.
  */
 export function describeReplicas(subject: Subject, graph: Graph): Bracket {
   const all: Bracket = { settings: [], sites: [], notices: [] }
@@ -128,7 +128,7 @@ export function resolveDatabase(parts: ComponentDraft, subject: Subject): void {
   if (modeOf(options) === 'none') resolveShards(parts, replicas > 0)
   else resolveGroup(parts, replicas, copies, primary !== undefined)
   checkOptions(parts)
-  // "db (async)" can also mean that the caller does not wait.
+  // "db (async)" is ambiguous: the user may mean that the caller does not wait, so add a notice.
   if (settings.length === 1 && /^async(?:hronous)?$/i.test(settings[0]!.source.text) && sites.length === 0)
     notices.push(
       note(

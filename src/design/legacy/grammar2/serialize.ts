@@ -18,7 +18,9 @@ import { PARALLEL } from './connections.ts'
 import { isKindImplied, LEADERLESS_PRODUCT, RAFT_PRODUCT } from './inferKind.ts'
 import { DIRECTIVE_PREFIX } from './mermaid.ts'
 
-/** One chain of calls per line. A component is declared where it first appears. */
+/**
+ * Writes the design as plain text, with one chain of calls per line. Each component is declared where it first appears.
+ */
 export function serializeDesign(design: Design): string {
   const { components } = design
   // Component order determines node order. If the chains would reorder the components, declare enough of them up front
@@ -69,7 +71,7 @@ interface Group {
   readonly targets: string[]
 }
 
-/** The calls of a component in order. Parallel calls with the same options share an arrow. */
+/** Groups a component's calls in call order. Parallel calls with the same options share an arrow. */
 function groupCalls(design: Design, name: string): Group[] {
   const specs = connectionOptions(findComponent(design, name)!.kind)
   const calls = design.connections.filter(({ from }) => from === name)
@@ -115,7 +117,7 @@ function writeDirectives({ distances, slice }: Design): string[] {
 
 export function serializeMermaid(design: Design): string {
   const { components } = design
-  // Generated ids, because Mermaid reserves words such as "end".
+  // Generate the node ids instead of using names, because Mermaid reserves words such as "end".
   const idOf = (name: string) => `n${components.findIndex((component) => component.name === name) + 1}`
   const nodes = components.map((component) => {
     const [open, close] = shapeOf(component.kind)

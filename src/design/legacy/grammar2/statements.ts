@@ -41,7 +41,10 @@ interface Context {
   readonly region: string | null
   /** Every name in the text that can be a region. */
   readonly regions: readonly string[]
-  /** By region name, the ends of the chain written after "region:", so that an arrow can point to the region. */
+  /**
+   * Maps each region name to the endpoints of the chain written after "region:", so that an arrow can point to the
+   * region.
+   */
   readonly regionEnds: Map<string, Ends>
 }
 
@@ -77,7 +80,7 @@ function parseBlock(block: Fragment, context: Context): Ends {
   )
 }
 
-/** A branch of a tree starts where the last full statement ended. */
+/** Parses a branch of a tree. The branch starts at the components where the last full statement ended. */
 function parseBranch(statement: Fragment, markLength: number, trunk: Ends, context: Context): Ends {
   const mark = slice(statement, 0, markLength)
   if (trunk.exits.length === 0) throw missingComponent(undefined, mark, statement)
@@ -101,7 +104,7 @@ function parseStatement(statement: Fragment, context: Context): Ends {
   if (regions !== null) return regions
   const [prefix, name] = new RegExp(`^${REGION_HEAD}\\s*:`, 'iu').exec(statement.text) ?? []
   const isRegion = prefix !== undefined && (isRegionName(name!) || /^region /i.test(prefix))
-  // "site:cache" is a component with its kind.
+  // If a kind follows the colon, as in "site:cache", the name is a component rather than a region.
   if (isRegion && parseKind(/^\w*/.exec(statement.text.slice(prefix.length))![0]) === null) {
     const ends = parseChain(slice(statement, prefix.length), {
       ...context,
@@ -349,7 +352,7 @@ function parseItem(item: Fragment, context: Context): Ends {
   return { entries: [mention], exits: [mention] }
 }
 
-/** Inside brackets, "cache -> db, queue -> worker" is two chains. */
+/** Parses a bracketed group, which may hold several chains, as in "cache -> db, queue -> worker". */
 function parseGroup(group: Fragment, context: Context): Ends {
   const { parts } = split(group, /,/g)
   const areChains = parts.length > 1 && parts.slice(1).every((part) => split(part, ARROW).parts.length > 1)

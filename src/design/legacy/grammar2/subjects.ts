@@ -15,7 +15,7 @@ export interface Subject {
   readonly mentions: Mention[]
   /** Components in the text that are replicas of this one. */
   readonly replicas: Subject[]
-  /** Placements derived from its numbered servers, such as `eu[api1 + api2]`. */
+  /** Regions derived from the placement of the component's numbered servers, such as `eu[api1 + api2]`. */
   readonly sites: Site[]
 }
 
@@ -111,7 +111,10 @@ function foldWorkload(subjects: readonly Subject[], calls: readonly Call[]): Sub
 export const WORKLOAD = /^(?:traffic|load|workload)$/i
 export const DEAD_LETTERS = /^(?:dlq|dead-?letters?(?:-queue)?)$/i
 
-/** A dead-letter queue behind a queue, or behind its consumer, is an option of that queue. */
+/**
+ * Converts a dead-letter queue that is drawn behind a queue, or behind the queue's consumer, into an option of that
+ * queue.
+ */
 function foldDeadLetters(subjects: readonly Subject[], calls: readonly Call[]): Subject[] {
   const callersOf = (subject: Subject) => calls.filter(({ to }) => to === subject).map(({ from }) => from)
   return subjects.filter((subject) => {
@@ -198,8 +201,8 @@ function isDatabase({ name, mentions }: Subject): boolean {
 }
 
 /**
- * True if another database replicates to this one: "pg-east -> pg-west (async replication)", or the same words as the
- * arrow's label.
+ * True if another database replicates to this one, as in "pg-east -> pg-west (async replication)". The words in
+ * brackets may also be the arrow's label.
  */
 function isReplicatedTo(subject: Subject, calls: readonly Call[]): boolean {
   const says = (words: Fragment | null) => /replicat(?:ion|es)/i.test(words?.text ?? '')
@@ -236,7 +239,8 @@ function foldReplicas(subjects: readonly Subject[], calls: readonly Call[]): Gra
     to: primaries.get(call.to) ?? call.to,
   }))
   const isInternal = (i: number) => moved[i]!.from === moved[i]!.to && calls[i]!.from !== calls[i]!.to
-  // In "api -> primary + 2 replicas" the arrow leads to the database as a whole.
+  // In "api -> primary + 2 replicas" the arrow leads to the database as a whole, so it does not count as a read from
+  // the replicas.
   const isRead = (call: Call, i: number) =>
     primaries.has(call.to) &&
     !isInternal(i) &&

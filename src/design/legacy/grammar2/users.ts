@@ -1,4 +1,5 @@
-// Turns the many ways to state a load (a rate, daily users, a head count, reads and writes) into the users' options.
+// Converts the various descriptions of a workload (a request rate, daily users, a user count, a read/write mix) into
+// options of the users component.
 
 import { estimateLoad } from '../../../kit/metrics/estimate.ts'
 import { note, warning } from '../../../kit/topology/grammar.ts'

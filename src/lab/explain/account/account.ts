@@ -25,7 +25,7 @@ const MAX_ROWS_AHEAD = 8_000
 
 export interface AccountedRun {
   readonly timeline: Pick<Timeline, 'spec' | 'marks'>
-  /** The interventions that are not the user's. */
+  /** The ids of the interventions that the user did not add. */
   readonly plannedIds: ReadonlySet<string>
 }
 
@@ -58,7 +58,7 @@ export class AccountBuilder {
     this.starts.checkpoints = run.timeline.marks
   }
 
-  /** Switches to this run, which must have the same initial state as the previous one. */
+  /** Switches the builder to the given run, which must have the same initial state as the previous run. */
   follow(run: AccountedRun): void {
     const { spec, marks } = run.timeline
     if (spec !== this.spec || run.plannedIds.size !== this.run.plannedIds.size) {
@@ -72,7 +72,7 @@ export class AccountBuilder {
     for (const [id, { knownUs }] of this.verdicts) if (knownUs > staleUs) this.verdicts.delete(id)
   }
 
-  /** The account at the playhead, with the lines that follow until `limit`. */
+  /** Builds the account at the playhead, including the upcoming lines up to `limit`. */
   build(playhead: Playhead, limit: Playhead): Account {
     const lastUs = this.blame.advanceTo(playhead.us, Math.min(limit.us, MAX_RUN_TIME_US), MAX_ROWS_AHEAD)
     const lastRow = limit.row
@@ -138,8 +138,8 @@ export class AccountBuilder {
 }
 
 /**
- * Moves a consequence to `row` if it is earlier. An action is placed at its last intervention, but its first
- * intervention may already have had consequences.
+ * Delays a consequence to `row` if it would come earlier. This is needed because an action is listed at its last
+ * intervention, while its first intervention may already have had consequences.
  */
 function notBefore(line: Consequence, row: number): Consequence {
   if (line.row >= row) return line

@@ -1,4 +1,4 @@
-// An action as a sentence in the past tense: "You crashed the leader, n1".
+// Describes an action as a sentence in the past tense: "You crashed the leader, n1".
 
 import type { WorldSpec } from '../../../engine/world.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
@@ -15,7 +15,7 @@ export interface ActionContext {
   readonly names: Names
   readonly isRequest: boolean
   readonly nodes: WorldSpec['nodes']
-  /** The processes that are not clients. */
+  /** The names of the server processes. */
   readonly servers: readonly string[]
   /** Each node's role just before the action, by node id. */
   readonly roles: ReadonlyMap<string, string>

@@ -1,4 +1,4 @@
-// Groups the interventions of a run into actions: what a user or a scenario did in one go.
+// Groups the interventions of a run into actions. An action is everything that a user or a scenario did at once.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { type ActiveFault, type Intervention, sortInterventions } from '../../../engine/intervention.ts'
@@ -10,12 +10,12 @@ import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
 import { findActor } from '../../run/words/actor.ts'
 
 export interface Action {
-  /** The id of its first intervention. */
+  /** The id of the action's first intervention. */
   readonly id: string
   readonly atUs: number
   readonly interventions: readonly Intervention[]
   readonly isPlanned: boolean
-  /** A client request. It is part of the workload, so it is never blamed for a harm. */
+  /** True for a client request. Requests are part of the workload, so they are never blamed for a harm. */
   readonly isRequest: boolean
   /** The action starts a sandbox's workload. It counts as a request and is not listed. */
   readonly isSetup: boolean
@@ -81,7 +81,10 @@ export function groupActions(
   return actions
 }
 
-/** Commands that are injected together share `after`; separate clicks on a paused run do not. */
+/**
+ * True if the intervention belongs to the previous action. Commands that are injected together have the same `after`
+ * value, whereas separate clicks on a paused run do not.
+ */
 function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): boolean {
   const isSameMoment = last.atUs === next.atUs && (last.interventions[0]!.after ?? 0) === after
   const isSameDoer = findActor(last.id, last.isPlanned) === findActor(next.id, next.isPlanned)

@@ -1,5 +1,5 @@
-// Extends a causal chain to the action responsible for it. The trace records only which event triggered which. That a
-// fault caused a timeout or a full queue can be shown only by rerunning without the fault.
+// Extends a causal chain to the action responsible for it. The trace records only which event triggered which. Showing
+// that a fault caused a timeout or a full queue requires a rerun without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
@@ -9,9 +9,9 @@ import { noteTopic, TICK_US } from './replay.ts'
 
 /** At most this many events at the head of a chain are tested with a rerun. */
 const MAX_TESTED = 3
-/** A missing message is looked for among this many events. */
+/** The maximum number of events to scan for a missing message. */
 const MAX_SCANNED = 20_000
-/** A waiting request is looked for among this many of the latest findings of its topic. */
+/** The maximum number of recent findings per topic to scan for a pending request. */
 const MAX_WAITING = 30
 
 /** Returns the rows from an event back to its root cause. `blame` must already have processed the event. */
@@ -21,7 +21,7 @@ export function explainEvent(run: CausalRun, blame: Blame, row: number): readonl
   if (found === null) return chain
   const { action, index } = found
   const linked = [...chain.slice(0, index), ...linkTo(run, chain.slice(index), action)]
-  // A repair has consequences only because of its fault.
+  // A repair has consequences only because of the fault that it ends, so extend the chain to that fault.
   const ended = action.ends.flatMap((id) => run.rowOfIntervention(id) ?? [])
   const times = new Set(ended.map((each) => run.trace.atUs(each)))
   return times.size === 1 && isRepair(action) ? [...linked, ended[0]!] : linked
@@ -44,8 +44,8 @@ function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
 }
 
 /**
- * Returns the action blamed for a finding about this event, its request's wait, or the queue of a node it involves.
- * Null if there is none.
+ * Returns the action that was blamed for a related finding, or null if there is none. A finding is related if it
+ * concerns this event, the wait of the event's request, or the queue of a node that the event involves.
  */
 function blameFinding({ trace }: CausalRun, blame: Blame, row: number): Action | null {
   const atUs = trace.atUs(row)
@@ -122,8 +122,8 @@ function linkTo(run: CausalRun, chain: readonly number[], action: Action): reado
 }
 
 /**
- * Returns the row of the latest message to or from the waiting node that one of these faults dropped, or null. Incoming
- * messages take priority.
+ * Finds the latest message to or from the waiting node that was dropped by one of these faults. Returns its row, or
+ * null. Incoming messages take priority.
  */
 function findMissingMessage(
   { trace }: CausalRun,

@@ -12,13 +12,13 @@ import type { System } from './requestWatch.ts'
 import type { Subject } from './reruns.ts'
 
 /**
- * Candidate causes (suspects) are the actions from the last one to two windows of this length, plus older faults that
- * are still active. Each suspect costs a rerun.
+ * The window for candidate causes (suspects). The suspects are the actions in the current window and the previous one,
+ * plus older faults that are still active. Each suspect costs a rerun.
  */
 const SUSPECT_WINDOW_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
-/** The period before an action that is used as the baseline for what happens without it. */
+/** The length of the period before an action that serves as the baseline for normal behavior. */
 const BASELINE_US = 30 * SECOND_US
 /** Request failures during this startup period are excluded from the baseline. Wrong replies are not excluded. */
 const STARTUP_US = 1_500_000
@@ -39,17 +39,16 @@ export class Blame {
   readonly effects = new Map<string, Map<string, Series>>()
   private readonly system: System
   private subject: Subject
-  /** All actions except client requests. */
   private suspects: readonly Action[] = []
   /**
-   * The actions around which harms are audited frequently. Includes client requests if the system reports a lost write
-   * under its request.
+   * Harms are audited more frequently around these actions. The list includes client requests if the system reports a
+   * lost write as a consequence of its request.
    */
   private watched: readonly Action[] = []
   private replay: Replay | null = null
   private replayFromUs = 0
   private judgedUs = -1
-  /** By topic, for each of its findings so far: the id of the action that caused it. */
+  /** Maps each topic to the causes of its findings so far, as one action id (or null) per finding. */
   private readonly causes = new Map<string, (string | null)[]>()
   /** Cached base rates, by action and topic. A base rate depends only on events before the action. */
   private readonly baseRates = new Map<string, number>()
@@ -132,7 +131,7 @@ export class Blame {
   }
 
   private rewind(before: readonly Action[], changeUs: number, staleUs: number): void {
-    // The replay can only resume at an audit that both runs have.
+    // The replay can resume only at a time at which both the old run and the new run are audited.
     let fromUs = Math.min(secondBefore(changeUs), Math.max(0, this.replay?.untilUs ?? this.replayFromUs))
     while (!isAuditDue(before, fromUs) || !isAuditDue(this.watched, fromUs)) fromUs -= SECOND_US
     this.replay = null
@@ -178,7 +177,8 @@ export class Blame {
       this.oracle.findCause(question, recent) ??
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
       this.oracle.findCause(question, older)
-    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair.
+    // A request that a fault delayed may not fail until the fault ends. In that case, blame the fault rather than its
+    // repair.
     const isHeldUp =
       cause !== null &&
       isRepair(cause) &&
@@ -187,8 +187,8 @@ export class Blame {
   }
 
   /**
-   * Attributes a finding to the same old action as the topic's previous finding, if it follows soon enough. This avoids
-   * reruns throughout a long outage.
+   * If the topic's previous finding was caused by an action that is too old to remove from a rerun, attributes this
+   * finding to the same action, provided that it follows soon enough. This avoids reruns throughout a long outage.
    */
   private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
     const cause = this.causeOf(topic, index - 1)

@@ -1,4 +1,4 @@
-// Turns the findings that an action caused into a few lines.
+// Summarizes the findings that an action caused in a few lines of text.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
@@ -8,7 +8,7 @@ import { type Finding, type RequestHarm, requestHarmOf, type Series } from './fi
 import type { Consequence } from './picture.ts'
 
 const MAX_CONSEQUENCES = 5
-/** Harms are capped to leave room for lines about the system's response. */
+/** The maximum number of lines about harms, which leaves room for lines about the system's response. */
 const MAX_HARMS = 3
 /** The maximum number of findings from which a line's subjects are collected. */
 const MAX_SUBJECTS = 50

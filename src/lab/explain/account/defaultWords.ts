@@ -6,7 +6,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { renderNote } from '../../run/words/narrate.ts'
 
 export function defaultWords(sim: Sim): AccountWords {
-  // Commits are routine, and the outcome counts client errors.
+  // Skip commits, which are routine, and client errors, which the outcome already counts.
   const codes = Object.keys(sim.landmarks).filter((code) =>
     ['election', 'change'].includes(sim.landmarks[code]!),
   )

@@ -30,7 +30,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly harmed?: Request | undefined
 }
 
-/** Enough of an operation to recognize it in a rerun, where its id may differ. */
+/** The fields that identify an operation in a rerun, where its id may differ. */
 export type Request = Pick<Operation, 'client' | 'invokedUs'>
 
 export function isSameRequest(a: Request | undefined, b: Request): boolean {
@@ -63,7 +63,7 @@ export class Series<Item extends { readonly seenUs: number; readonly count: numb
     this.totals.push(this.totals.at(-1)! + item.count)
   }
 
-  /** The sum of the counts of the first `length` items. */
+  /** Returns the sum of the counts of the first `length` items. */
   total(length: number): number {
     return this.totals[length]!
   }
@@ -97,7 +97,6 @@ export interface Tick extends EventRef {
   readonly isWaiting: boolean
 }
 
-/** A request that succeeded. */
 export interface Success {
   readonly seenUs: number
   readonly count: 1
@@ -108,19 +107,18 @@ export interface Success {
 export interface Occurrence extends EventRef {
   /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
-  /** For an order, the reason why its node did not start it immediately; otherwise null. */
+  /** For an order, the reason why the node did not start it immediately; otherwise null. */
   readonly obstacle: 'down' | 'paused' | 'unsupported' | 'busy' | null
 }
 
 /** An operation that may have been started by an explicit order rather than by the client's automatic workload. */
 export interface OrderedOperation extends EventRef {
   readonly operation: Operation
-  /** The start row of the operation that this one was queued behind; null if the client was idle. */
+  /** The start row of the operation behind which this operation was queued; null if the client was idle. */
   readonly previousRow: number | null
   lines: Consequence[]
 }
 
-/** Everything that was found in one run. */
 export class FindingLog {
   readonly topics = new Map<string, Series>()
   readonly ticks = new Series<Tick>()
@@ -142,7 +140,7 @@ export class FindingLog {
     return this.topics.get(topic)?.countBetween(fromUs, untilUs) ?? 0
   }
 
-  /** Counts the findings of all topics that pass the test. */
+  /** Counts the findings in a time range, over all topics whose first finding satisfies `isMeant`. */
   countAll(isMeant: (first: Finding) => boolean, fromUs: number, untilUs: number): number {
     let count = 0
     for (const series of this.topics.values())

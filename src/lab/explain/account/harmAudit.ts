@@ -71,8 +71,8 @@ export class HarmAudit {
   }
 
   /**
-   * Logs a harm's `added` new incidents. Incidents without a known event get the time of the latest known one, or of
-   * the audit.
+   * Logs the `added` new incidents of a harm. An incident whose event is unknown gets the time of the latest known
+   * incident, or else the time of the audit.
    */
   private report(harm: Harm, added: number, nowUs: number): void {
     const { topic, counted, first, events = [], explanation } = harm

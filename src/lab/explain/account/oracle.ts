@@ -1,6 +1,7 @@
 // Finds the action that caused a finding by rerunning without it. Actions are removed one by one, latest first, until
-// the finding no longer occurs. So among joint causes the last is blamed (the crash that loses the majority), among
-// redundant causes the first, and no action is blamed for something that happens regardless.
+// the finding no longer occurs. If several actions are needed together, the last one is blamed, such as the crash that
+// loses the majority. If each would suffice alone, the first one is blamed. No action is blamed for something that
+// happens regardless.
 
 import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type FindingLog, isSameRequest, type Request } from './findings.ts'
@@ -22,8 +23,8 @@ export interface Question {
   /** Actions before this time are too old to remove from a rerun. Their faults are healed at this time instead. */
   readonly startUs: number
   /**
-   * True if the finding is a harm to a request while the system is stuck. The action that got the system stuck is then
-   * the cause.
+   * True if the finding is a harm to a request while the system cannot make progress. The cause is then the action that
+   * blocked the system.
    */
   readonly isStuck: boolean
   /** If set, the test is whether this specific request is harmed in the rerun, and rates are ignored. */
@@ -44,7 +45,7 @@ export class Oracle {
 
   constructor(system: System) {
     this.reruns = new Reruns(system)
-    // Under load, reruns are costly, and one short rerun has enough requests to estimate a rate.
+    // In a system under load, reruns are costly, and one short rerun has enough requests to estimate a rate.
     this.aheadUs = system.isSampled ? SECOND_US : TOLERANCE_US
     this.salts = system.isSampled ? [] : SALTS
   }
@@ -122,7 +123,7 @@ export class Oracle {
     return this.salts.some((salt) => this.isExpected(question, suspect, excused, salt))
   }
 
-  /** True if the finding's rate in the rerun explains its recent count in the actual run. */
+  /** True if the finding's recent count in the actual run is statistically consistent with its rate in the rerun. */
   private isExpected(
     question: Question,
     suspect: Action,
@@ -163,7 +164,10 @@ export class Oracle {
   }
 }
 
-/** Scales a count to a share of its period. A nonzero count scales to at least 1. */
+/**
+ * Scales a count down to a fraction `share` of the period over which it was counted. A nonzero count scales to at least
+ * 1.
+ */
 function scale(count: number, share: number): number {
   return count === 0 ? 0 : Math.max(1, count * share)
 }

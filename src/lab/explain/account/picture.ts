@@ -3,7 +3,7 @@
 import type { CommandKind } from '../../../engine/intervention.ts'
 
 export interface Account {
-  /** In time order. */
+  /** The actions in time order. */
   readonly actions: readonly ActionAccount[]
   /** For a failed drill, the moment that shows why it failed. */
   readonly miss?: Consequence
@@ -27,14 +27,14 @@ export interface ActionAccount extends AccountLine {
   readonly kind: CommandKind
   /** True if the scenario performed the action, false if the user did. */
   readonly isPlanned: boolean
-  /** In time order. */
+  /** The action's consequences in time order. */
   readonly consequences: readonly Consequence[]
 }
 
 export interface Consequence extends AccountLine {
   /** A `safe` line explains why nothing was harmed. A `stuck` line says what the system is waiting for. */
   readonly tone: 'event' | 'harm' | 'safe' | 'stuck'
-  /** What the line is about: a kind of harm of the outcome, or one of the system's own topics. */
+  /** The line's topic: either a kind of harm from the outcome, or a system-specific topic. */
   readonly topic?: string
   /** True if the line describes a state, not an event. Its row only marks the moment, so "Why?" cannot explain it. */
   readonly isState?: boolean
@@ -44,7 +44,6 @@ export interface Consequence extends AccountLine {
   readonly explanation?: string
 }
 
-/** Returns the account without the lines after `row`. */
 export function withoutFuture({ actions }: Account, row: number): Account {
   const isPast = (line: AccountLine) => line.row <= row
   return {

@@ -29,7 +29,7 @@ export interface ReplayPlan {
   readonly spec: WorldSpec
   /** The state to start from, at or before `fromUs`; null for the start of the run. */
   readonly start: Snapshot | null
-  /** Must be a whole second. Findings are logged after this time, or from the first event if it is 0. */
+  /** The time after which findings are logged. It must be a whole second. With 0, logging starts at the first event. */
   readonly fromUs: number
   /** Selects the whole seconds at which the outcome is audited. Null disables audits, which are costly. */
   readonly isAuditDue: ((us: number) => boolean) | null
@@ -41,7 +41,7 @@ export function noteTopic(code: string): string {
   return `note ${code}`
 }
 
-/** The last whole second before a moment. */
+/** Returns the last whole second strictly before `us`, or 0 if there is none. */
 export function secondBefore(us: number): number {
   return Math.max(0, Math.floor((us - 1) / SECOND_US) * SECOND_US)
 }
@@ -106,8 +106,8 @@ export class Replay {
         afterSecond?.(this.world, this.untilUs)
       }
     } catch (error) {
-      // An overload that the user ended in time can exceed the size limits in a rerun. Stop replaying, but retain the
-      // findings so far.
+      // If the user ended an overload in time, a rerun without that action can exceed the size limits. Stop replaying,
+      // but retain the findings so far.
       if (!isRunTooLarge(error)) throw error
       this.maxRows = 0
     }

@@ -1,4 +1,4 @@
-// How a user's own request ended: "c2 got x=3, which is stale: x=7 was acknowledged".
+// Describes how a user's own request ended: "c2 got x=3, which is stale: x=7 was acknowledged".
 
 import type { World } from '../../../engine/world.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'

@@ -65,7 +65,7 @@ function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boole
 
 /**
  * Returns the operations that a client starts back to back from `row` until it is idle. For a paused client, the first
- * may start at a later row.
+ * operation may start at a later row.
  */
 function listBurst(log: FindingLog, client: string, row: number, isPaused: boolean): OrderedOperation[] {
   const burst: OrderedOperation[] = []
@@ -78,7 +78,10 @@ function listBurst(log: FindingLog, client: string, row: number, isPaused: boole
   return burst
 }
 
-/** Reports a lost write under its own request if no fault caused the loss, as when a concurrent write overwrites it. */
+/**
+ * Lists a lost write as a consequence of its own request if no fault caused the loss, for example if a concurrent write
+ * overwrote it.
+ */
 function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonly Consequence[] {
   const losses = blame.log.topics.get('lostWrites')?.items ?? []
   const index = losses.findIndex(({ harmed }) => isSameRequest(harmed, operation))

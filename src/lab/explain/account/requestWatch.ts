@@ -1,4 +1,4 @@
-// Tracks the operations in a replay: which fail, which are late, and how user-ordered operations end.
+// Tracks the operations in a replay: which ones fail, which are late, and how the operations that the user started end.
 
 import type { World } from '../../../engine/world.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
@@ -64,7 +64,7 @@ export class RequestWatch {
 
   private begin(operation: Operation, isIntervention: boolean): void {
     const { id, client, invokedRow: row, invokedUs: atUs } = operation
-    // A client starts a queued order in the event that ends its previous operation.
+    // A client starts a queued order in the same event that ends its previous operation.
     const previous = this.pending.find((each) => each.operation.client === client && isOver(each.operation))
     const previousRow = previous?.operation.invokedRow ?? null
     if (isIntervention || previous) this.log.ordered.set(id, { operation, previousRow, row, atUs, lines: [] })

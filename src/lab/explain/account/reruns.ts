@@ -27,7 +27,7 @@ export interface Variant {
   readonly excused: readonly Action[]
   /** The earliest start of the rerun. Older actions are not removed; their faults are healed at this time instead. */
   readonly startUs: number
-  /** If not null, the rerun uses different random numbers from the suspect on. */
+  /** If not null, the rerun uses different random numbers from the time of the suspect action onward. */
   readonly salt: string | null
   readonly detail: Detail
 }

@@ -1,12 +1,12 @@
 // Snapshots from which replays can start. A timeline's checkpoints become sparse in a long run, so the replay of the
-// actual run also saves snapshots of its latest seconds, where the user usually acts.
+// actual run also saves snapshots of the last few seconds, where the user usually acts.
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import type { World } from '../../../engine/world.ts'
 import type { Checkpoint } from '../../run/timeline/timeline.ts'
 
 const MAX_SNAPSHOTS = 24
-/** Larger states are not copied: replaying from a checkpoint costs no more. */
+/** Larger states are not snapshotted, because replaying from a checkpoint costs no more than copying them. */
 const MAX_MUTABLE_BYTES = 2_000_000
 
 export class StartPoints {

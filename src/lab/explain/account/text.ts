@@ -15,8 +15,8 @@ export function formatAccount({ actions }: Account): readonly string[] {
 }
 
 /**
- * Converts lines to steps, merging those at the same row. A step's caption is static, so a line that summarizes several
- * events is placed at the last of them.
+ * Converts lines to steps, merging lines at the same row. A step's caption is static, so a line that summarizes several
+ * events is placed at the last of those events.
  */
 export function listSteps(lines: readonly (AccountLine & Partial<Consequence>)[]): readonly AccountLine[] {
   const steps = new Map<number, AccountLine>()

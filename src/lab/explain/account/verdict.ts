@@ -1,4 +1,5 @@
-// The closing line for an action that caused no harm: why the system kept working, or that it was already stuck.
+// Builds the closing line for an action that caused no harm. The line says why the system kept working, or that it was
+// already stuck.
 
 import type { WorldSpec } from '../../../engine/world.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -18,7 +19,7 @@ const MIN_LATENCY_CHANGE_US = 10_000
 
 export interface Verdict {
   readonly line: Consequence
-  /** True if the next action occurred before this one had settled. */
+  /** True if the next action occurred before the settling time of this action had passed. */
   readonly isEarly: boolean
   /** The verdict depends on the run up to this time. */
   readonly knownUs: number

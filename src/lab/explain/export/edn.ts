@@ -30,7 +30,7 @@ function mapOf({ type, f, value, answer, process, time, index, client, initial, 
   return `{${entries.map((entry) => entry.join(' ')).join(', ')}}`
 }
 
-/** A name that EDN cannot write as a keyword stays a string. */
+/** Formats a name as an EDN keyword, or as a string if the name is not a valid keyword. */
 function keyword(name: string): string {
   return /^[A-Za-z][\w-]*$/.test(name) ? `:${name}` : edn(name)
 }

@@ -23,7 +23,7 @@ function eventOf(narrated: NarrationContext, row: number) {
     node: node === '' ? null : node,
     /** The row of the event that caused this one; null for a boot or an intervention. */
     cause,
-    /** Type of the message, name of the timer, id of the intervention, or why a message was lost. */
+    /** The message type, timer name, intervention id or loss reason. */
     label: trace.label(row) || null,
     message: messageOf(narrated, trace.message(row)),
     notes: notesOf(trace, row),

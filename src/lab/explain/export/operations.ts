@@ -14,7 +14,8 @@ export interface JepsenOp {
   readonly f: string
   readonly value: readonly [key: string, value: Json]
   /**
-   * The result of an operation whose `value` holds its argument: the list after an append, or whether a cas matched.
+   * The operation's result, if `value` already holds its argument. Examples are the list after an append, and whether a
+   * cas matched.
    */
   readonly answer?: Json
   readonly process: number
@@ -153,7 +154,7 @@ class CheckerAnnotations {
   }
 }
 
-/** Assigns Jepsen process numbers to operations. With n clients, the first uses 0, n, 2n and so on. */
+/** Assigns Jepsen process numbers to operations. With n clients, the first client uses 0, n, 2n and so on. */
 class Processes {
   private readonly clients: readonly NodeId[]
   private readonly byOperation = new Map<number, number>()
@@ -192,7 +193,10 @@ export function groupCheckedOpsByKey(ops: readonly JepsenOp[]): ReadonlyMap<stri
   return byKey
 }
 
-/** Returns a process count that covers every number in use plus one spare, which is the count minus 1. */
+/**
+ * Returns a process count that covers every process number in use, plus one spare process. The spare's number is the
+ * count minus 1.
+ */
 export function processCountWithSpare(ops: readonly JepsenOp[]): number {
   return ops.reduce((most, { process }) => Math.max(most, process), -1) + 2
 }

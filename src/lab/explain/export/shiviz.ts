@@ -49,7 +49,8 @@ function* sendEvent(narrated: NarrationContext, id: number, clocks: VectorClocks
 }
 
 /**
- * Formats one event as two lines. The first begins with the time, so that it cannot be parsed as a host with its clock.
+ * Formats one event as two lines. The first line begins with the time, so that ShiViz cannot mistake it for the line
+ * with the host and clock.
  */
 function* entry(atUs: number, what: string, host: NodeId, clock: string): Generator<string> {
   yield `${(atUs / 1000).toFixed(3)} ms ${what.replace(/\s+/g, ' ')}`

@@ -13,7 +13,6 @@ import { OperationAttribution } from './attribution.ts'
 import { isFault } from './isFault.ts'
 import type { ImpactGroup, ImpactLine, ImpactPicture } from './picture.ts'
 
-/** Maximum number of lines listed per group. */
 const MAX_LINES = 200
 
 interface FaultContext {
@@ -116,7 +115,10 @@ function operations({ run, command, row, touched }: FaultContext): ImpactGroup {
   return { title, count, lines, rest: count - lines.length }
 }
 
-/** The row that shows an affected message: its delivery or loss, or its send while it is still in flight. */
+/**
+ * Returns the row that shows an affected message: the row of its delivery or loss, or of its sending if it is still in
+ * flight.
+ */
 function seenAt({ narrated: { trace }, rows }: VisibleRun, id: number): number {
   const end = trace.endRow(id)
   return end < 0 || end >= rows ? trace.sentRow(id) : end

@@ -23,7 +23,6 @@ export class LocalView {
     this.interpreter = interpreter
   }
 
-  /** Returns the node's local view at the playhead. */
   look(recording: Recording, playhead: Playhead): SeenPicture {
     const { timeline, chronicle } = recording
     const down = chronicle.lanes.findLast(

@@ -5,7 +5,7 @@ import type { Frame } from '../../run/frame.ts'
 /** The viewing node's latest information about one peer. */
 export interface PeerSummary {
   readonly node: string
-  /** "leader, term 3". Null if no message has been received from the peer. */
+  /** The peer's last known status, such as "leader, term 3". Null if no message has been received from the peer. */
   readonly caption: string | null
   /** A one-line description of the peer's last message. `agoUs` is its age in simulated µs. */
   readonly line: string | null
@@ -14,7 +14,7 @@ export interface PeerSummary {
 
 export interface SeenPicture {
   readonly node: string
-  /** "follower, term 3" */
+  /** The node's own status, such as "follower, term 3". */
   readonly caption: string
   /** A sentence that describes the node's most recent event. */
   readonly says: string

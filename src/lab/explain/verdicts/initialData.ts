@@ -10,7 +10,7 @@ export interface InitialData extends InitialState {
 
 const EMPTY: InitialState = { held: {}, unsettled: [] }
 
-/** `nodes` must be in their initial state. */
+/** Derives the initial data from the nodes' disks. `nodes` must be in their initial state. */
 export function initialDataOf({ judged }: Sim, nodes: readonly { readonly disk?: Json }[]): InitialData {
   const disks = nodes.flatMap(({ disk }) => (disk === undefined ? [] : [disk]))
   return { initial: judged?.initial ?? null, ...(judged?.before?.(disks) ?? EMPTY) }

@@ -15,9 +15,9 @@ export interface OperationRemark {
 
 export interface VerdictPicture {
   readonly id: string
-  /** "Linearizable" */
+  /** The name of the consistency model, such as "Linearizable". */
   readonly title: string
-  /** "As if there were one copy and every operation took effect at once" */
+  /** The model in plain language, such as "As if there were one copy and every operation took effect at once". */
   readonly plain: string
   readonly verdict: 'holds' | 'broken' | 'unknown'
   /** A one-sentence explanation of the verdict. */

@@ -8,7 +8,7 @@ export interface OperationEvent {
   readonly row: number
 }
 
-/** Within one trace row, a client's completion sorts before its next invocation. */
+/** Returns the events in trace order. Within one row, a client's completion sorts before its next invocation. */
 export function operationEvents(history: readonly Operation[]): OperationEvent[] {
   const begins = history.map((operation) => ({ operation, isInvoke: true, row: operation.invokedRow }))
   const ends = history.flatMap((operation) =>

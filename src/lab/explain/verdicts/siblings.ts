@@ -1,5 +1,5 @@
-// Finds the reads that returned several concurrent writes, as siblings or merged. The checkers model one value per key,
-// and would mistake such a result for a value that was never written.
+// Finds the reads that returned several concurrent writes, either as siblings or as a merged value. The checkers model
+// one value per key, and would mistake such a result for a value that was never written.
 
 import type { History } from '../../../check/history.ts'
 import { textOf, type Value } from '../../../check/values.ts'
@@ -14,7 +14,7 @@ export function findSiblingReads(history: History, held: Readonly<Record<string,
   const nameOf = (key: string, value: Value) => `${key} ${textOf(value)}`
   const wholes = new Set(written.map(([key, value]) => nameOf(key, value)))
   const parts = new Set(written.flatMap(([key, value]) => listLeaves(value).map((leaf) => nameOf(key, leaf))))
-  // The checkers already model lists built by appends.
+  // Exclude lists that were built by appends, because the checkers already model them.
   const lists = new Set(history.filter(({ f }) => f === 'append').map(({ key }) => key))
   return composite.filter(
     ({ key, output }) =>

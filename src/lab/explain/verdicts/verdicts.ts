@@ -1,5 +1,5 @@
-// Runs the consistency checkers on the client history and words their verdicts. The checkers see only the history, not
-// the system.
+// Runs the consistency checkers on the client history and describes their verdicts. The checkers see only the history,
+// not the system.
 
 import type { History, HistoryOperation as Judged } from '../../../check/history.ts'
 import { type Consistency, firstProblem, judge } from '../../../check/judge.ts'
@@ -14,7 +14,10 @@ import type { LedgerLine } from './ledger.ts'
 import { operationEvents } from './operationEvents.ts'
 import { findSiblingReads } from './siblings.ts'
 
-/** Search budget for one verdict, in operations tried. It takes well under a second. */
+/**
+ * The search budget for one verdict, as the number of operations tried. A search of this size takes well under a
+ * second.
+ */
 const MAX_CHECKER_STEPS = 200_000
 /** Only this many operations at the end of the longest valid ordering are shown. */
 const MAX_SHOWN_OPERATIONS = 6
@@ -86,8 +89,8 @@ export function verdictsOf(
 }
 
 /**
- * Converts the writes that were unsettled before the run into history entries. No client of this run made them, so they
- * are not in the ledger.
+ * Converts writes from before the run whose outcome is unknown into history entries. No client of this run made them,
+ * so they are not in the ledger.
  */
 function priorOperations(unsettled: InitialData['unsettled'], firstId: number): History {
   return unsettled.map(({ f, key, value }, i) => ({

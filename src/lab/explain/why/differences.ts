@@ -1,5 +1,6 @@
-// Describes the differences between two runs and identifies the one that made them diverge. The differences come from
-// the documents, and the causal chain of the first diverging event selects among them.
+// Describes the differences between two runs, and identifies the one that made them diverge. The differences are found
+// by comparing the run documents. The causal chain of the first diverging event then shows which difference is
+// responsible.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
@@ -13,7 +14,7 @@ export interface Difference {
   readonly id: string | null
   /** The time at which the difference first has an effect, in µs. */
   readonly atUs: number
-  /** "Crash n1 is done only here" */
+  /** A description of the difference, such as "Crash n1 is done only here". */
   readonly text: string
 }
 
@@ -37,8 +38,8 @@ export function differencesOf(
 }
 
 /**
- * Explains a divergence by the intervention in `roots`, or else by the earliest difference. Returns '' if there are no
- * differences.
+ * Explains a divergence. It blames a differing intervention whose id is in `roots` or, if there is none, the earliest
+ * difference. Returns '' if there are no differences.
  */
 export function divergenceCauseText(
   differences: readonly Difference[],

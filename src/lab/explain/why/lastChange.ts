@@ -1,5 +1,6 @@
-// Finds the event that last changed a node's field, by replaying ever longer checkpoint intervals backward. Far back,
-// intervals that begin and end with the same value are skipped, so that long runs stay fast.
+// Finds the event that last changed a node's field. It searches backward by replaying checkpoint intervals, which get
+// longer as it goes. Far enough back, it skips intervals that begin and end with the same value, so that the search
+// stays fast in long runs.
 
 import { clone } from '../../../engine/clone.ts'
 import type { NodeView } from '../../../engine/observer.ts'
@@ -42,7 +43,8 @@ export function lastChange(timeline: Timeline, row: number, node: number, field:
 }
 
 /**
- * Returns the index of the latest checkpoint interval, at or before `from`, whose start and end values differ, or -1.
+ * Finds the latest checkpoint interval, at or before `from`, in which the field's start and end values differ. Returns
+ * its index, or -1.
  */
 function lastThatDiffers(marks: readonly Checkpoint[], from: number, node: number, field: Field): number {
   const valueAt = (mark: number) => field(snapshotNode(marks[mark]!.snapshot, node)!)

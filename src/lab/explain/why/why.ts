@@ -66,7 +66,10 @@ function rowOf(timeline: Timeline, asked: WhyQuery, now: number): number | null 
   return rowOfField(timeline, asked.node, asked.path, now)
 }
 
-/** Returns the row of a message's delivery or loss or, while it is in flight, of the event that sent it. */
+/**
+ * Returns the row of a message's delivery or loss. If the message is still in flight, returns the row of the event that
+ * sent it.
+ */
 function rowOfMessage({ trace }: Timeline, id: number, now: number): number | null {
   if (id < 0 || id >= trace.messages) return null
   const endRow = trace.endRow(id)

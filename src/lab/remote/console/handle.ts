@@ -39,7 +39,7 @@ export interface Netsplit {
    * -1)` searches backwards.
    */
   until(wish: string, step?: 1 | -1): Promise<Glance & { readonly until: string }>
-  /** Shows what one node knows, and nothing else: `seeAs('n3')`; `seeAs(null)` shows everything. */
+  /** Shows only what one node knows: `seeAs('n3')`. `seeAs(null)` restores the global view. */
   seeAs(node: string | null): Promise<Glance>
   /** Injects a command at the playhead: `inject({ kind: 'crash', node: 'n1' })`. */
   inject(command: Command): Promise<Glance>
@@ -47,18 +47,18 @@ export interface Netsplit {
   contrast(isOn?: boolean): Promise<Glance>
   undo(): Promise<Glance>
   redo(): Promise<Glance>
-  /** State of one node, or of all, as plain JSON. */
+  /** Returns the state of one node, or of all nodes, as plain JSON. */
   state(node?: string): Promise<unknown>
-  /** What clients experienced from the start of the run up to the playhead. */
+  /** Returns the results that clients observed from the start of the run up to the playhead. */
   outcome(): Promise<RunOutcome>
-  /** Each action up to the playhead, with what it caused. */
+  /** Lists each action up to the playhead, with its consequences. */
   account(): Promise<Account>
   fingerprint(): Promise<string>
   /** Returns the link to this moment, as a URL fragment. */
   link(): Promise<string>
-  /** The whole run as 'run' (which `load` takes), 'jsonl', 'edn', 'history' or 'shiviz'. */
+  /** Exports the whole run as 'run', 'jsonl', 'edn', 'history' or 'shiviz'. `load` accepts the 'run' format. */
   export(format: Format): Promise<ExportedFile>
-  /** Ids of everything that can be loaded. */
+  /** Lists the ids of all scenarios that can be loaded. */
   scenarios(): Promise<readonly string[]>
   readonly lab: Lab
 }

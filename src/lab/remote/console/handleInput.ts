@@ -17,7 +17,6 @@ export type Unit = 'event' | 'landmark' | 'beat'
 const WORDS = ['start', 'end', 'opening'] as const
 const UNITS: readonly Unit[] = ['event', 'landmark', 'beat']
 
-/** Converts a seek position to a lab target. Throws if the position is invalid. */
 export function targetOf(to: SeekPosition): Target {
   const word = WORDS.find((one) => one === to)
   if (word !== undefined) return { to: word }
@@ -38,7 +37,6 @@ export function stepsOf(by: number, unit: Unit): { readonly count: number; reado
   return { count: Math.abs(by), step: { by: unit, step: by > 0 ? 1 : -1 } }
 }
 
-/** Validates a search direction. Throws unless it is 1 or -1. */
 export function directionOf(step: number): 1 | -1 {
   if (step !== 1 && step !== -1)
     throw new Error(`until goes on by 1 or back by -1, not by ${formatArgument(step)}`)

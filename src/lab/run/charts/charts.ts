@@ -1,4 +1,4 @@
-// Time charts of a run: the system's own gauges or, if it has none, what clients observed.
+// Time charts of a run. They show the system's own gauges or, if it has none, what clients observed.
 
 import {
   type Levels,
@@ -17,7 +17,6 @@ export interface ChartsPicture {
   readonly here: TimeCharts
   /** The charts of the comparison run; null if there is none. */
   readonly there: TimeCharts | null
-  /** The scenario's duration. */
   readonly lastsUs: number
   readonly comeback: RecoveryGoal | null
 }

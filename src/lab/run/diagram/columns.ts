@@ -59,7 +59,7 @@ export class RunColumns {
   readonly words: { readonly label: string[]; readonly answer: string[] } = { label: [], answer: [] }
   clocks: readonly ClockPicture[] = []
   circumstances = NO_OVERLAYS
-  /** How far the run may be shown, in rows and in time. */
+  /** The visible horizon: the number of rows and the time up to which the run may be shown. */
   knownRows = 0
   knownUs = 0
   /** The first row and the first message that the latest part changed. */

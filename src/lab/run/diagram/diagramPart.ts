@@ -19,7 +19,10 @@ import {
 } from './part.ts'
 import { hueCode, type VisibleRun } from './visibleRun.ts'
 
-/** The maximum rows per part. It is about 100 ms of work, so that other lab requests are not blocked for long. */
+/**
+ * The maximum number of rows per part. A full part takes about 100 ms to build, so other lab requests are not blocked
+ * for long.
+ */
 const MAX_ROWS = 50_000
 
 export function diagramPart(run: VisibleRun, have: LoadedRows | null): DiagramPart {
@@ -77,7 +80,7 @@ function laneOf({ trace, interventionOf }: NarrationContext, row: number): numbe
   return found !== null && !('node' in found.intervention.do) ? NO_LANE : trace.node(row)
 }
 
-/** Returns the current state of messages that the page already has and that were still in flight at `fromRow`. */
+/** Returns updates for the messages that the page already has, but that were still in flight at `fromRow`. */
 function endedSince(run: VisibleRun, fromRow: number, messages: number): DiagramPart['ended'] {
   const { trace } = run.narrated
   const ids: number[] = []

@@ -1,6 +1,6 @@
 // Tracks how many leading rows two versions (editions) of a run have in common. The recordings of a session form one
-// tree of editions, in which each edit or fork records how many rows it shares with its parent. A view with the columns
-// of one edition can then request only the rows that differ in another.
+// tree of editions, in which each edit or fork records how many rows it shares with its parent. A view that has loaded
+// one edition then needs to request only the rows that differ in another edition.
 
 interface Edition {
   readonly id: number
@@ -24,7 +24,6 @@ export class Editions {
     this.latest = this.added(parent, keptRows)
   }
 
-  /** The id of the current edition. */
   get current(): number {
     return this.latest.id
   }

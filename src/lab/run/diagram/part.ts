@@ -54,7 +54,7 @@ export interface MessageColumns {
   readonly from: Uint8Array
   readonly to: Uint8Array
   readonly sentRow: Int32Array
-  /** -1 while in flight. */
+  /** The row in which the message was delivered or lost, or -1 while it is in flight. */
   readonly endRow: Int32Array
   readonly fate: Uint8Array
   readonly mark: Uint8Array
@@ -75,7 +75,7 @@ interface EndColumns {
 export interface OperationColumns {
   readonly lane: Uint8Array
   readonly askedRow: Int32Array
-  /** -1 while the operation is pending. */
+  /** The row in which the operation completed, or -1 while it is pending. */
   readonly answeredRow: Int32Array
   readonly isBroken: Uint8Array
 }
@@ -121,7 +121,10 @@ export interface DiagramPart {
   readonly fromRow: number
   readonly fromMessage: number
   readonly fromOperation: number
-  /** How far the run may be shown, in rows and in time. More parts follow until the page has all `knownRows` rows. */
+  /**
+   * The visible horizon: the number of rows and the time up to which the run may be shown. More parts follow until the
+   * page has all `knownRows` rows.
+   */
   readonly knownRows: number
   readonly knownUs: number
   readonly rows: RowColumns
@@ -132,6 +135,6 @@ export interface DiagramPart {
     Pick<OperationLabels, 'answer'>
   /** The logical clocks of these rows, if there are any. */
   readonly clocks?: readonly ClockPicture[]
-  /** null in all parts but the last. */
+  /** Set only in the last part, and null in all others. */
   readonly circumstances: DiagramOverlays | null
 }

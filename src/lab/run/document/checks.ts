@@ -14,7 +14,10 @@ export interface StartChange {
   readonly broken?: readonly string[]
 }
 
-/** Commands are hashed and stored as given, so `loseDisk: false` has to become a plain crash first. */
+/**
+ * Removes a redundant `loseDisk: false` from a crash command. Commands are hashed and stored as given, so equivalent
+ * commands must have the same form.
+ */
 export function normalizeCommand(command: Command): Command {
   // The command has not been validated yet, and a script may pass anything.
   if (command?.kind !== 'crash') return command
@@ -29,7 +32,8 @@ function problemWith(place: Place, intervention: Intervention): string | null {
 }
 
 /**
- * Validates the user's interventions, and checks that they fit within the limit together with `others` existing ones.
+ * Validates the user's interventions, and checks that they do not exceed the limit. `others` is the number of existing
+ * interventions that also count toward the limit.
  */
 export function interventionsProblem(
   place: Place,

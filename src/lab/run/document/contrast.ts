@@ -83,7 +83,8 @@ export function narrateVariant(
 ): ResolvedStory {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
-  // A story whose button injects the fault has to start at that button.
+  // If the story's primary button injects the fault, the variant must also open at the row where that button is
+  // offered.
   const openingRow = scenario.press.does === 'next' ? lastSharedStep(telling, partsAt) : telling.openingRow
   const lastRow = telling.beats.at(-1)?.row ?? -1
   const end = Math.max(whole.violations[0]?.row ?? whole.at(whole.endUs), partsAt ?? -1, openingRow, lastRow)
@@ -116,8 +117,8 @@ export function narrateVariant(
 }
 
 /**
- * Returns the first row at which the variant differs. A variant-only step, such as a retry that is not sent, can come
- * before the first differing event.
+ * Returns the first row at which the variant differs. A step that only the variant has, such as one about a retry that
+ * is not sent, can come before the first differing event.
  */
 function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): Row | null {
   const rows = beats
@@ -134,7 +135,10 @@ function lastSharedStep({ beats, openingRow }: ResolvedStory, partsAt: number | 
   return Math.max(openingRow, beats.findLast(({ row }) => row < (partsAt ?? 0))?.row ?? -1)
 }
 
-/** The event that made a claim true, in the first range that has one; null if it was true all along. */
+/**
+ * Returns the row of the event that made a claim true, from the first range that contains such an event. Returns null
+ * if the claim was true all along.
+ */
 function firstShown(
   { holds }: Claim,
   { upTo }: VariantRun,
@@ -153,8 +157,8 @@ function firstShown(
 
 /**
  * Returns the first row at which `run` diverges from the original run of `spec`, or null if it does not. The original
- * is simulated only as far as needed. Only rows with notes and interventions other than `added` are compared, and
- * timers that send nothing are ignored.
+ * is simulated only as far as needed. Only interventions and rows with notes are compared, excluding the interventions
+ * in `added` and timers that send nothing.
  */
 export function findDivergenceRow(
   spec: WorldSpec,

@@ -1,5 +1,5 @@
-// Adds steps to a lesson for the user's own faults. The story has no captions for them, so the steps come from the
-// account.
+// Adds steps to a lesson for the user's own faults. The story has no captions for such faults, so the steps come from
+// the "What happened" account.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -28,8 +28,8 @@ interface Source {
 }
 
 /**
- * Returns the interventions that the user added to a lesson, or null if there are none. The lesson's own button and its
- * variant do not count.
+ * Returns the interventions that the user added to a lesson, or null if there are none. Interventions from the lesson's
+ * primary button or from its variant do not count.
  */
 export function findOwnActions({
   place,

@@ -104,8 +104,8 @@ function withState(
 }
 
 /**
- * Moves interventions to new times, ahead of the events in that microsecond. Interventions moved to the same time keep
- * their order.
+ * Moves interventions to new times, where they run before the other events in that microsecond. Interventions moved to
+ * the same time keep their order.
  */
 function moveInterventions(
   list: List,

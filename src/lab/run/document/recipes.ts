@@ -21,8 +21,8 @@ export function applyRecipe(document: RunDocument, recipe: Recipe): RunDocument 
 }
 
 /**
- * Replaces the intervention list. Entries that are not the scenario's own become user interventions. The scenario's own
- * take their timing from the list, and those in `without` are removed.
+ * Replaces the intervention list. An entry that belongs to the scenario changes the timing of that planned
+ * intervention, and all other entries become user interventions. Planned interventions listed in `without` are removed.
  */
 export function listRecipe(
   { scenario }: Place,
@@ -72,7 +72,7 @@ export function lineRecipe(
     delete draft.grammar
     Object.assign(draft, part)
     draft.v = versionOf(draft)
-    // A setting that the new line names, such as W=2, replaces the one that was chosen before.
+    // A setting that the new text specifies, such as W=2, overrides the user's earlier choice.
     for (const [key, value] of Object.entries(change.after.scenario.settings))
       if (value !== change.before.scenario.settings[key])
         delete (draft.settings as Record<string, unknown>)[key]

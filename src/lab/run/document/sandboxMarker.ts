@@ -1,5 +1,5 @@
-// Detects whether a run is a sandbox. A marker intervention turns a lesson into one, so links, files and undo all
-// preserve that state.
+// Detects whether a run is a sandbox. A lesson is turned into a sandbox by a marker intervention, so links, files and
+// undo all preserve that state.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'

@@ -8,7 +8,7 @@ import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
 import type { Result } from '../../../kit/util/result.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 
-/** One sentence per change; an error if the latest grammar cannot run the line. */
+/** Returns one sentence per change, or an error if the text cannot run under the latest grammar. */
 export function listUpgradeChanges(
   sim: Sim,
   line: string,

@@ -13,10 +13,13 @@ import { isHeartbeatTraffic } from './trails.ts'
 const MAX_ARROWS = 7
 const MAX_SCANNED_MESSAGES = 600
 const MAX_QUEUED_MESSAGES = 40
-/** How long an arrow stays after the story's last step, where no next step clears it. */
+/** How long an arrow stays visible after the story's last step, when there is no next step to clear it. */
 const LINGER_US = 300_000
 const FADE_US = 150_000
-/** A refusal is dated sooner, because it contradicts the card of a sender that has recovered since. */
+/**
+ * The age from which an arrow shows how old its message is. The threshold is lower for a rejection, which would
+ * otherwise contradict the card of a sender that has since recovered.
+ */
 const MIN_DATED_US = { refusal: 100_000, other: 500_000 }
 const SILENCE_US = 80_000
 
@@ -32,7 +35,7 @@ export function captionOf({ sim, trace }: Source, sent: TraceMessage): string | 
   return caption === null || isHeartbeatTraffic(sim, trace, sent) ? null : caption
 }
 
-/** At most one arrow per direction of a link, the most important first. */
+/** Returns the arrows to draw, most important first. Each direction of a link gets at most one arrow. */
 export function arrowsOf(
   source: Source,
   world: World,
@@ -61,7 +64,7 @@ export function arrowsOf(
     const sent = trace.messageAt(id)
     const { from, to } = sent
     const caption = captionOf(source, sent)
-    // A reply on its way to a client would give away the answer to a prediction.
+    // Hide in-flight replies to clients while a prediction question is shown, because they would give away the answer.
     const isHidden = hasEnded ? isAtStep && isOutdated(source, world, sent) : isAtQuestion && !servers.has(to)
     if (caption === null || from === to || isHidden) continue
     const { mark, hue } = sim.look(sent.message)
@@ -107,8 +110,8 @@ export function withFullCaptions<T extends Pick<ArrowPicture, 'id' | 'caption'>>
 
 /**
  * Returns the message id at which to end the scan. A step such as "n1 asks for votes" precedes the fsync that releases
- * its messages, so the scan extends ahead to include them. For a step about a reply it does not, so that the request
- * stays visible.
+ * its messages, so the scan looks ahead to include those messages. A step about a reply gets no lookahead, so that the
+ * request stays visible.
  */
 function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number {
   const current = trace.message(rows - 1)
@@ -143,8 +146,8 @@ function withoutLeftovers(
 }
 
 /**
- * True if an old message would be misleading at this step: either the step is a timeout and no partition dropped the
- * message, or its sender has since crashed.
+ * True if an old message would be misleading at this step. That is the case if its sender has since crashed, or if the
+ * step is a timeout and the message was not dropped by a partition.
  */
 function isOutdated(
   { trace }: Source,
@@ -158,8 +161,8 @@ function isOutdated(
 }
 
 /**
- * Returns the row after which the display window starts. Messages that ended at or before it are hidden, and changes up
- * to it are not highlighted.
+ * Returns the row after which the display window starts. Messages that ended at or before that row are hidden, and
+ * changes up to that row are not highlighted.
  */
 export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
   const row = rows - 1
@@ -171,7 +174,10 @@ export function windowStart({ trace }: Source, { rows, nowUs, history }: World, 
   return Math.max(previous ?? -1, trace.rowAt(nowUs - LINGER_US))
 }
 
-/** A broadcast is shown whole or not at all, because half of one would look like message loss. */
+/**
+ * Selects the arrows to show. A broadcast is shown either completely or not at all, because a partial broadcast would
+ * look like message loss.
+ */
 function selectArrows(
   arrows: readonly ArrowPicture[],
   servers: ReadonlySet<string>,

@@ -1,5 +1,5 @@
-// The outcome during playback. Measuring it reads the whole history, so it is refreshed less often as the run grows,
-// which keeps the cost per frame constant.
+// Caches the outcome during playback. Measuring the outcome reads the whole history, so the cache is refreshed less
+// often as the run grows. This keeps the cost per frame constant.
 
 import type { World } from '../../../engine/world.ts'
 import { type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'

@@ -15,7 +15,7 @@ export const SLOT_US = 500_000
 export const LATE_US = 750_000
 /** A client that has sent no request for this long is no longer considered to be in an outage. */
 export const GAVE_UP_US = 3_000_000
-/** Keeps the cost of a frame constant if a client has been idle for most of a long run. */
+/** This limit keeps the cost of a frame constant, even if a client has been idle for most of a long run. */
 const MAX_SCANNED_OPERATIONS = 4_000
 
 type Wrong = ReturnType<Sim['wrong']>

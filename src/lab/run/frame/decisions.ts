@@ -1,5 +1,5 @@
-// What each node recently decided, and why. The sentences are the protocol's own notes from the trace, so the stage
-// cannot give a reason that the node did not have.
+// Finds each node's recent decisions and their reasons. The text comes from the protocol's own notes in the trace, so
+// the stage shows only the reasons that the node actually had.
 
 import type { World } from '../../../engine/world.ts'
 import type { Decision, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -7,7 +7,7 @@ import { type NarrationContext, renderNote } from '../words/narrate.ts'
 
 const DECISION_US = 2_500_000
 const MAX_PER_NODE = 2
-/** Keeps the cost of a frame constant in a busy run. */
+/** These limits keep the cost of a frame constant in a busy run. */
 const MAX_SCANNED_ROWS = 3_000
 const MAX_SCANNED_OPERATIONS = 50
 
@@ -22,7 +22,7 @@ export function withDecisions(
   const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
   const recent = world.history.slice(-MAX_SCANNED_OPERATIONS)
   return nodes.map((node, i) => {
-    // Hide a client's failures and retries from before its latest successful request, because they would seem to
+    // Hide the failures and retries that came before a client's latest successful request, because they would seem to
     // describe that request.
     const recoveredUs =
       recent.findLast(({ client, outcome }) => client === node.id && outcome === 'ok')?.invokedUs ?? -1
@@ -45,7 +45,9 @@ interface Found extends Omit<Decision, 'text'> {
   readonly note: number
 }
 
-/** The latest decision of each kind on each node, unless the node has crashed since. */
+/**
+ * Returns the latest decision of each kind on each node, excluding decisions that the node made before it last crashed.
+ */
 function findLatest(
   { sim, trace, interventionOf }: NarrationContext,
   { rows, nowUs }: Pick<World, 'rows' | 'nowUs'>,
@@ -53,7 +55,7 @@ function findLatest(
 ): Found[] {
   const found: Found[] = []
   const crashed = new Set<number>()
-  // Time 0 is excluded: a node's first start has the same note as a recovery, but is routine.
+  // Exclude time 0, because a node's first boot is routine but records the same note as a crash recovery.
   const fromUs = Math.max(0, nowUs - DECISION_US)
   const lastRow = Math.max(sinceRow, trace.rowAt(fromUs), rows - MAX_SCANNED_ROWS)
   for (let row = rows - 1; row > lastRow; row--) {

@@ -53,7 +53,10 @@ function lostIds({ trace }: NarrationContext, world: World): number[] {
   return interventionRows.size === 0 ? ids : [...ids, ...lostByInterventions(trace, world, interventionRows)]
 }
 
-/** Returns the messages lost directly to an intervention: dropped by the user, or queued at a node when it crashed. */
+/**
+ * Returns the messages that an intervention destroyed directly: those that the user dropped, and those that were queued
+ * at a node when it crashed.
+ */
 function lostByInterventions(
   trace: NarrationContext['trace'],
   world: World,

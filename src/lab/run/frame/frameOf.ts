@@ -62,7 +62,7 @@ export interface FrameSource {
   /** The world at the playhead. */
   readonly world: World
   readonly changes: readonly FieldChange[]
-  /** The state of the current event's node before that event. */
+  /** The previous state of the node at which the current event happened. */
   readonly before: NodeView | null
 }
 
@@ -106,8 +106,8 @@ export function frameOf(source: FrameSource): Frame {
 }
 
 /**
- * Builds what the card stage draws on top of the current state: change marks, decisions, arrows and layout hints. A
- * system under load uses the flow figure instead.
+ * Builds the overlays for the stage's node cards: change marks, decisions, arrows and layout hints. A system under load
+ * uses the flow figure instead.
  */
 function stageOf(
   source: FrameSource,
@@ -138,9 +138,9 @@ function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePic
 }
 
 function findLastStepRow({ steps, isSandbox }: FrameSource): number {
-  // Show reasons only after the story's last step: its captions already explain the run, and a reason could give away
-  // the answer to its question. Ignore a sandbox's only step, which follows its first successful write, because a fault
-  // can delay that write for the whole run.
+  // Reasons are shown only after the story's last step, because the captions already explain the run until then, and a
+  // reason could give away the answer to the story's question. A sandbox's only step is ignored: it follows the first
+  // successful write, which a fault can delay for the whole run.
   const isUntold = isSandbox && steps.beats.length <= 1
   const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
   return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
@@ -249,7 +249,7 @@ function chipsOf(world: World, end: World, { interventionOf }: NarrationContext)
   return world.faults.map(({ id, sinceUs, command }) => {
     const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
     const now = effectText(command, receipt)
-    // A fault that has an effect later in the run must not be labelled as having none.
+    // If the fault has an effect later in the run, label it "no effect yet" rather than as having no effect.
     const later = effectText(command, end.faultImpacts[id] ?? receipt)
     const effect = now === NO_EFFECT && later !== NO_EFFECT ? 'no effect yet' : now
     const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'
@@ -276,7 +276,7 @@ function guaranteePicturesOf(sim: Sim, world: World): GuaranteePicture[] {
   })
 }
 
-/** How many events share the row's microsecond. */
+/** Counts the events that occur in the same microsecond as this row. */
 function tiesAt({ trace, rows }: Timeline, row: number): number {
   if (row < 0) return 0
   const atUs = trace.atUs(row)

@@ -1,5 +1,6 @@
-// The current service status of user groups. Their history holds only a sample of the requests, so this module reads
-// running totals instead. Each frame reads a fixed number of samples, plus two binary searches during an outage.
+// The current service status of user groups. For these groups the history holds only a sample of the requests, so this
+// module reads running totals instead. Each frame reads a fixed number of samples, plus two binary searches during an
+// outage.
 
 import type { World } from '../../../engine/world.ts'
 import type { RequestGauges, Samples } from '../../../kit/metrics/timeCharts.ts'
@@ -14,7 +15,7 @@ interface Totals {
   readonly failed: number
 }
 
-/** A group's totals over time. `at(last)` is the present, and lower indices are samples. */
+/** A group's totals over time. `at(last)` returns the current totals, and lower indices return earlier samples. */
 interface Series {
   readonly last: number
   readonly nowUs: number
@@ -86,7 +87,8 @@ function fillSlots({ at, nowUs, everyUs }: Series): SlotState[] {
     const { succeeded, failed } = growth(before, after)
     if (failed > 0) return 'failed'
     if (succeeded > 0) return 'ok'
-    // The present slot may have only just begun, so its silence is measured from the slot before.
+    // The current slot may have only just begun, so measure the time without replies from the start of the previous
+    // slot.
     const silentSince = i === SLOTS - 1 ? at(start - perSlot) : before
     const isWaiting =
       countPending(silentSince) > 0 && countPending(after) > 0 && growth(silentSince, after).succeeded === 0
@@ -117,8 +119,8 @@ function findOutage(series: Series): ClientStatus['outage'] {
 }
 
 /**
- * Returns the first index from which `holds` is true through `last`. It searches backwards exponentially before
- * bisecting, because a restart resets the totals.
+ * Returns the first index such that `holds` is true from there through `last`. A restart resets the totals, so `holds`
+ * is not monotonic. The search therefore steps backwards exponentially before it bisects.
  */
 function findRunStart(last: number, holds: (index: number) => boolean): number {
   let [start, step] = [last, 1]

@@ -34,7 +34,9 @@ export function copyTruncated(value: unknown): Json {
   return copy
 }
 
-/** Returns a full copy of one node's state, or of all nodes by id. Returns null for an unknown node. */
+/**
+ * Returns a full copy of one node's state, or of every node's state keyed by node id. Returns null for an unknown node.
+ */
 export function stateOf({ nodes }: World, node?: string): unknown {
   const copy = ({ disk, memory }: { disk: unknown; memory: unknown }) => structuredClone({ disk, memory })
   if (node === undefined) return Object.fromEntries(nodes.map((each) => [each.id, copy(each)]))

@@ -43,8 +43,8 @@ export function sandboxHintsOf(place: Place): LayoutHints {
 }
 
 /**
- * The classic partition experiment: the first server, which is usually the leader, is cut off together with one
- * follower and one client.
+ * Returns the sides of the classic partition experiment, in which the first server (usually the leader) is cut off
+ * together with one follower and one client.
  */
 function usualPartition(servers: readonly string[], clients: readonly string[]): WallPicture['sides'] {
   return [

@@ -1,5 +1,5 @@
-// The messages that were lost in the last few seconds. An arrow is gone after 300 ms, but the timeout or abort that a
-// loss causes comes much later, often after the fault has healed.
+// Lists the messages that were lost in the last few seconds. A message's arrow disappears after 300 ms, but the timeout
+// or abort that the loss causes comes much later, often after the fault has healed.
 
 import type { TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
@@ -12,9 +12,12 @@ import { wallOf } from './walls.ts'
 
 const MAX_LISTED = 4
 const SHOWN_US = 5_000_000
-/** Keeps the cost of a frame constant in a busy run. */
+/** This limit keeps the cost of a frame constant in a busy run. */
 const MAX_SCANNED_MESSAGES = 2_000
-/** Both limits advance in steps, or the list would change with every resend that passes them. */
+/**
+ * The time limit and the message limit of the scan advance in steps of this size. Otherwise the list would change
+ * whenever a resent message dropped out of the scanned range.
+ */
 const STEP = { us: 1_000_000, messages: 500 }
 
 interface Loss extends TraceMessage {
@@ -22,7 +25,7 @@ interface Loss extends TraceMessage {
   readonly caption: string
 }
 
-/** Undefined if nothing but background traffic was lost after `sinceRow`. */
+/** Returns the losses after `sinceRow`, or undefined if nothing other than background traffic was lost. */
 export function lossesOf(
   narrated: NarrationContext,
   world: World,
@@ -43,19 +46,20 @@ export function lossesOf(
       atUs: narrated.trace.atUs(first.endRow),
       reason: describeReason(narrated, servers, first),
     }))
-  // A resend may differ from the original only in fields that its caption leaves out.
+  // Remove lines that would look identical. A resent message may differ from the original only in fields that the
+  // caption omits.
   const distinct = firstsBy(listed, ({ from, to, caption, reason }) => `${from} ${to} ${caption} ${reason}`)
   return { listed: distinct, total: all.length }
 }
 
-/** In the order in which they were sent. */
+/** Returns the recently lost messages in the order in which they were sent. */
 function findLosses(narrated: NarrationContext, { rows, messages, nowUs }: World, sinceRow: number): Loss[] {
   const { trace } = narrated
   const stepBelow = (value: number, step: number) => Math.max(0, Math.floor(value / step) * step)
   const afterRow = Math.max(sinceRow, trace.rowAt(stepBelow(nowUs - SHOWN_US, STEP.us)))
   const losses: Loss[] = []
   for (let id = stepBelow(messages - MAX_SCANNED_MESSAGES, STEP.messages); id < messages; id++) {
-    // The trace also knows of losses after the playhead.
+    // The trace also contains losses after the playhead, so skip those.
     if (!trace.isLost(id) || trace.endRow(id) <= afterRow || trace.endRow(id) >= rows) continue
     const sent = trace.messageAt(id)
     const caption = captionOf(narrated, sent)
@@ -65,9 +69,9 @@ function findLosses(narrated: NarrationContext, { rows, messages, nowUs }: World
 }
 
 /**
- * Each group is one message, or the copies of one broadcast. Resends are left out. The first loss of each type on each
- * link comes first, and among those every type and fault gets a turn before any gets a second. Ties go to a client's
- * messages, whose loss the user notices, and then to the latest fault.
+ * Groups the losses and ranks the groups. Each group is one message or the copies of one broadcast, and resends are
+ * omitted. The first loss of each message type on each link ranks highest. Those losses are then ordered round robin by
+ * message type and fault. Ties favor client messages, whose loss the user notices, and then the latest fault.
  */
 function rankLosses(losses: readonly Loss[], servers: ReadonlySet<string>): Loss[][] {
   const linkKindOf = (loss: Loss) => `${loss.from} ${loss.to} ${kindOf(loss)}`
@@ -106,12 +110,14 @@ function firstsBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   return groupBy(items, keyOf).map(([first]) => first!)
 }
 
-/** Each receiver that was down counts as a fault of its own. */
+/**
+ * Returns a key for the message type and the cause of a loss. Each receiver that was down counts as a separate cause.
+ */
 function kindOf({ message, reason, fault, to }: Loss): string {
   return `${message.type} ${reason} ${reason === 'down' || reason === 'crashed' ? to : fault}`
 }
 
-/** In the past tense, because the fault may have healed. */
+/** Describes why a message was lost. The text is in the past tense, because the fault may have healed since. */
 function describeReason(narrated: NarrationContext, servers: ReadonlySet<string>, loss: Loss): string {
   if (loss.reason === 'down') return 'receiver was down'
   if (loss.reason === 'crashed') return 'receiver crashed'

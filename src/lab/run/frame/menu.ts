@@ -42,7 +42,6 @@ export function menuFor(sim: Sim, world: World, node: string | null): MenuItem[]
     : []
 }
 
-/** True if the command would change nothing because it is already in effect. */
 function isAlreadyInEffect({ faults, nodes }: World, command: Command): boolean {
   if (command.kind === 'plan')
     return nodes.every(({ id, plan }) => !command.nodes.includes(id) || hasAll(plan, command.plan))
@@ -102,8 +101,8 @@ function nodeMenu(
 }
 
 /**
- * Returns the system's actions for a node. Each sends an order to that node or to another one, and is offered only if
- * the recipient is up.
+ * Returns the system's actions for a node. Each action sends an order to that node or to another node, and is offered
+ * only if the recipient is up.
  */
 function tellItems({ actions }: Sim, world: World, node: NodeView): MenuItem[] {
   return actions.flatMap((action) => {

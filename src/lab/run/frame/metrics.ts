@@ -13,7 +13,6 @@ import {
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type LeaderPeriod, leaderlessUs } from '../timeline/leaderPeriods.ts'
 
-/** The data from which the general metrics are computed. */
 export interface MetricsInput {
   readonly history: readonly Operation[]
   readonly wrong: ReturnType<Sim['wrong']>
@@ -25,8 +24,8 @@ export interface MetricsInput {
 }
 
 /**
- * Merges the general metrics with the system's own. A system metric replaces the general one that has the same title,
- * or the title given in its `insteadOf`.
+ * Merges the general metrics with the system's own. A system metric replaces the general metric that has the same
+ * title, or the one named by its `insteadOf`.
  */
 export function metricsOf(general: readonly Metric[], own: readonly Metric[]): readonly Metric[] {
   const titles = general.map(({ title }) => title)

@@ -42,8 +42,8 @@ function markCounter(counter: CounterPart, earlier: CounterPart | undefined): Co
 }
 
 /**
- * Marks new and replaced log entries. Both pictures hold only the end of the log, so entries before either window are
- * not compared.
+ * Marks new and replaced log entries. Each picture holds only the tail of the log, so entries that precede either
+ * picture's window are not compared.
  */
 function markLog(log: LogPart, earlier: LogPart): LogPart {
   const find = ({ entries }: LogPart, { index }: LogEntryPicture) =>

@@ -1,5 +1,5 @@
 // Provides the stage with data from just before the playhead: the earlier cards, and the complete contents of messages.
-// Each is replayed in a separate world, so that during playback every world only moves forward.
+// The two are replayed in separate worlds, so that during playback every world only moves forward.
 
 import type { Message } from '../../../kit/engineTypes.ts'
 import type { DrawnNode } from '../../../kit/pictures/picture.ts'

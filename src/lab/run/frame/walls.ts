@@ -28,7 +28,10 @@ function oneWaySides(links: readonly Link[]): [string[], string[]] {
   return [[...new Set(links.map(([from]) => from))], [...new Set(links.map(([, to]) => to))]]
 }
 
-/** Two-colours the cut's nodes, starting from the first: the ends of each cut link go on opposite sides. */
+/**
+ * Splits the cut's nodes into two sides by two-coloring the graph of cut links, so that the ends of each link are on
+ * opposite sides.
+ */
 function twoSides(links: readonly Link[]): [string[], string[]] {
   const sides: [string[], string[]] = [[], []]
   const waiting = links.slice(0, 1).map(([from]) => ({ node: from, side: 0 as 0 | 1 }))

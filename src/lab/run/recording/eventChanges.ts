@@ -9,7 +9,7 @@ import type { Timeline } from '../timeline/timeline.ts'
 
 interface EventDiff {
   readonly changes: readonly FieldChange[]
-  /** The state of the event's node before the event. */
+  /** The previous state of the node at which the event happened. */
   readonly before: NodeView | null
 }
 

@@ -9,6 +9,5 @@ export interface ExportSource {
   readonly narrated: NarrationContext
   readonly history: readonly Operation[]
   readonly interventions: readonly Intervention[]
-  /** The time at which the recording ends. */
   readonly endUs: number
 }

@@ -37,7 +37,10 @@ const MIN_EXTENSION_US = 1_000_000
  * Rows recorded per background slice while a run catches up to its intended length. A slice takes tens of milliseconds.
  */
 const ROWS_PER_SLICE = 10_000
-/** A step at the end of the run extends it at most this many times in search of the next stop. */
+/**
+ * When the user steps past the end of the run, the run is extended at most this many times to find the next stopping
+ * point.
+ */
 const MAX_TRIES = 10
 
 export class Recording {
@@ -56,7 +59,7 @@ export class Recording {
   /** Interventions added by the author of a handout, as opposed to the current user. */
   private given: readonly Intervention[] = []
   private reachUs = 0
-  /** Events up to this time can be sought by row, even if the run does not extend that far yet. */
+  /** A seek to a row may extend the recording up to this time, even beyond the run's intended length. */
   private seekableUs = 0
   private experiment: Experiment | null = null
   private runInfo: RunInfo | null = null
@@ -65,8 +68,8 @@ export class Recording {
   private narration: NarrationContext | null = null
 
   /**
-   * Records the run of a document. With `from`, it shares their common prefix and has the same intended length, but
-   * records only the scenario's duration up front.
+   * Records the run of a document. If `from` is given, the new recording shares their common prefix and has the same
+   * intended length, but only the scenario's duration is recorded up front.
    */
   constructor(place: Place, document: RunDocument, from: Recording | null = null) {
     this.place = place
@@ -91,7 +94,7 @@ export class Recording {
     this.chronicle = from.chronicle.fork(trace, this.interventions, rows)
     this.origins = from.origins.fork(trace, rows)
     this.editions = from.editions.fork(rowsBefore(from.timeline.trace, changeUs))
-    // A change after the scenario's end leaves its story as it was.
+    // The story need not be resolved again if the change comes after the end of the scenario.
     const isToldAgain =
       (changeUs !== null && changeUs <= place.scenario.durationUs) ||
       leavesScript(document) !== leavesScript(from.document)
@@ -103,7 +106,7 @@ export class Recording {
     return this.ownTelling ?? this.stockTelling
   }
 
-  /** Replaces the story of this run. Null restores the scenario's own. */
+  /** Replaces the story of this run. Null restores the scenario's own story. */
   retell(telling: ResolvedStory | null, given: readonly Intervention[]): void {
     if (telling === this.ownTelling && given.length === 0) return
     this.ownTelling = telling
@@ -137,13 +140,15 @@ export class Recording {
     return this.experiment !== null
   }
 
-  /** The steps that the lesson view adds to the story for the user's own actions. */
+  /** Sets the steps that the lesson view adds to the story for the user's own actions. */
   setExperiment(experiment: Experiment): void {
     this.experiment = experiment
     this.runInfo = null
   }
 
-  /** Ids of the interventions that are not the user's. */
+  /**
+   * Returns the ids of the interventions that come from the scenario or a handout's author, rather than from the user.
+   */
   plannedIds(): ReadonlySet<string> {
     return new Set([...this.place.scenario.interventions, ...this.given].map(({ id }) => id))
   }
@@ -154,8 +159,8 @@ export class Recording {
   }
 
   /**
-   * Returns the size limit message if the playhead is at the end of a full run, where no intervention can take effect.
-   * Otherwise null.
+   * Returns the size limit message if the run has reached its size limit and the playhead is at its end, where no
+   * intervention can take effect. Otherwise returns null.
    */
   fullAt({ row }: Playhead): string | null {
     const { timeline } = this
@@ -167,7 +172,7 @@ export class Recording {
     return this.timeline.bytes(seen) + this.origins.bytes(seen)
   }
 
-  /** Ensures that the run is recorded up to `us`. */
+  /** Extends the recording to at least `us`, unless the run reaches its size limit first. */
   extendTo(us: number): void {
     const { timeline } = this
     if (us <= timeline.endUs || timeline.isFull) return
@@ -204,8 +209,8 @@ export class Recording {
   }
 
   /**
-   * Maps a playhead onto this run, which may have changed. Keeps the row if it is still consistent with the time;
-   * otherwise uses the last row at that time.
+   * Maps a playhead onto this run, which may have changed. Keeps the playhead's row if it is still consistent with the
+   * playhead's time, and otherwise uses the last row at that time.
    */
   stay({ row, us: wantedUs }: Playhead): Playhead {
     const { trace } = this.timeline
@@ -286,7 +291,8 @@ export class Recording {
 
   /** Returns the view of this moment that the system's drawing code receives. */
   view(playhead: Playhead): PictureView {
-    // Do this first: it reuses the world, which is valid only until the next call.
+    // Get the previous state first, because doing so reuses the world object and would invalidate the result of
+    // `world()`.
     const { before } = this.events.at(playhead.row)
     return pictureView(this.world(playhead), before, this.timeline.samples)
   }

@@ -8,7 +8,7 @@ import { leavesScript } from '../document/sandboxMarker.ts'
 import { type ResolvedStory, resolveScenarioStory } from '../timeline/runInfo.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
-/** The run must be recorded up to the end of the story. */
+/** Resolves the story's steps and question. The run must already be recorded up to the end of the story. */
 export function resolveStory(place: Place, document: RunDocument, timeline: Timeline): ResolvedStory {
   const { scenario } = place
   const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
@@ -43,7 +43,8 @@ function findDecidingRow(
     try {
       return answerAt(row) !== answer
     } catch {
-      // Answers are written for the whole run, and may read an event that has not happened yet.
+      // An answer function is written for the whole run, so it may throw when it reads an event that has not happened
+      // yet. Treat the answer as undecided.
       return true
     }
   })

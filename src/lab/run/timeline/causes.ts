@@ -1,13 +1,12 @@
-// Follows an event's causes back to a root: a user's or planned intervention, a client request, or a node start. A lost
-// message leads to its fault, a timeout to whatever blocked the reply, and a periodic timer to the event that first set
-// it. This uses only the trace; `explainEvent` refines the result with reruns.
+// Follows an event's causes back to a root cause: an intervention, a client request, or a node start. A lost message is
+// traced to the fault that dropped it, a timeout to whatever blocked the reply, and a periodic timer to the event that
+// first set it. This module uses only the trace; `explainEvent` refines the result with reruns.
 
 import type { Trace } from '../../../engine/trace.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type RequestFields, requestCause } from './requestCause.ts'
 
-/** The run data needed to follow causes. */
 export interface CausalRun {
   readonly trace: Trace
   /** Names of the timers that are timeouts, which fire because an expected message did not arrive. */
@@ -20,9 +19,9 @@ export interface CausalRun {
   readonly commandOf: (id: string) => Command | null
 }
 
-/** An event's effects are looked for within this many following events. */
+/** The maximum number of later events to scan for an event's effects. */
 const MAX_EFFECT_ROWS = 20_000
-/** Maximum number of messages scanned to find the recipient of an event's sends. */
+/** The maximum number of messages to scan when finding the node that an event sent messages to. */
 const MAX_SENT = 200
 
 /** Returns the rows from an event back to its root cause. */
@@ -32,7 +31,10 @@ export function chainOf(run: CausalRun, row: number): readonly number[] {
   return rows
 }
 
-/** The events that make up the anomaly that this event completes, or reports to its client; empty for other events. */
+/**
+ * Returns the rows that form an anomaly, if this event completes the anomaly or reports it to a client. Returns an
+ * empty list for other events.
+ */
 export function listEvidence({ trace, basisOf }: CausalRun, row: number): readonly number[] {
   const listAt = (noted: number, receiver?: string) =>
     trace.notes(noted).flatMap(({ code, params }) => {
@@ -80,7 +82,10 @@ function decisionCause(run: CausalRun, row: number): number | null {
   return null
 }
 
-/** The first crash, pause or lost message since `silent` sent its last delivered message. */
+/**
+ * Explains why the node `silent` has not been heard from. Returns the row of its first crash, pause or lost message
+ * since it sent the last message that was delivered, or null.
+ */
 function silenceCause(run: CausalRun, row: number, silent: string): number | null {
   const { trace } = run
   let cause: number | null = null
@@ -122,9 +127,9 @@ function timerCause(run: CausalRun, row: number): number {
 }
 
 /**
- * Returns the row that explains a timeout: a crash or pause of the peer that the node contacted when it set the timer,
- * or a lost message between the two. Returns null if there is none, or if the node contacted several peers and could
- * have needed any of them.
+ * Returns the row that explains a timeout. The peer is the node that was contacted when the timer was set, and the
+ * cause is a crash or pause of that peer, or a lost message to or from it. Returns null if there is no such row, or if
+ * several peers were contacted and any of them could have been needed.
  */
 function timeoutCause(run: CausalRun, row: number): number | null {
   const { trace } = run
@@ -132,7 +137,8 @@ function timeoutCause(run: CausalRun, row: number): number | null {
   const waiting = trace.nodeIds[trace.node(row)]!
   const other = soleRecipientOf(trace, armed, row)
   if (other === null) return null
-  // The peer may have halted while its last message was still in flight, so scan from when it was sent.
+  // The peer may have crashed or paused while its last message was still in flight, so scan from the time at which that
+  // message was sent.
   const isItsWord = trace.message(armed) >= 0 && trace.messageAt(trace.message(armed)).from === other
   let unheard: number | null = null
   for (let between = (isItsWord ? trace.cause(armed) : armed) + 1; between < row; between++) {
@@ -153,7 +159,8 @@ function isHaltOf({ trace, commandOf }: CausalRun, row: number, node: string): b
 }
 
 /**
- * Returns the only node that an event sent to, immediately or after a disk sync. Null if there were none or several.
+ * Returns the only node to which an event sent messages, immediately or after a disk sync. Returns null if there was no
+ * recipient or more than one.
  */
 function soleRecipientOf(trace: Trace, row: number, before: number): string | null {
   const first = trace.firstSentFrom(row)

@@ -1,14 +1,16 @@
-// The checkpoint retention policy, which keeps seeks fast and long runs small. These pure functions decide by a
-// checkpoint's age in events and by its size. User interventions are never discarded.
+// The checkpoint retention policy, which keeps seeks fast and long runs small. These pure functions decide which
+// checkpoints to keep from their age in events and their size. User interventions are never discarded.
 //
 // The allowed gap between checkpoints, in events, is the sum of:
 // - MIN_SPACING;
-// - one per AGE_SHARE events since the checkpoint, because users mostly look at recent events;
-// - one per two items in the checkpoint (logs, histories, queues), because copying them costs as much as replaying
-// events.
+// - the checkpoint's age divided by AGE_SHARE, because users mostly look at recent events;
+// - half the number of items in its logs, histories and queues, because copying them costs as much as replaying events.
+//
 // If more than MAX_CHECKPOINTS remain, the gap is doubled until they fit.
 
-/** Minimum number of events between checkpoints, which applies to a small world while it is being recorded. */
+/**
+ * The minimum number of events between checkpoints. This spacing applies to the newest checkpoints of a small world.
+ */
 export const MIN_SPACING = 200
 const AGE_SHARE = 64
 const COST_SHARE = 2
@@ -37,7 +39,10 @@ export function thinCheckpoints<M extends CheckpointInfo>(marks: readonly M[], r
   }
 }
 
-/** Walks back from the latest checkpoint and drops each one whose neighbours are close enough without it. */
+/**
+ * Walks back from the latest checkpoint, and drops a checkpoint if the gap between its neighbors would still be small
+ * enough.
+ */
 function thinByFactor<M extends CheckpointInfo>(
   marks: readonly M[],
   rows: number,

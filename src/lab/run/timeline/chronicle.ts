@@ -50,7 +50,6 @@ export class Chronicle {
   readonly truths: (TruthPicture & { readonly row: number })[] = []
   readonly marks: Landmark[] = []
   readonly notes: RetainedNote[] = []
-  /** Maps each intervention id to its trace row. */
   readonly interventionRows = new Map<string, number>()
   private rows = 0
   private readonly nodes = new Map<string, NodeLaneState>()
@@ -100,8 +99,8 @@ export class Chronicle {
   }
 
   /**
-   * Copies the state of `other` as of `mark`. Segments that were open then may have been closed since, so they are
-   * cloned and reopened.
+   * Copies the state of `other` as of the snapshot `mark`. Segments that were open at the snapshot may have been closed
+   * since, so they are cloned and reopened.
    */
   private continueFrom(other: Chronicle, mark: ChronicleSnapshot): void {
     this.rows = mark.rows

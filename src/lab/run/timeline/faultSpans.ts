@@ -1,5 +1,5 @@
-// Pairs each fault with the intervention that ended it: its own heal, a global heal, the opposite command, or a fault
-// that replaced it.
+// Pairs each fault with the intervention that ended it: its own heal, a global heal, a restart or resume, or another
+// fault that replaced it.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { sortInterventions } from '../../../engine/intervention.ts'

@@ -8,7 +8,6 @@ export class GaugeSamples implements Samples {
   readonly everyUs = SAMPLE_INTERVAL_US
   rows: (readonly number[])[] = []
 
-  /** The time at which the next sample is due. */
   get nextUs(): number {
     return this.rows.length * SAMPLE_INTERVAL_US
   }

@@ -19,7 +19,7 @@ export interface LeaderPeriod {
 interface ClusterState {
   readonly styles: Map<string, LanePicture['style']>
   readonly faults: Pick<ActiveFault, 'command'>[]
-  /** For each server, the voter groups in each of which it needs a majority. */
+  /** The voter groups of each server. As a leader, the server needs a majority in every one of its groups. */
   readonly groups: Map<string, readonly (readonly string[])[]>
 }
 

@@ -18,7 +18,6 @@ export function runLimitText(timeline: Timeline): string | null {
   return null
 }
 
-/** Returns an error message if `count` exceeds the limit on manual interventions, otherwise null. */
 export function interventionCountProblem(count: number): string | null {
   return count <= MAX_INTERVENTIONS
     ? null

@@ -8,7 +8,10 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
 const NO_OPERATION = -1
-/** Marks work for an unidentified operation: a restarted server resumes client work that it recovered from disk. */
+/**
+ * Marks events that belong to an unknown operation, such as client work that a restarted server recovers from disk and
+ * resumes.
+ */
 const UNKNOWN_OPERATION = -2
 
 export class Origins {
@@ -57,7 +60,7 @@ export class Origins {
     return operation < 0 ? null : operation
   }
 
-  /** How many messages operations have caused by the end of this event. */
+  /** Returns the number of messages that operations have caused up to and including this event. */
   causedBy(row: number): number {
     return row < 0 ? 0 : this.caused.get(row)
   }

@@ -10,7 +10,7 @@ export interface RequestFields {
   readonly message: string
 }
 
-/** A request's previous event is looked for within this many preceding events. */
+/** The maximum number of earlier events to scan for a request's previous event. */
 const MAX_SCANNED = 100_000
 
 export function requestCause(trace: Trace, fields: RequestFields, row: number): number | null {
@@ -18,8 +18,8 @@ export function requestCause(trace: Trace, fields: RequestFields, row: number): 
   if (request === null) return null
   const node = trace.node(row)
   const firstSent = trace.firstSentFrom(Math.max(0, row - MAX_SCANNED))
-  // Find this node's latest sent or received message for the request. Other nodes' messages may be copies on another
-  // path.
+  // Find the latest message that this node sent or received for the request. Ignore other nodes' messages, which may be
+  // copies of the request on another path.
   for (let id = trace.firstSentFrom(row) - 1; id >= firstSent; id--) {
     const isSender = trace.senderOf(id) === node
     if ((!isSender && trace.receiverOf(id) !== node) || trace.numberIn(id, fields.message) !== request)

@@ -24,14 +24,17 @@ export interface ResolvedStory {
   readonly feedback: readonly string[]
   /** Index of the correct option, or -1 if none is correct. */
   readonly answer: number
-  /** The step at which the run shows the answer. Lazy, because it replays parts of the run. */
+  /**
+   * Returns the row of the step that reveals the answer. It is computed lazily, because doing so replays parts of the
+   * run.
+   */
   readonly findAnswerRow?: () => number
   readonly learnt: RunInfo['learnt']
   readonly openingRow: number
   readonly warmUp?: RunInfo['warmUp']
   /** True if the scenario's primary action does what its label says in this run. */
   readonly isPressTrue: boolean
-  /** Set for a user-written story, whose question need not be on one of its steps. */
+  /** Set for a user-written story, whose question need not coincide with one of its steps. */
   readonly isOwn?: true
 }
 
@@ -75,8 +78,8 @@ function isOwnExperiment({ added, disabled }: RunDocument, { press }: Scenario, 
 }
 
 /**
- * Returns the row at which the story opens. If the intervention that the primary button announces is at that time,
- * returns the row before it, so that the button still has an effect.
+ * Returns the row at which the story opens. If the primary button's intervention occurs at that time, returns the row
+ * before the intervention, so that pressing the button still has an effect.
  */
 function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: Timeline): number {
   const opening = opensAt(story) ?? -1
@@ -90,7 +93,7 @@ function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: 
   return row
 }
 
-/** False if the intervention that the primary button announces was removed from this run. */
+/** False if the intervention that the primary button's label describes was removed from this run. */
 function hasAnnouncedIntervention(
   { interventions, press }: Scenario,
   { spec }: Timeline,
@@ -103,8 +106,8 @@ function hasAnnouncedIntervention(
 }
 
 /**
- * True if the button's label announces this command. Client requests always match. A fault matches only if the label
- * names it, because it may otherwise be part of the setup.
+ * True if the button's label describes this command. A client request always matches. A fault matches only if the label
+ * names it, because other faults may be part of the story's setup.
  */
 function isAnnouncedBy(label: string, { kind }: Command): boolean {
   return kind === 'tell' || label.toLowerCase().startsWith(kind)

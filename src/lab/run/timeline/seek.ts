@@ -3,7 +3,6 @@
 
 import type { Trace } from '../../../engine/trace.ts'
 
-/** A seek target for the playhead. */
 export type Target =
   | { readonly row: number }
   | { readonly us: number }
@@ -46,7 +45,7 @@ function atTime(us: number, { trace, endUs }: SeekContext): Playhead {
   return { row: trace.rowAt(there), us: there }
 }
 
-/** Steps by one event. Stepping back from between two events goes to the event that happened last. */
+/** Steps by one event. If the playhead is between two events, stepping back goes to the earlier of the two. */
 function byEvent(step: 1 | -1, { row, us }: Playhead, map: SeekContext): Playhead {
   const isBetween = row >= 0 && us > map.trace.atUs(row)
   return onRow(step === 1 ? row + 1 : isBetween ? row : row - 1, map)

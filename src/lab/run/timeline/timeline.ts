@@ -14,9 +14,15 @@ import { GaugeSamples } from './gaugeSamples.ts'
 
 /** Row limit for a run in the page. At the limit the page shows a notice instead of running out of memory. */
 export const MAX_ROWS = 2_000_000
-/** Lower than the engine's limit, because a timeline holds several worlds and their checkpoints. */
+/**
+ * The base limit on state size. It is lower than the engine's limit, because a timeline holds several worlds and their
+ * checkpoints.
+ */
 const BASE_STATE_BYTES = 50_000_000
-/** Room for logs and histories, which grow steadily in any long run. */
+/**
+ * The state size limit grows by this much per event, to allow for logs and histories, which grow steadily in any long
+ * run.
+ */
 const STATE_BYTES_PER_ROW = 45
 /**
  * Approximate memory cost of a checkpoint: a fixed amount for its nodes and random streams, plus one reference per list
@@ -25,7 +31,9 @@ const STATE_BYTES_PER_ROW = 45
 const BYTES_PER_CHECKPOINT = 20_000
 const BYTES_PER_ITEM = 16
 
-/** Each reader replays in its own world, so that one does not rewind another. */
+/**
+ * Identifies a reader of the timeline. Each reader replays in its own world, so that readers do not rewind each other.
+ */
 export type Cursor = 'playhead' | 'cards' | 'messages'
 
 export interface Checkpoint extends CheckpointInfo {
@@ -78,7 +86,7 @@ export class Timeline {
    */
   fork(spec: WorldSpec): Timeline {
     const changeUs = firstChangeUs(this.spec.interventions, spec.interventions)
-    // Events at exactly the time of the change may already differ.
+    // Keep only checkpoints from strictly before the change, because events at exactly that time may already differ.
     const isSame = ({ us, rows }: Checkpoint) => changeUs === null || rows === 0 || us < changeUs
     const checkpoints = this.checkpoints.filter(isSame)
     const last = checkpoints.at(-1)!
@@ -109,8 +117,7 @@ export class Timeline {
   }
 
   /**
-   * Records up to and including `us`. Stops earlier after `mostRows` more rows, once all events of that microsecond are
-   * recorded.
+   * Records up to and including `us`. After `mostRows` new rows, it finishes the current microsecond and stops early.
    */
   extendTo(us: number, mostRows = MAX_ROWS): void {
     const { head } = this
@@ -140,19 +147,20 @@ export class Timeline {
     return (this.head.nextUs() ?? Number.POSITIVE_INFINITY) > this.head.nowUs
   }
 
-  /** Returns the time of the next unrecorded event, or null if none is scheduled. */
   nextUnrecordedUs(): number | null {
     return this.head.nextUs()
   }
 
   /**
-   * Returns the world just after the event in `row` (-1: before the first), advanced to `us` if given. The world is
-   * valid until the next call with the same cursor. The caller may advance it but must not retain it.
+   * Returns the world just after the event in `row`, or the initial world for row -1. If `us` is given, the clock is
+   * advanced to it. The world is valid until the next call with the same cursor. The caller may advance it but must not
+   * retain it.
    */
   at(row: number, us?: number, cursor: Cursor = 'playhead'): World {
     const scratch = this.cursors.get(cursor) ?? createWorld(this.spec)
     this.cursors.set(cursor, scratch)
-    // Playback only moves forward, and must not pay for a replay from the last checkpoint in every frame.
+    // Reuse the world if it is already at this row. Playback only moves forward, and should not replay from the last
+    // checkpoint in every frame.
     const isOnTheWay = us !== undefined && scratch.rows === row + 1 && scratch.nowUs <= us
     if (!isOnTheWay) this.standAt(scratch, row)
     if (us !== undefined && us > scratch.nowUs) scratch.advanceTo(us)
@@ -226,7 +234,8 @@ export class Timeline {
 function sizeOf(world: World): number {
   let held = 0
   for (const { disk, memory } of world.nodes) held += countListItems(disk, 1) + countListItems(memory, 2)
-  // The observer's lists dominate only in systems whose nodes compact their own.
+  // Count the larger of the nodes' lists and the observer's lists. The observer's are larger only in systems whose
+  // nodes compact their logs.
   const shallow = world.queue.size + world.history.length + Math.max(held, countListItems(world.truth, 1))
   // The engine's estimate can be stale, but it includes deeply nested state.
   return Math.max(shallow, Math.floor(world.stateSize.mutableBytes / BYTES_PER_ITEM))

@@ -1,4 +1,4 @@
-// Identifies who caused an intervention. Generated interventions are stored like the user's own, so the id is what
+// Identifies who caused an intervention. Generated interventions are stored like the user's own, so only the id
 // distinguishes them, including in links and run files.
 
 import { isDrillId } from '../../../kit/challenge/drillId.ts'

@@ -11,7 +11,6 @@ import type { FeedLine, Landmark } from '../frame.ts'
 import { findActor, type InterventionActor } from './actor.ts'
 import { interventionSentence, linkFaultLabel, type Names } from './titles.ts'
 
-/** The run data that narration needs. */
 export interface NarrationContext {
   readonly sim: Sim
   readonly trace: Trace
@@ -111,12 +110,16 @@ function plainSentence(run: NarrationContext, row: number, message: TraceMessage
 }
 
 function timerSentence({ words }: Sim, timer: string, node: string): string {
-  // A node may have one timer of a kind for each peer or worker: "work 3".
+  // A node may have a separate timer for each peer or worker, such as "work 3", so fall back to the first word of the
+  // name.
   const template = words.timers?.[timer] ?? words.timers?.[timer.split(' ')[0]!]
   return template === undefined ? `${node}’s ${timer} timer fires` : fill(template, [], node, words.reasons)
 }
 
-/** An intervention row normally has no cause. If it has one, a paused node is handling the command after resuming. */
+/**
+ * Describes an intervention row. Such a row normally has no cause. If it does, a paused node has resumed and is now
+ * handling the command.
+ */
 function interventionText(run: NarrationContext, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))
   return found === null || run.trace.cause(row) >= 0
@@ -133,7 +136,7 @@ export function namesOf({ sim, interventionOf }: Pick<NarrationContext, 'sim' | 
   }
 }
 
-/** "“PreVote” to on" */
+/** Formats a setting and its new value, such as "“PreVote” to on". */
 function settingChangeText(sim: Sim, key: string, value: SettingValue): string {
   const spec = sim.settings.find((setting) => setting.key === key)
   return spec === undefined ? `${key} to ${value}` : `“${spec.title}” to ${settingValueText(spec, value)}`
@@ -158,7 +161,6 @@ function lossSentence(run: NarrationContext, message: TraceMessage): string {
   return `${what} from ${message.from} to ${message.to} is ${/^lost/.test(reason) ? reason : `lost: ${reason}`}`
 }
 
-/** Returns the reason why a message in the trace was lost. */
 export function reasonLost(run: NarrationContext, { reason, to, fault }: TraceMessage): string {
   const found = fault === null ? null : run.interventionOf(fault)
   if (reason === 'dropped')

@@ -15,7 +15,7 @@ import type { InterventionActor } from './actor.ts'
 
 /** Resolves the ids in a command to display text. */
 export interface Names {
-  /** "“PreVote” to on" */
+  /** Formats a setting and its new value, such as "“PreVote” to on". */
   readonly setting: (key: string, value: number | boolean | string) => string
   readonly rule: (id: string) => string
   /** Returns the command of the intervention with this id, or null if there is none. */
@@ -31,13 +31,15 @@ const FALLBACK_NAMES: Names = {
   order: () => null,
 }
 
-/** Imperative, for buttons, undo and menus: "Crash n1". */
+/** Returns an imperative title for buttons, undo and menus: "Crash n1". */
 export function actionTitle(command: Command, order = FALLBACK_NAMES.order): string {
   const text = phrase(command, { ...FALLBACK_NAMES, order })
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/** "You crash n1" for the user's own action; "n1 crashes" for any other. */
+/**
+ * Describes an intervention as a sentence: "You crash n1" for the user's own action, and "n1 crashes" for any other.
+ */
 export function interventionSentence(
   command: Command,
   doer: InterventionActor,
@@ -68,7 +70,7 @@ function eventSentence(command: Command, doer: InterventionActor, names: Names):
     case 'degrade':
       return `${command.node} is now ${command.name}`
     default:
-      // Every phrase starts with a regular verb.
+      // Every phrase starts with a regular verb, so adding an "s" gives the third person.
       return `The ${doer} ${phrase(command, names).replace(' ', 's ')}`
   }
 }
@@ -125,7 +127,7 @@ function phrase(given: Command, names: Names): string {
   }
 }
 
-/** Healing a crash is a restart, and healing a pause is a resume. */
+/** Converts the heal of a crash to a restart, and the heal of a pause to a resume. */
 export function resolveHeal(command: Command, names: Names): Command {
   const fault = command.kind === 'heal' && command.fault !== undefined ? names.fault(command.fault) : null
   if (fault?.kind === 'crash') return { kind: 'restart', node: fault.node }
@@ -186,7 +188,10 @@ const CUT_TITLES: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) to (\S+) cut$/, '$1 cannot send to $2'],
 ]
 
-/** The name of a cut is part of a run's fingerprint, so generated names are reworded only for display. */
+/**
+ * Returns the display text for a cut. The cut's name is part of the run's fingerprint, so generated names are reworded
+ * here rather than changed.
+ */
 export function cutTitle(name: string): string {
   const rule = CUT_TITLES.find(([pattern]) => pattern.test(name))
   return rule === undefined ? name : name.replace(...rule)
@@ -230,7 +235,7 @@ export function nodeFaultBadge(command: Command): string | null {
 
 /** Summarizes a fault's impact: "12 messages lost, 3 writes lost", or "no effect on this run". */
 export function effectText(command: Command, impact: FaultImpact): string {
-  // A degradation acts inside the node, so there is nothing to count.
+  // A `degrade` fault acts inside the node, so the engine has no impact counts for it.
   if (command.kind === 'degrade') return 'active'
   const { readings = 0 } = impact
   const parts = (['messages', 'timers', 'writes'] as const)
@@ -240,7 +245,7 @@ export function effectText(command: Command, impact: FaultImpact): string {
   return parts.length === 0 ? 'no effect on this run' : parts.join(', ')
 }
 
-/** "12 messages lost" */
+/** Formats one impact count, such as "12 messages lost". */
 export function impactCountText(
   command: Command,
   what: Exclude<keyof FaultImpact, 'readings'>,
@@ -253,7 +258,7 @@ export function impactCountText(
 
 function messageFate(command: Command): string {
   switch (command.kind) {
-    // Not "delayed": the new latency may be lower than usual.
+    // Avoid the word "delayed", because the new latency may be lower than usual.
     case 'latency':
       return 'at this latency'
     case 'slow':
@@ -289,13 +294,13 @@ function writeFate({ kind }: Command): string {
   return kind === 'lyingDisk' ? 'not persisted by fsync' : 'lost'
 }
 
-/** "writes x=7", "runs COMMIT" */
+/** Describes an order in the third person, such as "writes x=7" or "runs COMMIT". */
 function orderPredicate(order: Order, names: Names): string {
   const own = names.order(order) ?? (['read', 'write'].includes(order.name) ? orderText(order) : null)
   return own?.replace(/^\w+/, '$&s') ?? `receives the command “${orderText(order)}”`
 }
 
-/** "write x=7", "read x at n1", "timeout". */
+/** Describes an order generically, such as "write x=7", "read x at n1" or "timeout". */
 function orderText({ name, key, value, to, by, voters, ...rest }: Order): string {
   const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
   const others = Object.values(rest).filter((part) => typeof part !== 'object')

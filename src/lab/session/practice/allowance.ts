@@ -18,7 +18,7 @@ const NAMES: Readonly<Record<keyof Allowance, readonly [one: string, several: st
 }
 const KINDS = Object.keys(NAMES) as readonly (keyof Allowance)[]
 
-/** "Allowed: 2 faults, any requests and repairs." */
+/** Formats a task's limits, e.g. "Allowed: 2 faults, any requests and repairs." */
 export function allowanceText(allowed: Allowance): string {
   const parts = KINDS.filter((kind) => (allowed[kind] ?? 0) > 0).map((kind) =>
     usageText(kind, allowed[kind] ?? 0),

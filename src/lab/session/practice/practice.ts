@@ -19,14 +19,14 @@ async function tasksOf({ sim, scenario }: Place): Promise<readonly Practice[]> {
   return all.filter((one) => one.scenario === scenario.id)
 }
 
-/** The run that a task begins with. */
+/** Creates the document for a task's initial run. */
 export function createTaskDocument(place: Place, { start = {}, fromMs }: Practice): RunDocument {
   const draft = structuredClone(stockDocument(place)) as Parameters<typeof applyContrast>[0]
   applyContrast(draft, start)
   return { ...(draft as RunDocument), at: { us: fromMs * 1000, row: null } }
 }
 
-/** Returns a task's initial run in the form of a parsed link, so that it opens the same way. */
+/** Returns a task's initial run in the form of a parsed link, so that a task can be opened like any link. */
 export async function readTaskAsLink(place: Place, task: string): Promise<LinkReadResult> {
   const practice = (await tasksOf(place)).find(({ id }) => id === task)
   if (practice === undefined) throw new Error(`${place.scenario.id} has no task ${task}`)

@@ -1,4 +1,4 @@
-// The visible settings of a sandbox: which option is chosen, and which one to compare it with.
+// The settings that a sandbox displays: which option is selected for each, and which option to compare it with.
 
 import type { Place } from '../../../document/document.ts'
 import type { Settings } from '../../../kit/engineTypes.ts'
@@ -88,8 +88,10 @@ function isChosen(option: SettingOption, settings: Settings): boolean {
 type Sides = readonly [current: SettingOption, other: SettingOption]
 
 /**
- * Lists pairs of options to compare, in order: each chosen option against its fix, the user's changes against the
- * defaults, and each control against its first option (or its last, if the first is chosen).
+ * Lists pairs of options to compare, in this order:
+ * 1. Each selected option against the option that fixes its weakness (`fixedBy`).
+ * 2. The user's changes against the defaults.
+ * 3. Each selected option against its control's first option, or against the last if the first is selected.
  */
 export function listComparisons(sandbox: Sandbox, place: Place, current: Settings): Sides[] {
   const { sim, scenario } = place

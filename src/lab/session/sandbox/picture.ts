@@ -9,7 +9,10 @@ export interface SandboxPicture {
     readonly title: string
     readonly options: readonly (SettingOption & { readonly isChosen: boolean })[]
   }[]
-  /** The names of the settings that faults can be replayed with, the most relevant first: "Sync". */
+  /**
+   * The names of the alternative settings under which the faults can be replayed, such as "Sync". The most relevant
+   * come first.
+   */
   readonly alternatives: readonly string[]
   /** True if the cluster or design differs from the scenario's in a way that these controls cannot produce. */
   readonly isLineEdited: boolean

@@ -1,4 +1,5 @@
-// "Replay my faults with the other setting": the user's actions under both settings, as a trade-off table.
+// Implements "Replay my faults with the other setting": runs the user's actions under both settings and compares the
+// outcomes in a trade-off table.
 
 import { interventionsOf } from '../../../document/document.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
@@ -40,8 +41,8 @@ export async function replayWithAlternative(
 }
 
 /**
- * Returns the time of the first lost write or stale read, or `untilUs` if there is none. Those are soon overwritten and
- * must be pictured when they happen, whereas an outage is still visible at the end.
+ * Returns the time of the first lost write or stale read, or `untilUs` if there is none. Later writes soon hide these
+ * anomalies, so they must be drawn at the time they occur. An outage is still visible at the end of the run.
  */
 function findFirstWrongAnswerUs(recording: Recording, untilUs: number): number {
   const { harms } = measureOutcome(

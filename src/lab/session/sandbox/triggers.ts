@@ -1,5 +1,5 @@
-// Event-triggered faults. A trigger becomes an ordinary intervention whose id records the trigger and the time it was
-// armed, so that a replay with other settings can find the same event again.
+// Event-triggered faults. Each trigger is converted to an ordinary intervention. The intervention's id records the
+// trigger and the time it was armed, so that a replay with other settings can find the same event again.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'

@@ -34,8 +34,8 @@ function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
 }
 
 /**
- * Resolves a user-written story against `recording`. `original` is the run that the story was written for: it
- * determines the answer, and captions stop where `recording` diverges from it.
+ * Resolves a user-written story against `recording`. `original` is the run that the story was written for, and
+ * determines the correct answer. Captions are dropped from the point where the two runs diverge.
  */
 export function resolveCustomStory(
   story: OwnStory,
@@ -52,7 +52,8 @@ export function resolveCustomStory(
   const askedRow = question === null ? null : rowAt(recording, question.at)
   const rowOf = (at: StoryMoment) => {
     const row = rowAt(recording, at)
-    // If no event lies in between, a later caption would share the question's row, so move it to the next row.
+    // If no event occurs between the question and a later caption, both map to the same row. Move the caption to the
+    // next row.
     return row === askedRow && at.us > question!.at.us ? row + 1 : row
   }
   const told = (steps: typeof result): Sentence[] =>

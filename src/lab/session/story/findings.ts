@@ -9,7 +9,7 @@ import { fieldProblem, valueAtPath } from '../until/field.ts'
 
 export type Finding = {
   readonly says: string
-} /** `nodes` is the subset of `among` that satisfies the probe. `isOne` is true if at most one node can. */ & (
+} /** `nodes` is the subset of `among` that satisfies the probe. `isOne` is true if at most one node can satisfy it. */ & (
   | {
       readonly kind: 'nodes'
       readonly nodes: readonly string[]

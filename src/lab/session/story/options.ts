@@ -1,6 +1,6 @@
 // Matches a question's options against a probe result, and suggests initial options. Only the text before a colon is
-// matched, so a reason can follow: "c1: n1 and n2 are with it". If several options match or none does, the author
-// decides.
+// matched, so an option may add a reason after the colon: "c1: n1 and n2 are with it". If several options match or none
+// does, the author picks the correct one.
 
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import type { Finding } from './findings.ts'

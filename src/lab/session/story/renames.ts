@@ -1,4 +1,4 @@
-// Updates a story when a node or region is renamed, because its options are matched against the run by name.
+// Updates a story when a node or region is renamed, because the question's options are matched against the run by name.
 
 import type { OwnStory } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'

@@ -1,5 +1,5 @@
-// Turns run-until conditions into per-event predicates. Landmark conditions read the trace, and field conditions read a
-// world that is replayed in step.
+// Turns run-until conditions into per-event predicates. Landmark conditions read the trace. Field conditions read node
+// state from a world that is replayed event by event during the search.
 
 import { clone } from '../../../engine/clone.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
@@ -31,7 +31,7 @@ export interface Condition {
    * rows.
    */
   readonly isAt: (row: number, world: World) => boolean
-  /** If false, the world passed to `isAt` may be at any position. */
+  /** If false, `isAt` does not read the world, so the caller need not advance the world to `row`. */
   readonly needsWorld: boolean
 }
 

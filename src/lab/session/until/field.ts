@@ -45,7 +45,7 @@ export function fieldProblem(
     return `${id} has no ${quoted(root)}; try status, disk.… or memory.…`
   if (root === 'timers') return path.length === 2 && sign === 'changes' ? null : 'a timer can only change'
   if (root === 'status') return path.length === 1 ? null : `status has no ${quoted(path[1])}`
-  // A crashed node has no memory, so validate against another node of the same process.
+  // A crashed node has no memory, so validate against another node that runs the same kind of process.
   const model =
     node[root as 'memory'] !== null
       ? node

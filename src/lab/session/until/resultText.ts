@@ -7,7 +7,7 @@ import { isLeaderNote, type UntilContext } from './conditions.ts'
 import { pathText } from './path.ts'
 import { type Until, untilText, valueText } from './until.ts'
 
-/** "n3 leads term 4, at 812 ms, 1,204 events on" */
+/** Describes a match, e.g. "n3 leads term 4, at 812 ms, 1,204 events on". */
 export function foundText(
   narrated: NarrationContext,
   sought: UntilContext,
@@ -50,7 +50,7 @@ function fieldText({ node, path, sign, value }: Extract<Until, { kind: 'field' }
   return sign === '=' ? `${field} is ${valueText(value)}` : `${field} is ${sign} ${valueText(value)}`
 }
 
-/** "“commit” did not come within 12,345 events, up to 60,812 ms" */
+/** Describes a search without a match, e.g. "“commit” did not come within 12,345 events, up to 60,812 ms". */
 export function notFoundText(until: Until, rows: number, us: number): string {
   const wish = `“${untilText(until)}”`
   return `${wish} did not come within ${formatThousands(rows)} events, up to ${milliseconds(us)} ms`

@@ -40,9 +40,8 @@ export type SliceResult =
   /** The search is invalid. `says` is the error, as a phrase. */
   | { readonly kind: 'problem'; readonly says: string }
 
-/** Rows scanned per slice. */
 const ROWS_PER_SLICE = 10_000
-/** A forward search gives up this far from its starting point. */
+/** A forward search gives up after this many rows or this much simulated time. */
 const MAX_SEARCH_ROWS = 200_000
 const MAX_SEARCH_US = 60_000_000
 

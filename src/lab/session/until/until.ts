@@ -1,5 +1,5 @@
-// Run-until conditions and their text syntax. A condition is either an event kind that means the same in every system
-// ("commit") or a test on a node's field ("n3 memory.role = leader").
+// Run-until conditions and their text syntax. A condition is either a system-independent event kind ("commit") or a
+// test on a node's field ("n3 memory.role = leader").
 
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import { type Path, pathText } from './path.ts'
@@ -28,7 +28,7 @@ export interface FieldUntil {
 
 export type Until = { readonly kind: MarkUntil } | FieldUntil
 
-/** "n3 memory.role = leader" */
+/** Formats a condition, e.g. "n3 memory.role = leader". */
 export function untilText(until: Until): string {
   if (until.kind !== 'field') return until.kind
   const { node, path, sign, value } = until

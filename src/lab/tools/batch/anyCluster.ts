@@ -31,8 +31,8 @@ export function drawLine(kit: ClusterKit, seed: string): string {
 }
 
 /**
- * Sets the number of nodes of one kind, within that kind's limits. The cluster is returned unchanged if those nodes
- * have options, as shard replicas do, because such nodes depend on each other.
+ * Sets the number of nodes of one kind, within that kind's limits. Nodes with options, such as shard replicas, depend
+ * on each other, so the cluster is returned unchanged if any node of that kind has options.
  */
 export function resizeCluster(
   cluster: Cluster,

@@ -12,7 +12,7 @@ export interface Future {
   readonly number: number
   /** The leader at the end; null if there is none. */
   readonly leader: string | null
-  /** Total time without a leader after the branch point; null if the system never has a leader. */
+  /** Total time without a leader after the branch point; null for a leaderless system. */
   readonly leaderlessUs: number | null
   /** The harms to clients after the branch point, such as "stale reads". */
   readonly harms: readonly string[]
@@ -37,11 +37,11 @@ interface Outcome {
 
 export interface OddsPicture {
   readonly futures: number
-  /** Futures grouped by their final leader. Empty if the system never has a leader. */
+  /** Futures grouped by their final leader. Empty for a leaderless system. */
   readonly leaders: readonly Outcome[]
   /**
-   * The median, p90 and maximum time without a leader, in µs. `example` is a future with the maximum. Null if the
-   * system never has a leader.
+   * The median, p90 and maximum time without a leader, in µs. `example` is a future with the maximum. Null for a
+   * leaderless system.
    */
   readonly leaderless: {
     readonly median: number

@@ -1,6 +1,6 @@
-// Simulates many futures from one moment, to show whether a result was luck. All futures share the run up to that
-// moment and its later interventions, but use different random numbers. Each is an ordinary run with one extra
-// intervention, so it can be opened and inspected.
+// Simulates many futures from one moment, to show whether a result was due to chance. All futures have the same history
+// up to that moment and the same later interventions, but use different random numbers. Each future is an ordinary run
+// with one extra intervention, so it can be opened and inspected.
 
 import { type RunDocument, scenarioOf, specOfRun } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
@@ -16,7 +16,9 @@ import { findLeaderPeriods, leaderAt, leaderlessUs } from '../../run/timeline/le
 import { type Future, reseedCommand } from './futures.ts'
 
 export interface OddsJob {
-  /** The run. Its playhead is the branch point, from which the random numbers differ. */
+  /**
+   * The run to branch from. Its playhead is the branch point, after which each future uses different random numbers.
+   */
   readonly document: RunDocument
   readonly horizonUs: number
 }

@@ -1,4 +1,5 @@
-// Points a document at one event of its run, with the fingerprint that a link needs to prove it is the same run.
+// Sets a document's playhead to one event of its run, and adds the fingerprint with which a link verifies that it
+// reproduces the same run.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { createWorld } from '../../../engine/world.ts'

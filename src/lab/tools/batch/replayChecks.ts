@@ -1,6 +1,6 @@
-// Determinism checks. Each executes the same run in a different way, and all must reach the same state: a second time,
-// event by event, in odd time steps, at 60 and 144 frames per second, through JSON checkpoints, by recording and
-// seeking, and by forking without a change.
+// Determinism checks. Each check executes the same run in a different way, and all must reach the same state. The run
+// is repeated as is, event by event, in time steps of an odd length, at 60 and 144 frames per second, through JSON
+// checkpoints, by recording and seeking, and by forking without a change.
 
 import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'

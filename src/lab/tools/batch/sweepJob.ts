@@ -23,7 +23,7 @@ import { drawTrial, type Trial, type TrialOptions, trial } from './trial.ts'
 
 export interface SweepJob extends TrialOptions {
   readonly document: RunDocument
-  /** False when a whole system is swept. */
+  /** True if the sweep runs one scenario, false if it covers a whole system. */
   readonly isScenario: boolean
 }
 
@@ -53,8 +53,8 @@ export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string):
 }
 
 /**
- * Returns a link that opens a seed's run at `row`, or at the start for -1. Returns null if a link cannot hold the run
- * that far.
+ * Returns a link that opens a seed's run at `row`, or at the start if `row` is -1. Returns null if the run up to that
+ * row exceeds the limits of a link on interventions or run time.
  */
 export async function seedLink(
   sims: readonly Sim[],
@@ -68,7 +68,10 @@ export async function seedLink(
   return (document.at?.us ?? 0) > limitUs ? null : writeLink(document, sims)
 }
 
-/** The document with the line and grammar of `scenario`, which is a variant of the stock one. */
+/**
+ * Returns the document with the cluster text and grammar version of `scenario`, which is a modified copy of the
+ * built-in scenario.
+ */
 export function withLineOf(stock: Place, document: RunDocument, scenario: Scenario): RunDocument {
   const { line: _line, grammar: _grammar, ...rest } = document
   return withStory({ ...rest, ...linePart(stock, scenario.line, scenario.grammar ?? 1) }, null, null)
@@ -80,7 +83,7 @@ export function changedSettings({ sim, scenario }: Place, settings: Settings): S
   return Object.fromEntries(Object.entries(settings).filter(([key, value]) => stock[key] !== value))
 }
 
-/** The scenario with the document's settings, rules and interventions in place of its own. */
+/** Returns the document's scenario, with its settings, rules and interventions replaced by those of the document. */
 function editedPlace(sims: readonly Sim[], document: RunDocument): Place {
   const { sim, scenario: stock } = scenarioOf(sims, document)
   const scenario: Scenario = {

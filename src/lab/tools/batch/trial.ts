@@ -23,7 +23,10 @@ export interface TrialOptions {
   readonly broken: readonly string[]
   readonly isChaotic: boolean
   readonly endUs: number
-  /** Each seed uses a random cluster size and set of regions. The scenario must then be the system's `own` scenario. */
+  /**
+   * If true, each seed uses a random cluster size and set of regions. This requires the system's custom-cluster
+   * scenario (`own`).
+   */
   readonly isAnyCluster?: boolean
 }
 
@@ -38,10 +41,12 @@ export interface Trial {
   readonly isStuck: boolean
 }
 
-/** Chaos begins after the system has had time to start, and ends with a third of the run left for recovery. */
+/**
+ * Fault injection begins after the system has had time to start, and ends with a third of the run left for recovery.
+ */
 const CHAOS_FROM_US = 300_000
 const CHAOS_SHARE = 2 / 3
-/** About fifty times the events of a healthy sweep run. Reaching this limit indicates a message storm. */
+/** The event limit, about fifty times the event count of a healthy sweep run. Reaching it indicates a message storm. */
 export const MAX_EVENTS = 1_000_000
 
 /**
@@ -89,8 +94,8 @@ export function trialSpec(
 
 export interface TrialSetup {
   /**
-   * The given scenario, with the generated cluster text if there is one, or a chaos scenario when a whole system is
-   * swept.
+   * The given scenario, with the generated cluster text if there is any. A sweep of a whole system uses a chaos
+   * scenario instead.
    */
   readonly scenario: Scenario
   /** All settings, including the defaults. */
@@ -110,7 +115,7 @@ export function drawTrial(
   const scenario = isAnyCluster ? drawScenario(sim, given, seed) : given
   const isScenario = isGivenScenario || isAnyCluster
   const isBuilt = scenario.isOwn === true && sim.kit !== undefined
-  // A user-built cluster already has traffic, with timeouts that suit its distances.
+  // A user-built cluster already has traffic, with timeouts that suit its network latencies.
   const traffic = (isChaotic && !isBuilt) || !isScenario ? sim.traffic : {}
   const isDrawn = isChaotic && !isScenario
   const isRandomDesign = isAnyCluster && sim.randomDesigns !== undefined
@@ -126,7 +131,10 @@ export function drawTrial(
   return { scenario: used, settings, rules, faults: withUnusedIds(faults, used.interventions) }
 }
 
-/** Renames the faults if their ids are taken. This happens when a chaos run's link is itself swept with chaos. */
+/**
+ * Renames the faults if their ids are already in use. This happens when a chaos sweep starts from the link of an
+ * earlier chaos run.
+ */
 function withUnusedIds(
   faults: readonly Intervention[],
   taken: readonly Intervention[],
@@ -142,8 +150,8 @@ function withUnusedIds(
 }
 
 /**
- * Builds a scenario with a random cluster and random settings. The scenario's own settings, which allow for distances,
- * take precedence.
+ * Builds a scenario with a random cluster and random settings. The scenario's own settings take precedence, because
+ * they allow for the latency between regions.
  */
 function drawScenario(sim: Sim, own: Scenario, seed: string): Scenario {
   const { scenario } = placeOf({ sim, scenario: own }, { line: drawCluster(sim, seed) })

@@ -1,5 +1,5 @@
-// Clues: the qualitative signs that an operator could read from the evidence about one node. Two faults are
-// distinguishable only if they leave different clues, not because some count differs by chance.
+// A clue is a qualitative symptom that an operator could see in one node's monitoring data. Two faults count as
+// distinguishable only if they leave different clues, not if some count differs by chance.
 
 import type { NodeId } from '../../../engine/process.ts'
 import type { Evidence, LinkEvidence, NodeEvidence, Series, Timings } from './incident.ts'
@@ -39,7 +39,7 @@ export function readClues(evidence: Evidence, id: NodeId, window: Window): Clue[
   const inbound = evidence.links.filter(({ to }) => to === id)
   const outbound = evidence.links.filter(({ from }) => from === id)
   const holds = { ...readNode(node, window), ...readLinks(inbound, outbound, window) }
-  // A node that falls behind leaves messages unhandled at the end, which is not loss.
+  // A node with a backlog still has unhandled messages at the end of the run. Do not report those as lost.
   if (holds.queues) holds.losesSome = holds.receivesNothing = false
   return (Object.keys(CLUES) as Clue[]).filter((clue) => holds[clue])
 }

@@ -1,4 +1,4 @@
-// Runs an incident and collects what monitoring would have seen of it.
+// Runs an incident and collects the data that a monitoring system would have recorded.
 
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld } from '../../../engine/world.ts'
@@ -82,7 +82,7 @@ function readMessages(sim: Sim, trace: Trace, monitors: readonly NodeMonitor[]):
     monitors[from]!.sent[intervalOf(sentUs)]!++
     if (sim.look(trace.messageAt(id).message).mark === 'refusal')
       monitors[from]!.errorsSent[intervalOf(sentUs)]!++
-    // A message that is still in transit at the end would look lost.
+    // Skip messages that are still in transit at the end of the run, because they would look lost.
     if (dueUs >= END_US) continue
     const key = from * nodes + trace.receiverOf(id)
     const link = links.get(key) ?? { sent: zeros(), transit: new Timer() }

@@ -1,5 +1,5 @@
-// Generates an incident from a seed. Every possible fault is run, so that the choices are exactly those that the
-// evidence can tell apart.
+// Generates an incident from a seed. Every candidate fault is simulated, so that the user is offered exactly the
+// choices that the evidence can distinguish.
 
 import { placeOf, unknownScenario } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
@@ -27,7 +27,7 @@ import { listSuspects, type Suspect } from './suspects.ts'
 const MAX_SETUPS = 20
 const MAX_SERVERS = 7
 const FAULT_INTERVALS = 6
-/** Latency is a symptom once its p99 has grown this much. */
+/** Latency counts as a symptom once the p99 has grown by this factor. */
 const SLOW_FACTOR = 4
 const MIN_OUTAGE_MS = 1000
 /**
@@ -43,7 +43,7 @@ interface Hypothesis extends Observation {
   readonly clues: readonly Clue[]
 }
 
-/** Hypotheses about one node that leave the same clues. */
+/** A set of hypotheses that concern the same node and leave the same clues. */
 type Group = readonly Hypothesis[]
 
 export async function generateIncident(

@@ -10,7 +10,10 @@ export interface Incident {
   /** What users reported: "3 of 41 requests failed". */
   readonly symptoms: readonly string[]
   readonly evidence: Evidence
-  /** Exactly one choice of one component is right, and the evidence contradicts each of the others. */
+  /**
+   * The answer choices for each component. Exactly one choice overall is correct, and the evidence contradicts all the
+   * others.
+   */
   readonly components: readonly ComponentChoices[]
   readonly solution: Solution
 }
@@ -40,12 +43,9 @@ export interface Solution {
   readonly untilMs: number
   /** The signs of the fault in the evidence. */
   readonly clues: readonly string[]
-  /**
-   * If the correct choice merges several faults, text that explains why the evidence cannot distinguish them; otherwise
-   * null.
-   */
+  /** If the correct choice merges several faults, explains why the evidence cannot distinguish them. Otherwise null. */
   readonly ambiguity: string | null
-  /** For each wrong choice, by id, why the evidence rules it out. */
+  /** Maps the id of each wrong choice to the reason why the evidence rules it out. */
   readonly rebuttals: Readonly<Record<string, string>>
   /** The run, with its playhead just before the fault. */
   readonly document: RunDocument

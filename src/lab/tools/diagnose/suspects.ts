@@ -10,12 +10,12 @@ import { listDegradations } from '../search/moves.ts'
 export interface Suspect {
   readonly node: NodeId
   readonly kind: string
-  /** Completes a sentence that starts with the node's name. */
+  /** A description of the fault. It completes a sentence that starts with the node's name. */
   readonly phrase: string
   readonly command: Command
 }
 
-/** For systems without a `clientTimeoutUs` setting. */
+/** The client timeout assumed for systems without a `clientTimeoutUs` setting. */
 const DEFAULT_TIMEOUT_US = 400_000
 const MAX_TIMEOUT_US = 1_000_000
 

@@ -14,7 +14,8 @@ export function addDrillResult(account: Account, drill: DrillResult | null): Acc
   if (drill?.requirement.status !== 'failed') return account
   const { explanation } = drill.requirement
   return {
-    // "No request failed" would read as a pass where the requirement is about something else, such as job delay.
+    // Drop the reassuring lines. "No request failed" would look like a pass, although the failed requirement may
+    // concern something else, such as job delay.
     actions: account.actions.map((action) => ({
       ...action,
       consequences: action.consequences.filter(({ tone }) => tone !== 'safe'),

@@ -1,6 +1,6 @@
-// Serializes a design and its scorecard for storage. Only the grader version that wrote the text can read it, so there
-// are no old formats to parse. Parsing rejects corrupt data, another version's result and another challenge's
-// scorecard.
+// Serializes a design and its scorecard for storage. A saved grade is valid only for the grader version that wrote it,
+// so there are no old formats to parse. Parsing rejects corrupt data and results from another grader version or another
+// challenge.
 
 import { Fingerprint } from '../../../engine/fingerprint.ts'
 import type { Grammar } from '../../../kit/topology/grammar.ts'
@@ -9,7 +9,7 @@ import type { Scorecard } from './types.ts'
 /** The design as it was submitted, and its scorecard. */
 export interface Grade {
   readonly text: string
-  /** The grammar of `text`. It is 1 only if the text has the same meaning in the latest grammar. */
+  /** The grammar version of `text`. Version 1 occurs only if the text has the same meaning in the latest grammar. */
   readonly grammar: Grammar
   readonly card: Scorecard
 }

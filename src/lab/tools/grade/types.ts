@@ -13,7 +13,7 @@ export interface GradeRequest {
 export interface GradeProgress {
   /** From 0 to 1. */
   readonly share: number
-  /** "Primary crash: run 7 of 15" */
+  /** The progress message, such as "Primary crash: run 7 of 15". */
   readonly text: string
 }
 
@@ -26,10 +26,10 @@ export interface GradeControl {
 export interface Scorecard {
   readonly challenge: string
   readonly passed: boolean
-  /** "5 of 6 requirements met" */
+  /** The overall result, such as "5 of 6 requirements met". */
   readonly summary: string
   readonly requirements: readonly GradedRequirement[]
-  /** What the challenge replaced in the design, one sentence each. Always show these. */
+  /** One sentence for each part of the design that the challenge overrides. Always show these to the user. */
   readonly overrides: readonly string[]
   readonly cost: Cost
   /** The design that ran, with the challenge's traffic and capacities. */
@@ -42,7 +42,10 @@ export interface GradedRequirement extends RequirementScore {
   readonly watch: Watch | null
 }
 
-/** A run with its playhead at the failing moment or, if the requirement is met, at the fault. */
+/**
+ * A grading run. Its playhead is at the moment the requirement failed or, if the requirement is met, at the injected
+ * fault.
+ */
 interface Watch {
   readonly atMs: number
   readonly link: string

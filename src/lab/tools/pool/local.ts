@@ -1,4 +1,4 @@
-// Runs the tasks of a search in this thread: for tests, scripts, and pages that cannot have a worker.
+// Runs search tasks in the current thread. Used by tests, scripts, and pages that cannot start a worker.
 
 import type { Registry } from '../../../document/registry.ts'
 import { SearchHost } from './host.ts'

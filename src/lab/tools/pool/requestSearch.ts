@@ -15,12 +15,18 @@ import type { Wire } from '../wire.ts'
 import type { AttemptResult, Runner, Task, TaskReply, Tasks } from './tasks.ts'
 
 export interface SearchControl {
-  /** Ends the search after the current slice. A failure that was found is reported as far as it was shrunk. */
+  /**
+   * Ends the search after the current slice. If a failure was already found, the partly shrunk counterexample is
+   * reported.
+   */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined
 }
 
-/** The request names something that does not exist or does not apply. The message says what to use instead. */
+/**
+ * Thrown if a request names something that does not exist or does not apply. The error message says what to use
+ * instead.
+ */
 export class BadSearchRequest extends Error {}
 
 const ATTEMPTS_PER_SLICE = 16
@@ -102,7 +108,7 @@ class AttemptLog {
   fallback: number | null = null
   private readonly budget: Budget
   private readonly early = new Map<number, AttemptResult>()
-  /** Attempts that were claimed but did not fit into their slice, lowest first. */
+  /** Attempts that a worker claimed but did not run before its slice ended, lowest number first. */
   private readonly returned: { readonly first: number; readonly count: number }[] = []
   private claimed = 0
   private counted = 0

@@ -19,21 +19,27 @@ export interface AttemptResult extends Meter {
   readonly reached: 'goal' | 'fallback' | null
 }
 
-/** For each task: its arguments, and its reply. */
+/** The argument and reply types of each task. */
 export interface Tasks {
   readonly options: { readonly args: { readonly subject: SearchSubject }; readonly reply: SearchOptions }
   readonly budget: { readonly args: { readonly request: SearchRequest }; readonly reply: Budget }
-  /** Runs the attempts from `first` on. It may stop before `count`, once the slice is full or the goal is reached. */
+  /**
+   * Runs up to `count` attempts, starting with number `first`. Stops early once the slice's work limit or the goal is
+   * reached.
+   */
   readonly attempts: {
     readonly args: { readonly request: SearchRequest; readonly first: number; readonly count: number }
     readonly reply: readonly AttemptResult[]
   }
-  /** Shrinks the failure of an attempt a little further. Replies null when there is nothing left to do. */
+  /** Shrinks an attempt's counterexample for one more slice. The reply is null once there is nothing left to do. */
   readonly shrink: {
     readonly args: { readonly request: SearchRequest; readonly attempt: number; readonly tried: Meter }
     readonly reply: SearchProgress | null
   }
-  /** Reports an attempt's failure as shrunk so far, or that nothing was found if `attempt` is null. */
+  /**
+   * Reports an attempt's counterexample in its current state of shrinking. If `attempt` is null, reports that nothing
+   * was found.
+   */
   readonly result: {
     readonly args: {
       readonly request: SearchRequest

@@ -49,11 +49,11 @@ export class AimedRun {
   private readonly trace: Trace
   private readonly roster: Roster
   readonly hopUs: number
-  /** For each kind of event: whether it is a trigger, and the row in which it last occurred. */
+  /** Maps each kind of event to whether it is a trigger, and the row in which it last occurred. */
   private readonly triggers = new Map<string, { readonly isChosen: boolean; row: number }>()
   private readonly actions = new Map<string, boolean>()
 
-  /** `prefix` holds moves that are already decided. They must start no later than the tactic does. */
+  /** `prefix` holds moves that are already decided. None of them may start after the tactic's start time. */
   constructor(setup: Setup, limits: FaultLimits | null, dice: RandomSource, prefix: readonly Move[] = []) {
     this.moves = prefix
     this.setup = setup
@@ -91,8 +91,8 @@ export class AimedRun {
   }
 
   /**
-   * Draws a permanent network fault on the node that was active at `us`, starting shortly before that time. Call it
-   * after `play`.
+   * Generates a permanent network fault on the node that was active at `us`, starting shortly before that time. Call
+   * this after `play`.
    */
   drawEarlierFault(us: number, shapes: readonly string[]): Move[] {
     const { dice, trace, roster, hopUs } = this
@@ -138,7 +138,8 @@ export class AimedRun {
     const endsUs = this.moves.map(({ untilUs }) => untilUs).filter((us) => us !== NEVER)
     const untilUs = Math.max(lastUs, ...endsUs) + tactic.tailUs
     const lastRow = world.rows + tactic.tailEvents
-    // A quiet system needs further requests to reveal an outage or a stale read, but only a few.
+    // An idle system needs further requests to reveal an outage or a stale read. A few are enough, so the gap between
+    // them grows.
     let gapUs = tactic.requestGapUs ?? NEVER
     let requestUs = lastUs + gapUs
     world.trace = null
@@ -231,8 +232,8 @@ export class AimedRun {
   }
 
   /**
-   * Returns the moves with the oldest active faults ended at the new move's start, as many as needed to stay within the
-   * limits.
+   * Ends the oldest active faults when the new move starts, as many as needed to stay within the limits. Returns the
+   * updated moves.
    */
   private makeRoom(move: Move, maxActive: number): readonly Move[] {
     if (!hasDuration(move.command)) return this.moves

@@ -34,25 +34,25 @@ import { detectFailure, type Goal, minWaitUs } from './targets.ts'
 import { spaceOfAttempt } from './traffic.ts'
 
 /**
- * Every nth attempt is a long run of random faults, which finds failures that need a long history. One costs as much as
- * many targeted runs, so they are rare at first.
+ * Every nth attempt is a long chaos run with random faults, which finds failures that need a long history. A chaos run
+ * costs as much as many targeted runs, so early attempts use fewer of them.
  */
 const CHAOS_EVERY = { early: 24, late: 10 }
 const CHAOS_EVENTS = 50_000
 /**
- * Only the first attempts check the fallback goal. It is often easy to reach, and confirming it every time would use up
- * the budget.
+ * Only this many initial attempts check the fallback goal. That goal is often easy to reach, and confirming it in every
+ * attempt would use up the budget.
  */
 const FALLBACK_ATTEMPTS = 40
 /** From this attempt on, the search uses more expensive methods: near-miss continuations and more chaos runs. */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
 /**
- * Partition shapes added before a near miss. The rest of the cluster often repairs the damage unless the responsible
- * node is cut off.
+ * The partition shapes that may be injected before a near miss. Unless the responsible node is isolated, the rest of
+ * the cluster often repairs the damage.
  */
 const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
-/** How long past the failure time the run must stay correct once the rules are restored. */
+/** With the rules restored, the run must stay correct for this long after the time of the original failure. */
 const RESTORED_MARGIN_US = 500_000
 
 interface FinishedRun {
@@ -85,7 +85,7 @@ export function locateFailure(
   return runUntilFailure(candidate, goal, { untilUs: world.nowUs, maxEvents: world.rows + 1 }, meter)
 }
 
-/** Yields one targeted run, followed by its continuations if it was a near miss. */
+/** Yields one targeted run. If that run was a near miss, also yields runs that continue from it. */
 function* playAimed(
   space: SearchSpace,
   dice: RandomSource,
@@ -149,7 +149,7 @@ function toMoves(interventions: readonly Intervention[]): Move[] {
 }
 
 /**
- * Drops the moves after the failure and checks that the failure is real; returns null if not. A harm must still be
+ * Drops the moves after the failure and confirms the failure, returning null if it is spurious. A harm must still be
  * present at the end of the run, because a write can appear lost and then reappear. A failure attributed to a disabled
  * rule must disappear when that rule is restored.
  */
@@ -170,8 +170,8 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
 }
 
 /**
- * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so it
- * counts only for rules that have no effect without it.
+ * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so a
+ * counterexample may include it only if the rules have no effect otherwise.
  */
 function rulesMatterWithoutDiskLoss(run: FailingRun, meter: Meter): boolean {
   const moves = run.moves.map((move) =>

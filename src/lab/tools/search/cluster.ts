@@ -18,7 +18,7 @@ export function listNodes({ sim, scenario: { topology } }: Place): Roster {
   return { servers: idsOf(true), clients: idsOf(false), everyone: topology.map(({ id }) => id) }
 }
 
-/** True if no other node can take over from this one. In a design, only servers of the same component can. */
+/** True if no other node can take over from `node`. In a design, only a server of the same component can take over. */
 export function isSoleInstance({ sim, scenario: { topology } }: Place, node: NodeId): boolean {
   const groupOf = ({ id, process }: ScenarioNode) => `${process} ${sim.kit ? '' : id.replace(/\d+$/, '')}`
   const group = groupOf(topology.find(({ id }) => id === node)!)

@@ -1,4 +1,4 @@
-// Random draws of the search. They use exact arithmetic only, so every browser makes the same ones.
+// Random sampling helpers for the search. They use only exact arithmetic, so the results are the same in every browser.
 
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 

@@ -1,5 +1,5 @@
-// Finds the events that led up to a failure. An account reports only what it can attribute to a recent action, so it
-// misses the cause of a failure that occurs long after its fault or needs no fault.
+// Finds the events that led up to a failure. The account ("What happened") reports only events that it can attribute to
+// a recent action. It therefore misses the cause if the failure occurs long after the fault, or without any fault.
 
 import type { FindingLog } from '../../explain/account/findings.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
@@ -7,7 +7,10 @@ import type { Failure } from './types.ts'
 
 const MAX_LINES = 2
 
-/** The last notable events between the last action and the failure, on topics that the account leaves out. */
+/**
+ * Lists the last notable events between the last action and the failure, limited to topics that the account does not
+ * cover.
+ */
 export function listLeadUp({ event }: Failure, { actions }: Account, log: FindingLog): AccountLine[] {
   const told = actions.flatMap(({ consequences }) => consequences)
   const actionRow = actions.findLast(({ row }) => row < event)?.row ?? -1

@@ -31,7 +31,7 @@ export interface MoveContext extends Roster {
   readonly peer: NodeId
   /** A recently sent message that is still in flight, or null. */
   readonly message: MessageRef | null
-  /** Each run uses only some of the actions in the menus. */
+  /** Whether this run may use the menu action with this id. Each run uses only a random subset of the actions. */
   readonly usesAction: (id: string) => boolean
 }
 
@@ -164,7 +164,8 @@ function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveSh
 }
 
 /**
- * A fault on all links. Every node counts as faulty, so the fault limits of a fixed configuration exclude these moves.
+ * Creates a move that injects a fault on all links. Every node then counts as faulty, so the fault limits exclude these
+ * moves when the configuration is fixed.
  */
 function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
   return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
@@ -191,7 +192,7 @@ export function listDegradations(sim: Sim, world: World, node: Node): Command[] 
     .filter(({ kind }) => kind === 'degrade')
 }
 
-/** Clients can be degraded too: in a design, that is a traffic spike. */
+/** Clients can be degraded too. In a design, degrading a client causes a traffic spike. */
 function drawDegradation({ sim, world, dice, node, everyone }: MoveContext): DrawnMove | null {
   const victim = dice.pick([node, dice.pick(everyone)])
   const command = dice.pick(listDegradations(sim, world, world.nodes[world.indexOf[victim]!]!))
@@ -259,8 +260,8 @@ function actionCommand(world: World, node: Node, action: ActionSpec | undefined)
 }
 
 /**
- * Randomizes the client and the choices of a menu action. Menus always use the first client, but two operators can
- * race.
+ * Randomizes the client and the choices of a menu action. Menus always use the first client, but the search must also
+ * cover races between two operators.
  */
 function randomizeAction({ dice, clients }: MoveContext, { command, choice }: NodeAction): Command {
   if (command.kind !== 'tell') return command

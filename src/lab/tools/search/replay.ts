@@ -1,4 +1,4 @@
-// Runs a candidate again to see whether, and how soon, it fails. Every event is charged to a budget.
+// Reruns a candidate to check whether it fails, and how soon. Every event is charged to a budget.
 
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
@@ -6,7 +6,7 @@ import { type Candidate, toDocument, toSpec } from './schedule.ts'
 import { detectFailure, type Goal, needsOutcome } from './targets.ts'
 import type { Failure } from './types.ts'
 
-/** A candidate and the moment at which its failure shows. */
+/** A candidate and the moment at which its failure is detected. */
 export interface FailingRun extends Candidate {
   readonly failure: Failure
   readonly events: number
@@ -36,8 +36,9 @@ export function fullHorizonOf({ place, endUs }: Pick<FailingRun, 'place' | 'endU
 }
 
 /**
- * Runs a candidate until its first failure, or returns null. Measuring the outcome costs as much as many events, so it
- * is measured at growing intervals, and after every event only from row `exactFrom` on.
+ * Runs a candidate until its first failure, or returns null if it does not fail. Measuring the outcome is as expensive
+ * as simulating many events, so it is measured at growing intervals. From row `exactFrom` on, it is measured after
+ * every event.
  */
 export function runUntilFailure(
   candidate: Candidate,
@@ -82,7 +83,7 @@ export function runToHorizon(candidate: Candidate, { untilUs, maxEvents }: Horiz
   return world
 }
 
-/** The simulation itself threw, which is a bug in Netsplit. The document reproduces it. */
+/** Thrown if the simulation itself throws, which is a bug in Netsplit. `document` reproduces the crash. */
 export class RunCrashed extends Error {
   readonly document: ReturnType<typeof toDocument>
 

@@ -1,5 +1,5 @@
-// Looks for a configuration in which the same faults do no harm. A different setting can survive one schedule by luck,
-// so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
+// Looks for a configuration in which the same faults do no harm. A different setting can survive one fault schedule by
+// luck, so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
 
 import type { Settings } from '../../../engine/process.ts'
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
@@ -28,11 +28,14 @@ export interface SaferCandidate extends Candidate {
   readonly outcome: RunOutcome
 }
 
-/** A candidate runs this many times as long as the failing run, because the failure may only be delayed. */
+/**
+ * A safer candidate runs this many times as long as the failing run, because the change may only have delayed the
+ * failure.
+ */
 export const SAFER_TIME_FACTOR = 1.5
 /**
- * The second search gets this multiple of the first search's events, so that a setting that only makes the failure
- * rarer does not pass.
+ * The second search gets this multiple of the first search's events, in order to reject settings that only make the
+ * failure rarer.
  */
 const RECHECK_FACTOR = 10
 const MIN_RECHECK_EVENTS = 150_000
@@ -63,8 +66,8 @@ export function* findSafer(
     yield
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
-    // A whole-system search only demonstrates why a rule exists. Its faults are unlimited, so no configuration would
-    // pass a second search.
+    // A whole-system search only demonstrates why a rule exists, so skip the second search. The number of faults is
+    // unlimited here, and no configuration would pass.
     if (isRestored && space.fixed === null) return { ...candidate, outcome }
     const goal = widenGoal(space.sim, run.failure, isRestored)
     const { target } = run.failure
@@ -96,8 +99,8 @@ function* listCandidates(
   for (const change of rankChanges(place.sim, settings)) {
     // The faults exceeded what the protocol tolerates, so a setting that adds no guarantee only shifts the timing.
     if (run.failure.target === 'guarantee' && change.gains.length === 0) continue
-    // For a change of two settings, first try one alone if it produces an identical run. A search cannot decide whether
-    // both are needed: R = 2 alone is unsafe, but often survives a search.
+    // If a change alters two settings and one of them alone produces an identical run, try that setting first. A search
+    // cannot decide whether both are needed: R = 2 alone is unsafe, but a search often finds no failure with it.
     const whole = change.parts && fingerprintOf(change)
     const half = change.parts?.find((part) => fingerprintOf(part) === whole)
     if (half !== undefined) yield toCandidate(half)
@@ -106,13 +109,13 @@ function* listCandidates(
 }
 
 /**
- * Widens the goal to any guarantee violation and any harm of the same kind. A setting can waive a guarantee, and then
- * only the harm is detectable.
+ * Widens the goal to any guarantee violation and any harm of the same kind. A setting can waive a guarantee, in which
+ * case the failure shows up only as a harm.
  */
 function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')
     return { targets: isRestored ? [target] : [target, 'lostWrite', 'duplicate', 'staleRead'], ids: null }
-  // A fix for one outage need not remove every single point of failure.
+  // A fix for one outage does not have to remove every other single point of failure.
   const ids = target === 'outage' ? [id, 'outage', ...invariants.map((each) => each.id)] : null
   return { targets: ['guarantee', target], ids }
 }
@@ -162,7 +165,7 @@ function* breaksAgain(
 }
 
 interface RankedChange {
-  /** For a change of two settings, the two single-setting changes. */
+  /** If the change alters two settings, the two changes that alter one setting each. */
   readonly parts?: readonly RankedChange[]
   readonly changes: Settings
   readonly gains: readonly string[]

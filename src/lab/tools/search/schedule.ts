@@ -1,4 +1,5 @@
-// A candidate run: a document without generated interventions, and the moves that the search adds to it.
+// A candidate run consists of a base document and the moves that the search adds to it. The document itself has no
+// generated interventions.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { type Command, type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
@@ -8,7 +9,7 @@ import { isFault } from '../../explain/impact/isFault.ts'
 import { createGeneratedId } from '../../run/words/actor.ts'
 import type { FaultLimits } from './types.ts'
 
-/** A request, an operator's command, or a fault together with its end. */
+/** A move is a client request, an operator command, or a fault together with the time at which it is healed. */
 export interface Move {
   readonly atUs: number
   readonly command: Command

@@ -24,7 +24,7 @@ export function createFailureScript({ failure, moves, document, place, endUs }: 
   }
 }
 
-/** `title` starts a sentence: "With the rule restored". */
+/** `title` is used as the start of a sentence, e.g. "With the rule restored". */
 export function createSaferScript(
   { failure: { target }, endUs }: FailingRun,
   title: string,

@@ -1,5 +1,5 @@
-// The clusters and settings that a search of a whole system draws from: those of `sweep --chaos`, and the presets of the
-// sandbox. Stories are never read.
+// The clusters and settings that a whole-system search samples from: those of `sweep --chaos`, and the sandbox presets.
+// The search never reads a system's stories.
 
 import { type Place, placeOf, stockDocument } from '../../../document/document.ts'
 import { lineProblem } from '../../../document/line.ts'
@@ -24,8 +24,8 @@ import { defaultPlaceOf, type SearchSpace } from './space.ts'
 const MAX_REDRAWS = 12
 
 /**
- * Draws the cluster, settings and seed of one run. With `chaos`, it uses the settings and topologies of `sweep --chaos`
- * unchanged, plus those that the fault plan requires.
+ * Picks the cluster, settings and seed of one run at random. With `chaos`, uses the settings and topologies of `sweep
+ * --chaos` unchanged, plus those that the fault plan requires.
  */
 export function drawSetup(
   space: SearchSpace,
@@ -54,8 +54,8 @@ export function drawSetup(
 }
 
 /**
- * Picks one of the goal's guarantees and redraws the settings, a limited number of times, until it applies. Settings
- * that waive a guarantee cannot violate it.
+ * Picks one of the goal's guarantees and resamples the settings until that guarantee applies, up to a retry limit. A
+ * run cannot violate a guarantee that its settings waive.
  */
 function drawSettingsWithGuarantee(
   { sim, goal }: SearchSpace,
@@ -96,7 +96,7 @@ function drawPlace(
 function varySmallest({ kit }: Sim, cluster: Cluster, dice: RandomSource): Cluster {
   const countOf = ({ name }: NodeKind) => ofKind(cluster.nodes, name).length
   const [main, client] = [kit!.kinds[0]!, kit!.kinds.find(({ isClient }) => isClient)]
-  // Nodes with names of their own, such as the databases of a shop, are not interchangeable.
+  // Nodes with individual names, such as the databases of a shop, are not interchangeable, so do not add more of them.
   const isNumbered = ofKind(cluster.nodes, main.name).every(({ id }, i) => id === main.prefix + (i + 1))
   const larger =
     isNumbered && dice.unit() < 0.4

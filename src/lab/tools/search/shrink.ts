@@ -69,7 +69,9 @@ export class Shrinker {
     return Math.min(1, this.spentEvents / this.budget)
   }
 
-  /** Yields after each try, so that the caller can report progress or stop. `best` is always a failing run. */
+  /**
+   * Yields after each shrink attempt, so that the caller can report progress or stop. `best` is always a failing run.
+   */
   *steps(): Generator<void> {
     if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
     for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1; ) {

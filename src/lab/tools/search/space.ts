@@ -38,16 +38,18 @@ import {
 export interface SearchSpace {
   readonly sim: Sim
   readonly seed: string
-  /** The user's run. Null when clusters and settings vary too. */
+  /**
+   * The user's configuration, which stays fixed. Null in a whole-system search, where clusters and settings vary too.
+   */
   readonly fixed: Setup | null
   /** For a whole-system search: the disabled rules. `pinned` holds the settings that must not vary. */
   readonly rules: readonly string[]
   readonly pinned: Settings
-  /** The think time that the search uses to turn the workload on. Null unless the user's workload is off. */
+  /** If the user's workload is off, the client think time with which the search turns it on. Otherwise null. */
   readonly trafficEveryUs: number | null
   readonly target: TargetId
   readonly goal: Goal
-  /** Reported only if the goal is never reached. */
+  /** A secondary goal, reported only if `goal` is never reached. */
   readonly fallback: Goal | null
   readonly faults: readonly FaultKind[]
   readonly limits: FaultLimits | null
@@ -65,7 +67,8 @@ const SYSTEM_BUDGET: Budget = { events: 20_000_000, attempts: 1 }
 const MAX_BUDGET = 1e12
 const MAX_FAULTS = 5
 /**
- * Default fault limit for an outage search. With more faults, crashing each new leader in turn keeps any system down.
+ * Default fault limit for an outage search. With more faults, the search could keep any system down by crashing each
+ * new leader in turn.
  */
 const MAX_OUTAGE_FAULTS = 2
 const PROBE = { untilUs: 500_000, maxEvents: 2_000 }
@@ -164,8 +167,8 @@ function optionsFor(setup: Setup, subject: SearchSubject): SearchOptions {
   const isFixed = 'document' in subject
   const world = runToHorizon({ ...setup, moves: [] }, PROBE, { runs: 0, events: 0 })
   const canDegrade = world.nodes.some((node) => listDegradations(sim, world, node).length > 0)
-  // Few systems guarantee to survive disk loss, so it is on by default only when testing a rule switch, which may
-  // concern it.
+  // Few systems are guaranteed to survive disk loss. It is therefore on by default only when the search tests a
+  // disabled rule, because that rule may concern disk loss.
   const isAboutRules = !isFixed && (subject.rules ?? []).length > 0
   const kinds = (Object.keys(FAULT_TITLES) as FaultKind[]).filter((id) => id !== 'degrade' || canDegrade)
   return {
@@ -242,8 +245,8 @@ function extractConfiguration(sims: readonly Sim[], given: RunDocument): Setup {
 }
 
 /**
- * Returns a no-op intervention that marks the run as a sandbox, because the scenario's story describes different
- * faults.
+ * Returns a no-op intervention that marks the run as a sandbox. This turns off the scenario's story, which describes
+ * different faults.
  */
 function endScript(sim: Sim, settings: Settings): Intervention {
   const { key } = sim.settings[0]!

@@ -10,7 +10,7 @@ import { type MoveOrigin, NEVER } from './schedule.ts'
 import type { SearchSpace } from './space.ts'
 
 export interface Tactic {
-  /** Keys of `MOVES`. A repeated key is more likely. */
+  /** Keys of `MOVES`. A key that is listed several times is picked more often. */
   readonly shapes: readonly string[]
   /**
    * The probability that a kind of landmark is a trigger in this run. `eventShare` is the same for all other kinds of
@@ -29,9 +29,12 @@ export interface Tactic {
    */
   readonly sameNodeChance: number
   readonly burstChance: number
-  /** Triggers that are always chosen, each with the move that follows it. */
+  /** Triggers that this run always uses, each paired with the move that follows it. */
   readonly focus: readonly MoveOrigin[] | null
-  /** Mean interval between randomly timed moves, and (`requestGapUs`) between added requests. Null disables them. */
+  /**
+   * The mean interval between randomly timed moves. `requestGapUs` is the same for added requests. Null disables those
+   * moves or requests.
+   */
   readonly moveGapUs: number | null
   readonly requestGapUs: number | null
   readonly maxActive: number
@@ -52,12 +55,14 @@ export interface Tactic {
   readonly healsAtEnd: boolean
 }
 
-/** Long enough for the liveness guarantees of the protocols. */
+/** The length of a quiet period that is long enough to check the protocols' liveness guarantees. */
 const CALM_US = 22 * S
 const CALM_EVENTS = 4000
 const MAX_EVENTS = 200_000
 const MAX_FOCUSED_MOVES = 12
-/** A lost disk breaks many guarantees whatever the rules, so it is tried only after gentler faults have failed. */
+/**
+ * Disk loss breaks many guarantees regardless of the rules, so it is tried only after milder faults have found nothing.
+ */
 const FIRST_DISK_LOSS_ATTEMPT = 800
 
 export interface Pace {
@@ -135,7 +140,7 @@ export function drawContinuation(
     : tactic
 }
 
-/** Repeats the kinds of move of a failing run, after the same triggers and for similar times. */
+/** Generates a tactic that repeats a failing run's kinds of move, after the same triggers and with similar timing. */
 export function drawFocusedTactic(
   space: SearchSpace,
   dice: RandomSource,
@@ -180,7 +185,7 @@ export function drawFocusedTactic(
   }
 }
 
-/** Loses and reorders messages on all links for the whole run, which no single targeted fault can imitate. */
+/** Adds message loss and reordering on all links for the whole run. No single targeted fault has that effect. */
 function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
   const shapes = ['reorderAll', 'loseAll'].filter((name) => faults.some((kind) => kind === MOVES[name]!.kind))
   return {
@@ -195,7 +200,7 @@ function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
   }
 }
 
-/** One or two faults that stay long enough for a failover, and for requests on both sides of it. */
+/** Uses one or two faults that last long enough for a failover, and for requests on both sides of it. */
 function withLastingFault(tactic: Tactic, dice: RandomSource): Tactic {
   const startUs = drawLogUniform(dice, 100 * MS, S)
   return {
@@ -208,7 +213,10 @@ function withLastingFault(tactic: Tactic, dice: RandomSource): Tactic {
   }
 }
 
-/** Overload builds up over seconds, and recovery is measured against a healthy start. */
+/**
+ * Uses long faults that start late, because overload takes seconds to build up and recovery is measured against a
+ * healthy baseline.
+ */
 function withLongFaults(tactic: Tactic, dice: RandomSource, recoveryUs: number): Tactic {
   return {
     ...tactic,

@@ -26,7 +26,7 @@ const HARM_FIELDS = {
 /** The failure id of an outage that is fully explained by a fault on a component without a replica. */
 export const SINGLE_POINT_OF_FAILURE = 'singlePointOfFailure'
 
-/** Longer than a failover, including the client's retries. */
+/** The minimum wait must be longer than a failover, including the client's retries. */
 const MIN_WAIT_US = 3_000_000
 const MIN_WAIT_TIMEOUTS = 3
 
@@ -55,7 +55,8 @@ export function listTargets(sim: Sim, world: World): TargetId[] {
 }
 
 /**
- * True if the goal requires measuring the outcome. Only guarantee violations are known after every event without it.
+ * True if the goal requires measuring the outcome. Guarantee violations are the only failures that can be detected
+ * without that measurement.
  */
 export function needsOutcome({ targets }: Goal): boolean {
   return targets.some((target) => target !== 'guarantee')

@@ -1,5 +1,6 @@
-// Runs without requests prove nothing. When the workload is off, the search adds single requests, but those cannot form
-// a transaction or fill a cart. So it also turns the workload on.
+// Adds client traffic to a search, because a run without requests proves nothing. When the workload is off, the search
+// adds single requests, but those cannot form a transaction or fill a cart. Some attempts therefore turn the workload
+// on.
 
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'
@@ -9,11 +10,11 @@ import type { Setup } from './schedule.ts'
 import type { SearchSpace } from './space.ts'
 
 /**
- * From this attempt on, every second attempt runs with the workload. Single requests are tried first, because they give
- * shorter failures.
+ * From this attempt on, every second attempt runs with the workload. Single requests are tried first, because they
+ * produce shorter counterexamples.
  */
 const FIRST_TRAFFIC_ATTEMPT = 64
-/** Even the smallest budget includes some attempts with the workload. */
+/** The minimum number of attempts, so that even the smallest budget includes some with the workload on. */
 export const MIN_TRAFFIC_ATTEMPTS = FIRST_TRAFFIC_ATTEMPT + 32
 const PROBE = { untilUs: 30_000_000, maxEvents: 20_000 }
 
@@ -33,7 +34,7 @@ function withThinkTime({ place, document }: Setup, workloadEveryUs: number): Set
   return { place, document: { ...document, settings: changedSettings(place, settings) } }
 }
 
-/** False for a cluster without clients, or a design whose rates are all zero. */
+/** Whether any client sends requests. False for a cluster without clients, or a design whose rates are all zero. */
 export function hasRequests(space: SearchSpace): boolean {
   const { fixed } = withTraffic(space)
   if (fixed === null) return true

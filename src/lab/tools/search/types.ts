@@ -49,15 +49,21 @@ interface SystemSubject {
 export type SearchSubject = RunSubject | SystemSubject
 
 export interface FaultLimits {
-  /** Nodes that may be faulty at the same time. A network fault counts against the node whose links it affects. */
+  /**
+   * The maximum number of nodes that may be faulty at the same time. A network fault counts against the node whose
+   * links it affects.
+   */
   readonly maxFaultyNodes: number
-  /** Faults in one run. */
+  /** The maximum number of faults in one run. */
   readonly maxFaults: number
 }
 
 export interface SearchRequest {
   readonly subject: SearchSubject
-  /** Default: `any` for a run. For a system: the guarantees that its disabled rules name, or else all of them. */
+  /**
+   * For a run, the default is `any`. For a system, the default is the guarantees that its disabled rules protect, or
+   * else all guarantees.
+   */
   readonly target?: TargetId | undefined
   readonly faults?: readonly FaultKind[] | undefined
   /** Fault limits. Valid only if the subject is a run. */
@@ -80,7 +86,7 @@ export interface SearchProgress {
   readonly phase: 'searching' | 'shrinking'
   /** From 0 to 1 within the phase. Either phase can end early. */
   readonly share: number
-  /** "120 runs tried", or "Shrinking: 3 interventions, 210 events". */
+  /** The progress message, such as "120 runs tried" or "Shrinking: 3 interventions, 210 events". */
   readonly text: string
 }
 
@@ -88,9 +94,9 @@ export interface Failure {
   readonly target: Exclude<TargetId, 'any'>
   /** The id of the guarantee, or the kind of harm. */
   readonly id: string
-  /** "1 acknowledged write lost" */
+  /** A short description, such as "1 acknowledged write lost". */
   readonly text: string
-  /** "Async replication does not protect against this." */
+  /** Why the failure is possible, e.g. "Async replication does not protect against this." */
   readonly explanation: string | null
   /** The 1-based number of the event that reveals the failure. */
   readonly event: number
@@ -101,13 +107,13 @@ export interface SettingChange {
   readonly key: string
   readonly title: string
   readonly value: Settings[string]
-  /** "“W: write quorum” set to 2" */
+  /** A description of the change, such as "“W: write quorum” set to 2". */
   readonly text: string
 }
 
-/** The same seed, faults and requests in a configuration that was run and does not fail. */
+/** A run with the same seed, faults and requests, in a configuration that was verified not to fail. */
 export interface SaferRun {
-  /** "With the rule restored" */
+  /** A description of the configuration, such as "With the rule restored". */
   readonly title: string
   readonly settings: readonly SettingChange[]
   readonly restoredRules: readonly string[]
@@ -122,7 +128,7 @@ export interface SaferRun {
 export interface SearchEffort {
   readonly runs: number
   readonly events: number
-  /** What was tried, in a few sentences. */
+  /** A summary of what the search tried, in a few sentences. */
   readonly text: string
 }
 
@@ -132,7 +138,7 @@ export interface FailureFound {
   /** The failing run, with its playhead at the event that reveals the failure. */
   readonly document: RunDocument
   readonly link: string
-  /** The same link with a story that leads from the start to the failure. */
+  /** A link to the same run, with a story that leads from the start to the failure. */
   readonly walkthrough: string
   /** Number of moves in the run, including added client requests. A fault and its heal count as one. */
   readonly interventions: number
@@ -143,7 +149,7 @@ export interface FailureFound {
   /** A notice that the search had to turn the workload on, or null. */
   readonly note: string | null
   readonly account: Account
-  /** The last events before the failure that the account leaves out. */
+  /** The last events before the failure, other than those that `account` already covers. */
   readonly leadUp: readonly AccountLine[]
   readonly safer: SaferRun | null
   readonly tried: SearchEffort

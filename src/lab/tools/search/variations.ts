@@ -1,4 +1,4 @@
-// Small changes to a failing run that might make it simpler. The shrinker keeps those that still fail.
+// Generates small variations of a failing run that might be simpler. The shrinker keeps the variations that still fail.
 
 import type { Place } from '../../../document/document.ts'
 import type { Command } from '../../../engine/intervention.ts'
@@ -50,7 +50,10 @@ function listSmallerPlaces({ sim, scenario }: Place): Place[] {
     )
 }
 
-/** True if two nodes are interchangeable. Only the last of such nodes is removed, so that the numbering has no gaps. */
+/**
+ * True if two nodes are interchangeable. Among interchangeable nodes only the last is removed, so that the numbering
+ * has no gaps.
+ */
 function isAlike(a: ClusterNode, b: ClusterNode): boolean {
   return a.kind === b.kind && a.options.includes('spare') === b.options.includes('spare')
 }

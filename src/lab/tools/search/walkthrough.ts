@@ -20,14 +20,17 @@ export interface Script {
   readonly closing: string | null
   /** Shown with the last step: "1 acknowledged write lost". */
   readonly verdict: string
-  /** When the failure happens, or would have. The events just before it get the most steps. */
+  /**
+   * The time of the failure or, in a safer run, the time at which it would have occurred. Most steps cover the events
+   * just before this time.
+   */
   readonly focusUs: number
   /** Overrides the account's caption for an action. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
 
 const MAX_REPLIES = 6
-/** In a run with more replies than this, the last few say nothing about the failure, so none get a step. */
+/** If a run has more replies than this, its last few replies say nothing about the failure, so no reply gets a step. */
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
 

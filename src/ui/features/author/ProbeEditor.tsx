@@ -1,5 +1,5 @@
-// Edits how a question's correct answer is determined: marked by the author, or probed from the run some time after the
-// question.
+// Edits how a question's correct answer is determined. Either the author marks the answer, or a probe reads it from the
+// run some time after the question.
 
 import type { OwnQuestion, Probe } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'

@@ -8,7 +8,6 @@ import { EMPTY_STORY } from './edits.ts'
 
 export interface Draft {
   readonly story: OwnStory
-  /** The playhead position. */
   readonly here: StoryMoment
   /**
    * Applies an edit. `title` is its undo label. With `isTyping`, consecutive edits with the same title form one undo

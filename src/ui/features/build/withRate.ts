@@ -1,4 +1,4 @@
-// Puts an estimated load into a design. It is loaded on demand, because it needs the design parser.
+// Applies an estimated request rate to a design. This module is loaded on demand, because it needs the design parser.
 
 import { completeDesign } from '../../../design/complete.ts'
 import { setOption } from '../../../design/edit.ts'
@@ -8,7 +8,7 @@ import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 /** Rates are clamped to this value. The lab still rejects a rate this high, with its own explanation. */
 const MAX_TYPED_PER_S = 1_000_000_000
 
-/** Sets the rate of the first users component of a design that can run. */
+/** Sets the request rate of the design's first `users` component. The design must be runnable. */
 export function withRate(text: string, perS: number): string {
   const reading = parseDesign(text)
   if (!reading.ok) return text

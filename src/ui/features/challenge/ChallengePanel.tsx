@@ -1,5 +1,5 @@
-// The challenge panel, shown next to the canvas while nothing is selected: the requirements, plus hints and answers
-// unless the user is a candidate.
+// The challenge panel, shown next to the canvas while nothing is selected. It lists the requirements, plus hints and
+// answers unless the user is an interview candidate.
 
 import { Lightbulb } from 'lucide-react'
 import { useState } from 'react'

@@ -1,4 +1,5 @@
-// The bar above a drill that is being watched: a description of the drill, and a button back to the design.
+// The bar shown while the user watches a drill (a grading run). It describes the drill and has a button that returns to
+// the design.
 
 import { ArrowLeft } from 'lucide-react'
 import { editDesign } from '../../actions/build.ts'

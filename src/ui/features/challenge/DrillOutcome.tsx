@@ -1,5 +1,5 @@
-// Replaces "What clients saw" in a drill. Those figures include the warm-up and omit pending requests, so they would
-// differ from the scorecard's.
+// Shows a drill's result in place of the "What clients saw" panel. That panel's metrics include the warm-up and omit
+// pending requests, so they would differ from the scorecard.
 
 import type { RequirementScore } from '../../../kit/challenge/score.ts'
 import { ResultMark } from '../panels/Result.tsx'

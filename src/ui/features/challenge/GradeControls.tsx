@@ -39,7 +39,7 @@ export function GradeControls({ attempt }: { readonly attempt: Attempt }) {
   )
 }
 
-/** One button for Grade and Cancel, so that it keeps the focus. */
+/** Grade and Cancel share one button, so that the focus is not lost when grading starts or ends. */
 function GradeButton({ attempt }: { readonly attempt: Attempt }) {
   const workspace = useWorkspace()
   const editor = useEditor()

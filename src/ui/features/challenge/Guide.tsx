@@ -47,7 +47,7 @@ interface DesignsProps {
   readonly onLoad: (design: ModelAnswer) => void
 }
 
-/** A list of designs, collapsed as a whole because even the titles give the solution away. */
+/** A list of designs. The whole list starts collapsed, because even the titles give the solution away. */
 function Designs({ title, designs, onLoad }: DesignsProps) {
   return (
     <details className="challenge-designs">

@@ -1,4 +1,5 @@
-// Under the canvas: the progress and summary of grading, and one card per requirement, failures first.
+// The scorecard below the canvas. It shows the grading progress, a summary, and one card per requirement, with failures
+// first.
 
 import { History, Play, X } from 'lucide-react'
 import { useState } from 'react'
@@ -19,7 +20,7 @@ export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
   const editor = useEditor()
   const text = useSubmission()
   const isStale = useIsStale(result)
-  // Each button disappears when it is pressed, so the focus moves to Grade.
+  // Each of these buttons disappears when it is pressed, so move the focus to the Grade button.
   const focusGrade = () => document.querySelector<HTMLElement>('.challenge-submit')?.focus()
   const close = () => {
     attempt.setResult(null)

@@ -1,5 +1,6 @@
-// Stores each challenge's revealed hints and last scorecard in localStorage. Each has its own key, so that a tab never
-// overwrites data it did not change. If storage is blocked or full, they last only until the page is closed.
+// Stores each challenge's revealed hints and last scorecard in localStorage. Each value has its own key, so that a tab
+// never overwrites data it did not change. If storage is blocked or full, the values last only until the page is
+// closed.
 
 import { type Grade, parseGrade, serializeGrade } from '../../../lab/tools/grade/savedGrade.ts'
 
@@ -33,7 +34,7 @@ function read(key: string): string {
 
 function write(key: string, text: string | null): void {
   try {
-    // If the new value does not fit, a reload must not bring back the old one.
+    // Remove the old value first, so that a reload does not restore it if the new value exceeds the storage quota.
     localStorage.removeItem(key)
     if (text !== null) localStorage.setItem(key, text)
   } catch {

@@ -8,7 +8,7 @@ import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 
-/** Null while it loads, and for a design without a challenge. */
+/** Returns the brief of the open challenge. Null while the brief is loading, and for a design without a challenge. */
 export function useChallenge(): ChallengeBrief | null {
   const { lab } = useWorkspace()
   const id = useLabPart((state) => (isChallenge(state) ? state.scenario.id : null))
@@ -19,13 +19,16 @@ export function useChallenge(): ChallengeBrief | null {
   return brief?.id === id ? brief : null
 }
 
-/** Null while the edited design cannot run. */
+/** Returns the text of the design to submit, or null while the edited design cannot run. */
 export function useSubmission(): string | null {
   const hasDraft = useViewPart((view) => view.draft !== null)
   return useLabPart(({ line }) => (hasDraft ? null : (line?.text ?? null)))
 }
 
-/** Whether the design on the canvas is not the graded one. An older grammar can read the same text differently. */
+/**
+ * Whether the design on the canvas differs from the graded design. The grammar version is compared too, because an
+ * older grammar can parse the same text differently.
+ */
 export function useIsStale(grade: Grade | null): boolean {
   const text = useSubmission()
   const grammar = useLabPart(({ line }) => line?.grammar ?? 0)

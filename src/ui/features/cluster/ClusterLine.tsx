@@ -15,7 +15,8 @@ export function ClusterLine({
 }) {
   const workspace = useWorkspace()
   const { line, kit, grammar } = sketch
-  // Typed text is discarded once another edit changes the line it was based on (`over`).
+  // `over` is the line that the typed text was based on. The typed text is discarded once another edit changes that
+  // line.
   const [typed, setTyped] = useState<{ readonly over: string; readonly text: string } | null>(null)
   const text = typed?.over === line ? typed.text : line
   const isChanged = text !== line

@@ -1,4 +1,4 @@
-// A labelled text field. Enter or leaving it commits the text, and Escape discards it.
+// A labelled text field. The text is committed on Enter or blur, and discarded on Escape.
 
 import { type KeyboardEvent, type ReactNode, useId, useState } from 'react'
 

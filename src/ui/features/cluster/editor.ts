@@ -53,8 +53,8 @@ export function remove(workspace: Workspace, name: string): void {
 }
 
 /**
- * Moves a node to a region, or to a new one if `name` is null. The first region takes every node, because a cluster
- * with regions cannot run with nodes outside them.
+ * Moves a node to a region, or to a new region if `name` is null. If the cluster has no regions yet, all nodes are
+ * moved, because a cluster that has regions cannot run with nodes outside them.
  */
 export function moveToRegion(workspace: Workspace, id: string, name: string | null): void {
   const { cluster } = sketchOf(workspace.lab)

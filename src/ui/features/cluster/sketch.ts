@@ -132,7 +132,10 @@ function composeRenames(edits: readonly LineEdit[]): Record<string, string> {
 
 const sketches = new WeakMap<Lab, Sketch>()
 
-/** Returns the lab's sketch. It is cached, so that drafts survive leaving the editor to view the run. */
+/**
+ * Returns the cluster being edited in this lab. It is cached, so that drafts are kept when the user leaves the editor
+ * to view the run.
+ */
 export function sketchOf(lab: Lab): Sketch {
   const sketch = sketches.get(lab) ?? new Sketch(lab)
   sketches.set(lab, sketch)

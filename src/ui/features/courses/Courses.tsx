@@ -21,7 +21,7 @@ interface Props {
 }
 
 export function Courses({ open, titles }: Props) {
-  // Scroll only to a course named in the initial URL. One that is expanded by a click is already in view.
+  // Scroll only to a course named in the initial URL. A course that the user expands with a click is already in view.
   const [named] = useState(open)
   useScrollToHeading(named === null ? null : `course-${named}`)
   return (

@@ -1,4 +1,4 @@
-// The stories and the link of a course.
+// Helpers that list a course's stories, and build and parse its link.
 
 import type { Course } from '../../../kit/catalog/catalog.ts'
 

@@ -1,4 +1,4 @@
-// The properties of one component.
+// The properties panel for the selected component.
 
 import { ChevronDown, Plus } from 'lucide-react'
 import type { Design, OptionValue } from '../../../design/design.ts'
@@ -150,7 +150,8 @@ function Calls({ component: { name, kind }, model }: Props) {
 }
 
 /**
- * Lists the state of each replica. The canvas has room for this only when it is large and the database has one shard.
+ * Lists the state of each replica. The canvas itself shows these states only if it is large and the database has one
+ * shard.
  */
 function ReplicaStates({ name }: { readonly name: string }) {
   const { flow, cluster } = useSampledFrame()

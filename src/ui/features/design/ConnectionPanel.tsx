@@ -1,4 +1,4 @@
-// The properties of one connection.
+// The properties panel for the selected connection.
 
 import type { OptionValue } from '../../../design/design.ts'
 import { setConnectionOption, setStep } from '../../../design/edit.ts'

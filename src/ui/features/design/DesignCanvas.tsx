@@ -1,4 +1,4 @@
-// The design on the canvas: the live run, or the structure of a draft.
+// Draws the design on the canvas: the live run, or only the structure if the design is a draft.
 
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react'
 import type { DesignModel } from '../../../design/model.ts'
@@ -23,7 +23,7 @@ export function DesignCanvas() {
   const { model, selection, dropTarget, isBusy } = useStore(editor.store)
   const frame = useSampledFrame()
   const hasDraft = useViewPart((view) => view.draft !== null)
-  // A new component appears at once, although its run takes a moment to start.
+  // Draw a new component immediately, although the updated run takes a moment to start.
   const isAhead =
     isBusy && model?.components.some(({ name }) => !frame.flow?.boxes.some(({ box }) => box === name))
   const isDraft = isAhead || (hasDraft && Boolean(model?.problem))

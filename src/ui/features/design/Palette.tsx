@@ -1,4 +1,5 @@
-// The components that can be added: dragged onto the canvas, or pressed to add one at the selection.
+// The palette of components that can be added. The user drags a component onto the canvas, or clicks it to add it at
+// the selection.
 
 import { type PointerEvent, useRef, useState } from 'react'
 import { type Kind, kindSpecOf } from '../../../design/kinds.ts'

@@ -1,4 +1,5 @@
-// Status messages for the whole design: why it cannot run, its slice, its grammar, and the faults in its run.
+// Status messages for the whole design: why it cannot run, whether only a scaled-down slice is simulated, its grammar
+// version, and the faults in its run.
 
 import type { ReactNode } from 'react'
 import { pluralize } from '../../../kit/system/words.ts'

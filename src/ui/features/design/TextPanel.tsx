@@ -20,7 +20,7 @@ export function TextPanel() {
   return (
     <section className="design-text" aria-label="Text">
       <div className="design-source">
-        {/* A textarea cannot mark a range, so a copy of the text behind it does. */}
+        {/* A textarea cannot highlight a range, so the highlight is drawn on a copy of the text behind it. */}
         <pre aria-hidden translate="no">
           <span>{typed.slice(0, from)}</span>
           {isCurrent && <mark>{typed.slice(from, to) || ' '}</mark>}

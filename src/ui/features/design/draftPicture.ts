@@ -1,4 +1,4 @@
-// The picture of a design that is not running: its structure, without metrics.
+// Builds the picture of a design that is not running. It shows the structure, without metrics.
 
 import type { ComponentModel, DesignModel } from '../../../design/model.ts'
 import type { BoxShape, FlowDatabase, FlowPicture } from '../../../kit/pictures/flowPicture.ts'

@@ -1,5 +1,5 @@
-// The state of the Design page. The text is the one source of truth: the canvas edits its model and writes it back. A
-// text that can run goes to the lab; any other stays in the view as a draft.
+// The state of the Design page. The design's text is the single source of truth: the canvas edits the parsed model and
+// serializes it back to text. Runnable text is sent to the lab. Any other text is kept in the view state as a draft.
 
 import type { Design } from '../../../design/design.ts'
 import type { DesignEditResult } from '../../../design/edit.ts'
@@ -26,14 +26,14 @@ export interface EditorState {
   readonly future: readonly Step[]
 }
 
-/** One undo step. The editor needs its own history, because the lab's does not include drafts. */
+/** One undo step. The editor needs its own history, because the lab's history does not include drafts. */
 interface Step {
   readonly draft: string | null
   readonly isInLab: boolean
 }
 
 export interface Edit {
-  /** For undo: "Add cache". */
+  /** The undo label, such as "Add cache". */
   readonly title: string
   readonly apply: (design: Design) => DesignEditResult
   /** Returns the item to select in the edited design. */
@@ -65,7 +65,7 @@ export class Editor {
     this.workspace = workspace
   }
 
-  /** Catches up with changes that were made elsewhere. */
+  /** Updates the editor with design changes that were made outside it. */
   sync(): Promise<unknown> {
     return this.enqueue(async () => {
       if (this.version !== this.findVersion()) this.store.set({ past: [], future: [] })
@@ -105,8 +105,8 @@ export class Editor {
   }
 
   /**
-   * Returns false and shows a notice if the text would mean something else in the latest grammar, which is the one that
-   * graders use.
+   * Returns false and shows a notice if the text would mean something else in the latest grammar, which the grader
+   * uses.
    */
   async checkGrammar(): Promise<boolean> {
     const isOld = await this.enqueue(() => this.needsUpgrade())

@@ -49,7 +49,7 @@ function attach(design: Design, name: string, kind: Kind, target: StageItem | nu
     const isUsers = other.kind === 'users'
     const calls = design.connections.filter(({ from, to }) => (isUsers ? from : to) === other.name)
     if (!isUsers) return insert(design, name, calls, other.name)
-    // Nothing can go in front of users, so insert the component in front of their callee.
+    // A `users` component cannot have callers, so insert the new component in front of its callee instead.
     if (calls.length === 1) return insert(design, name, calls, calls[0]!.to)
   }
   // A database calls nothing, so connect the new component to the database's caller instead.
@@ -61,8 +61,8 @@ function attach(design: Design, name: string, kind: Kind, target: StageItem | nu
 /** Inserts a component between `calls` and their callee. The calls keep their order and options. */
 function insert(design: Design, name: string, calls: readonly Connection[], to: string): DesignEditResult {
   const connections = design.connections.map((call) => (calls.includes(call) ? { ...call, to: name } : call))
-  // Put the new component just before its callee. The text lists components in order, so it then remains a single
-  // chain.
+  // Put the new component just before its callee. The text lists components in order, so this keeps the calls written
+  // as a single chain.
   const components = design.components.slice(0, -1)
   components.splice(
     components.findIndex((each) => each.name === to),
@@ -89,8 +89,8 @@ export function remove(target: StageItem): Edit {
 }
 
 /**
- * Removes a component. If it has exactly one callee, its callers are connected to that callee, so deleting undoes
- * inserting.
+ * Removes a component. If it has exactly one callee, its callers are reconnected to that callee, so that removal is the
+ * inverse of insertion.
  */
 function removeAndBridge(design: Design, name: string): DesignEditResult {
   const { components, connections } = design

@@ -1,4 +1,4 @@
-// One editor for each opened run, so that its undo history outlives a visit to the sandbox or to Inspect.
+// Provides one editor per opened run, so that the undo history survives a visit to the sandbox or to Inspect.
 
 import { createContext, use, useEffect, useMemo, useSyncExternalStore } from 'react'
 import { useStore } from '../../base/store.ts'

@@ -1,4 +1,4 @@
-// Diagnose an incident: symptoms and monitoring data of a run with one hidden fault.
+// The "Diagnose an incident" page. It shows the symptoms and monitoring data of a run with one hidden fault.
 
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'

@@ -5,7 +5,6 @@ import { nearest } from '../../../kit/util/suggestions.ts'
 
 export interface IncidentAddress {
   readonly system: string
-  /** Null if the link has no seed. */
   readonly seed: string | null
 }
 

@@ -1,4 +1,4 @@
-// The charts of one node, from the evidence of an incident.
+// Builds the chart data for one node from the evidence of an incident.
 
 import type {
   Evidence,

@@ -125,7 +125,8 @@ function ShownMenu({ model, set }: Pick<Props, 'model' | 'set'>) {
   const { nodes } = model.columns
   const hidden = hiddenMarks.length + hiddenNodes.length
   const shownMarks = MARKS.filter((mark) => !hiddenMarks.includes(mark))
-  // The kinds after heartbeats are rare, so offer them only if the run contains them or they are hidden.
+  // The message kinds listed after heartbeats in `MARKS` are rare. Offer such a kind only if the run contains it or it
+  // is currently hidden.
   const offered = MARKS.filter(
     (mark, code) =>
       code <= HEARTBEAT || hiddenMarks.includes(mark) || model.columns.messages.mark.includes(code),

@@ -22,7 +22,7 @@ import './diagram.css'
 /** Width in pixels reserved left of the axis for lane names. */
 const GUTTER: Readonly<Record<PageLayout, number>> = { wide: 62, narrow: 62, phone: 44 }
 
-/** Fills its container. */
+/** The diagram view, sized to fill its container. */
 export function DiagramView() {
   const workspace = useWorkspace()
   const { lab, player, view } = workspace
@@ -89,8 +89,8 @@ export function DiagramView() {
 const PAGE = { latencies: 36, minUs: 400_000 }
 
 /**
- * Until the user zooms or pans, the diagram shows a page of time around the playhead. Paging needs fewer redraws than
- * scrolling.
+ * Until the user zooms or pans, the diagram shows a fixed time window (a page) that contains the playhead. Jumping from
+ * page to page needs fewer redraws than scrolling.
  */
 function usePlayheadPage({ mode }: DiagramSettings): DiagramSettings['span'] {
   const lengthUs = useLabPart(({ frame }) =>

@@ -1,5 +1,5 @@
-// Renders the open dialog. Dialogs that take typing immediately must not load lazily: they need focus before the next
-// key press.
+// Renders the open dialog. Dialogs that accept text input as soon as they open must not load lazily, because they need
+// the focus before the next key press.
 
 import { useState } from 'react'
 import { DialogFrame } from '../../actions/Frame.tsx'

@@ -61,8 +61,8 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   const [isWhole, setWhole] = useState(false)
   const list = useRef<HTMLDivElement>(null)
   const actions = rankActions([...all, ...(more?.(typed) ?? [])], typed, findLesson?.(typed))
-  // List one more item per typed character: the menu focuses its first item only when that item or the item count
-  // changes.
+  // List one more item per typed character, to force the menu to refocus. It focuses its first item only when that item
+  // or the item count changes.
   const listed = isWhole ? actions : actions.slice(0, INITIAL_ITEM_COUNT + typed.length)
   const type = (text: string) => {
     setTyped(text)
@@ -84,7 +84,8 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
     <DialogFrame title={title} kind="palette">
       <Autocomplete inputValue={typed} onInputChange={type}>
         <SearchField aria-label={title} className="palette-field">
-          {/* Native autofocus is synchronous. SearchField's can lag a frame and lose the first letters. */}
+          {/* Use native autofocus, which is synchronous. SearchField's autofocus can lag by a frame and lose the
+              first letters. */}
           <Input autoFocus placeholder={hint} onKeyDownCapture={beforeKey} />
         </SearchField>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}

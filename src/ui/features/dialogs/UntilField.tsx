@@ -9,7 +9,6 @@ import { readPath, SIGNS, type Sign } from '../../../lab/session/until/until.ts'
 import { fieldValue } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 
-/** A field condition as typed, before parsing. */
 export interface FieldConditionInput {
   readonly node: string
   readonly path: string

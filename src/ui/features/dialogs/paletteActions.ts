@@ -67,7 +67,7 @@ function settingActions(workspace: Workspace): readonly Action[] {
 }
 
 function scenarioActions(workspace: Workspace): readonly Action[] {
-  // A lesson's description could give away the answer to the pending question.
+  // List no lessons while a candidate's question is pending, because a lesson's description could give away the answer.
   if (isAwaitingCandidateAnswer(workspace.lab.getState())) return []
   return workspace.catalogue.get().list.flatMap(({ scenarios }) =>
     scenarios.map((card) =>

@@ -27,7 +27,8 @@ export function rankActions(all: readonly Action[], typed: string, lesson?: Main
   const matches = all.filter((action) => hasWords(normalizeForSearch(searchedText(action))))
   const named = matches.filter(({ full }) => hasWords(normalizeForSearch(full)))
   const main = all.filter(({ id }) => id === lesson?.actionId)
-  // "crash" is also a term, but the command must stay ahead of the lesson.
+  // A query such as "crash" matches both a command and a glossary term. The command must rank ahead of the term's
+  // lesson.
   const ahead =
     lesson === undefined || lesson.isMisspelled
       ? named

@@ -1,4 +1,4 @@
-// Shows recent history as lanes: client operations against the true value, roles, locks and clocks.
+// Shows recent history as lanes: client operations compared with the true value, node roles, locks and clocks.
 
 import { TimePane, type TimePaneProps } from '../../figures/timePane/TimePane.tsx'
 import { useRequestedChain } from '../../state/hooks/useChain.ts'

@@ -90,7 +90,7 @@ async function watch(workspace: Workspace, { walkthrough, safer }: FailureFound)
 
 interface FieldProps<Value> {
   readonly options: SearchOptions | null
-  /** Undefined for the default. */
+  /** The chosen value, or undefined to use the default. */
   readonly value: Value | undefined
   readonly onChange: (part: Partial<SearchRequest>) => void
 }

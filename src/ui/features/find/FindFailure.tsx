@@ -1,4 +1,4 @@
-// The button that searches the open run, or the system with one rule switched off, for a failure.
+// The "Find a failure" button. It searches either the open run, or the whole system with one rule disabled.
 
 import { Search } from 'lucide-react'
 import { useState } from 'react'

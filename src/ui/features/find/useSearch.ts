@@ -29,8 +29,8 @@ interface Search {
 const STARTING: SearchState = { status: 'running', progress: null }
 
 /**
- * Picks the search target. A design without stored data defaults to 'outage', its only way to fail. Returns undefined
- * if the disabled rule should determine the target.
+ * Picks the search target. A design without stored data defaults to 'outage', because it cannot fail in any other way.
+ * Returns undefined if the disabled rule should determine the target.
  */
 export function chooseTarget(
   { subject, target }: SearchRequest,

@@ -22,7 +22,7 @@ import { SearchResults, summarizeResults } from './SearchResults.tsx'
 import { groupByTopic, type TopicSection } from './topics.ts'
 import './gallery.css'
 
-/** `system`: the section to scroll to, or the course to open; null for the top. */
+/** `system` is the section to scroll to or the course to open. If it is null, the page starts at the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
   const catalogue = withoutSandboxes(useCatalogue())
   const [query, setQuery] = useState('')

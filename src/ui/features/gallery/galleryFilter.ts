@@ -10,7 +10,7 @@ import { stem, wordsOf } from '../glossary/tokenize.ts'
 export interface TermMatch {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
-  /** True if the query matched only a search keyword, and neither the term's names nor its main lesson. */
+  /** True if the query matched only one of the term's search keywords, not its names or its main lesson. */
   readonly isRelated: boolean
 }
 

@@ -10,7 +10,10 @@ import { PageBar } from '../header/PageBar.tsx'
 import { lookUp } from './lookUp.ts'
 import './glossary.css'
 
-/** `named` is any name of the term to scroll to, URL-encoded, or null for the top of the page. */
+/**
+ * `named` is the term to scroll to, given as any of its names and URL-encoded. If it is null, the page starts at the
+ * top.
+ */
 export function Glossary({ named }: { readonly named: string | null }) {
   const catalogue = useCatalogue()
   const [sought, setSought] = useState('')

@@ -9,10 +9,12 @@ export interface Piece {
   readonly term: Term | null
 }
 
-/** More underlined terms than this make a sentence hard to read. */
+/** The limit per sentence. More underlined terms would make it hard to read. */
 const MAX_MARKED_TERMS = 2
 
-/** Terms that are never underlined: they occur in almost every lesson and are clear from the stage. */
+/**
+ * Terms that are never underlined, because they occur in almost every lesson and the stage makes their meaning clear.
+ */
 const UNMARKED_TERMS: ReadonlySet<string> = new Set([
   'term',
   'primary',

@@ -16,7 +16,7 @@ const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox-2'), Des
 interface Props {
   readonly section?: keyof typeof SECTIONS | null
   readonly title?: React.ReactNode
-  /** Replaces the search button. */
+  /** Content shown in place of the search button. */
   readonly children?: React.ReactNode
 }
 

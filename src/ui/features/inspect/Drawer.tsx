@@ -25,7 +25,7 @@ export const Drawer = memo(function Drawer({ transport }: Props) {
   const inspectTab = useViewPart((state) => state.inspectTab)
   const open = useLabPart((state) => findOpenTab({ isInspecting: true, inspectTab }, state)!)
   const tabs = useLabPart((state) => listTabs(state).join(' ')).split(' ') as InspectTab[]
-  // On a phone, the page may have been scrolled down to the side panel.
+  // Scroll back to the top, because on a phone the page may have been scrolled down to the side panel.
   useEffect(() => void box.current!.parentElement!.scrollTo(0, 0), [])
   return (
     <section

@@ -1,4 +1,4 @@
-// The run's consequences so far, as numbers.
+// Shows the run's metrics up to the playhead.
 
 import { metricText } from '../../../kit/metrics/metric.ts'
 import { useLab } from '../../state/workspace.ts'

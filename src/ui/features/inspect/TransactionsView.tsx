@@ -1,4 +1,4 @@
-// Locks, waits, saga steps and balances, of this run or of the two that are compared.
+// Shows locks, lock waits, saga steps and balances, for the current run or for both runs of a comparison.
 
 import { Transactions } from '../panels/Transactions.tsx'
 import { SideBySide } from '../stage/SideBySide.tsx'

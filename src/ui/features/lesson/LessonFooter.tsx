@@ -1,4 +1,4 @@
-// A lesson's part of the transport bar: the caption, and the labels and actions of Back and Next.
+// A lesson's part of the transport bar: the caption, and the labels and actions of the Back and Next buttons.
 
 import { type Ref, useEffect, useState } from 'react'
 import { describeRequests } from '../../../kit/outcome/text.ts'
@@ -26,7 +26,7 @@ const NextLessonLabel = lazyView(
   () => <span>{NEXT}</span>,
 )
 
-/** A longer name on the button would squeeze the caption. */
+/** A longer variant name on the button would leave too little room for the caption. */
 const MAX_VARIANT_NAME_CHARS = 20
 
 const CHANGED_RUN =
@@ -107,7 +107,10 @@ function findCustomStoryEnding({ isHanded, isOwnStory, run }: LabState) {
   return isOwnStory ? CUSTOM_STORY_ENDINGS.author : null
 }
 
-/** The variant asks no question, so the story's result is remembered for the trade-off page. */
+/**
+ * Remembers the result of the user's prediction for the trade-off page. The variant has no question of its own, so the
+ * result is saved from the original run.
+ */
 function useStoryPrediction(): PredictionResult | null {
   const { lab } = useWorkspace()
   const [result, setResult] = useState<PredictionResult | null>(null)

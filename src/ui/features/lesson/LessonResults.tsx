@@ -1,4 +1,5 @@
-// Below the stage: the worst harm so far, and the result of the prediction at the step that decides it.
+// The results below the stage: the worst harm so far and, at the step that reveals the answer, whether the prediction
+// was right.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import { SelectionTools } from '../../actions/SelectionTools.tsx'
@@ -17,7 +18,7 @@ export function LessonResults() {
   const harm = findWorstHarm(state)
   const isDecidingStep = task === null && beat > 0 && run.beats[beat - 1]?.row === prediction?.answerRow
   const summedUp = useViewPart((view) => view.summedUp)
-  // A custom story does not say which step decides its question, so its result comes with the takeaway.
+  // A custom story does not specify which step reveals the answer, so the prediction result is shown with the takeaway.
   const isOwnEnd = state.isOwnStory && findLessonPosition(state, summedUp).phase === 'takeaway'
   const result = isDecidingStep || isOwnEnd ? findPredictionResult(state) : null
   return (

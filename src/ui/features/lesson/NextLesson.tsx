@@ -1,4 +1,4 @@
-// The lesson that follows in the course. Loaded lazily, with the catalog.
+// Shows the next lesson in the course. It is loaded lazily, together with the catalog.
 
 import { COURSES } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'

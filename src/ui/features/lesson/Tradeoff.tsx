@@ -7,7 +7,7 @@ import { ResultMark } from '../panels/Result.tsx'
 import { StaticStage } from '../stage/StageView.tsx'
 import './tradeoff.css'
 
-/** `alternative` picks among a sandbox's comparisons. */
+/** `alternative` is the index of the sandbox comparison to show. */
 export function Tradeoff({ alternative = 0 }: { readonly alternative?: number }) {
   const { lab } = useWorkspace()
   const [picture, setPicture] = useState<TradeoffPicture | null>(null)

@@ -1,4 +1,4 @@
-// The text of the badge below the stage. It must agree with the captions and the picture.
+// Builds the text of the badge below the stage. The text must be consistent with the captions and the picture.
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { pluralize } from '../../../kit/system/words.ts'

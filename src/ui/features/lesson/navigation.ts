@@ -51,7 +51,9 @@ const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>>
   },
 }
 
-/** The effects of a late fault lie past the end of the recording. Seeking there records them. */
+/**
+ * Extends the recording to cover the effects of a fault injected near its end, by seeking past those effects and back.
+ */
 async function recordExperiment({ lab }: Workspace): Promise<void> {
   const { run, frame } = lab.getState()
   if (run.experiment === undefined || run.experiment.untilUs <= run.endUs || run.limit !== null) return
@@ -73,7 +75,7 @@ export function moveInLesson(workspace: Workspace, move: LessonMove): void {
     }
     if (move === 'NEXT') await recordExperiment(workspace)
     const effect = findLessonEffect(findLessonPosition(lab.getState(), view.get().summedUp), move)
-    // Back from the first step leads to the previous story of a set list.
+    // In a set list, Back from the first step goes to the previous story.
     return effect === null ? goToAdjacentStory(-1) : EFFECTS[effect](workspace)
   }
   queueMove(run)

@@ -1,4 +1,4 @@
-// A button beside a setting or rule that compares the current run with one in which it is changed.
+// A button beside a setting or rule. It compares the current run with a run in which that setting or rule is changed.
 
 import { Columns2 } from 'lucide-react'
 import type { Action } from '../../actions/action.ts'

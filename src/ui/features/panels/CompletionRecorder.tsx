@@ -1,4 +1,4 @@
-// Records a story as completed. Rendered at its last step.
+// Records a story as completed. This component is rendered at the story's last step.
 
 import { useEffect } from 'react'
 import type { LabState } from '../../../lab/session/state.ts'

@@ -125,7 +125,6 @@ function Why() {
 interface LinkProps {
   readonly line: FeedLine
   readonly isHere: boolean
-  /** Whether to show the event's explanation. */
   readonly isTold: boolean
   /** Whether to also show the rule from the paper and the raw message. */
   readonly isDetailed: boolean

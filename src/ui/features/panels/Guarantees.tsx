@@ -1,4 +1,4 @@
-// Which guarantees hold at the playhead, which are broken, and what clients have experienced.
+// Shows which guarantees hold at the playhead, which are violated, and what clients have experienced.
 
 import type { GuaranteePicture } from '../../../kit/pictures/picture.ts'
 import { formatSimTime } from '../../base/format.ts'
@@ -67,7 +67,7 @@ function GuaranteeList({ promises, isHarmed }: { promises: readonly GuaranteePic
   )
 }
 
-/** Groups the guarantees that the current settings do not offer by reason. */
+/** Groups the guarantees that do not apply under the current settings, by the reason why they do not apply. */
 function groupUnofferedByReason(promises: readonly GuaranteePicture[]) {
   const groups = new Map<string, string[]>()
   for (const { notMade: why, title, broken } of promises)

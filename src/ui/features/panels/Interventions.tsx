@@ -10,7 +10,7 @@ import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { EditBar } from './EditBar.tsx'
 import { editForKey } from './editKeys.ts'
 
-/** A longer list would be too long to edit manually. */
+/** The maximum number of interventions listed. A longer list would be impractical to edit manually. */
 const MAX_LINES = 300
 
 export function Interventions() {

@@ -76,7 +76,7 @@ function Row({
   )
 }
 
-// The latest change.
+// Summary of the latest placement change.
 
 function summaryOf(model: RingModel): ReadonlyMap<string, string> {
   const { picture, totals } = model
@@ -135,7 +135,6 @@ function ownerIn({ picture }: RingModel, node: number | undefined): string {
   return picture.nodes[node ?? -1]?.id ?? 'nobody'
 }
 
-// Nodes.
 
 function Nodes({ here, there, names }: Props) {
   const { picture, shares, tokens } = here
@@ -263,7 +262,6 @@ function StaleRoutingTables({ model: { picture } }: { model: RingModel }) {
   )
 }
 
-// Keys.
 
 function Keys({ here, there, names }: Props) {
   const [isOnlyMoved, setOnlyMoved] = useState(false)

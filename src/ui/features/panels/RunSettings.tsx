@@ -25,7 +25,6 @@ export function RunSettings() {
   )
 }
 
-/** The section for switching to the scenario's variant. */
 function VariantSection() {
   const { scenario, isContrast, task } = useLab()
   // The variant would give away the solution to a practice task.
@@ -66,8 +65,8 @@ function Rules() {
 }
 
 /**
- * Links to a lesson that shows the failure. Disabling a rule usually causes harm only under a specially constructed
- * schedule.
+ * Links to a lesson that shows what disabling the rule breaks. That failure usually needs a specially constructed event
+ * order.
  */
 function RunLink({ rule }: { rule: RuleSwitch }) {
   const { sim, task, isHanded } = useLab()

@@ -9,7 +9,6 @@ import { type PlacingChoice, type Placings, usePlacings } from '../../state/hook
 
 interface Props {
   readonly ring: RingPicture
-  /** Draws the selected scheme's placement. */
   readonly draw: (ring: RingPicture) => React.ReactNode
 }
 
@@ -59,7 +58,7 @@ const KEYS = [10_000, 100_000, 1_000_000]
 interface ChoicesProps {
   readonly ring: RingPicture
   readonly choice: PlacingChoice
-  /** The change that was actually simulated, after applying the default. */
+  /** The membership change that was simulated: the user's choice, or else the default. */
   readonly change: Placings['change']
   readonly onChoose: (choice: PlacingChoice) => void
 }

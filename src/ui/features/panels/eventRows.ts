@@ -1,7 +1,7 @@
 // Pure layout for a virtualized list. Browsers limit element height to some ten million pixels, so a taller list scales
 // its scroll position.
 
-/** An element height that all browsers support. */
+/** The maximum height of the list element, chosen so that all browsers support it. */
 const MAX_HEIGHT_PX = 12_000_000
 /** Extra rows rendered above and below the viewport. */
 const OVERSCAN = 8

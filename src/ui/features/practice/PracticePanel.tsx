@@ -153,7 +153,7 @@ function SolvedActions({ next }: { next: string | null }) {
   )
 }
 
-/** Returns to the lesson where it was left. Practice runs stay in the branch list. */
+/** Returns to the lesson at the position where the user left it. Practice runs stay in the branch list. */
 function BackButton({ classes }: { classes: string }) {
   const { lab, player } = useWorkspace()
   const goBack = () => {

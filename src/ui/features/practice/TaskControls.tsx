@@ -52,7 +52,7 @@ function Shortlist({ items, first, more }: ShortlistProps) {
   )
 }
 
-/** One menu for each node that has options to change. */
+/** Renders a menu for each node that has configurable options. */
 function Options() {
   const workspace = useWorkspace()
   const { isPlaying } = usePlaying(workspace.player)

@@ -6,7 +6,10 @@ import { useLab } from '../../state/workspace.ts'
 import { findWorstHarm } from '../lesson/harm.ts'
 import { ResultMark } from '../panels/Result.tsx'
 
-/** One metric of each kind is shown, where the system measures it. Each kind lists its titles by preference. */
+/**
+ * The kinds of metric to show, each as a list of title patterns in order of preference. One metric of each kind is
+ * shown, if the system measures it.
+ */
 const KINDS = [[P99_TITLE], [/^errors /, /^error/], [/writes lost/, /\blost\b/], [/^hit ratio/]]
 
 function chooseMetrics(metrics: readonly Metric[]): Metric[] {

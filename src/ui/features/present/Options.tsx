@@ -9,7 +9,7 @@ interface Props {
   readonly chosen: number | null
   /** The index of the correct option, or null to hide it. */
   readonly answer: number | null
-  /** Null while choosing is disabled. */
+  /** Handles the choice of an option. Null while choosing is disabled. */
   readonly onMove: ((move: Move) => void) | null
 }
 

@@ -13,7 +13,6 @@ interface FollowerState {
 }
 
 export interface Follower {
-  /** The workspace to render. */
   readonly workspace: Workspace
   readonly shown: Store<FollowerState>
   readonly follow: (cue: Cue) => Promise<void>

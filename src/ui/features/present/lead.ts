@@ -38,7 +38,8 @@ function cueSender(workspace: Workspace, talk: string): () => void {
   const { lab } = workspace
   let run = { content: '', link: '' }
   return function send() {
-    // Send nothing while a story is loading: a link may open at the end of its story before it is rewound.
+    // Send nothing while a story is loading. A link may open at the end of its story, and the audience must not see
+    // that before the story is rewound.
     if (setListPosition.get().isTurning || opened.get().state === null || lab.getState().isHanded) return
     const content = contentOf(lab.getState())
     if (content !== run.content) {

@@ -1,5 +1,5 @@
-// Next and Back for a presentation: through a story's steps, question and ending, then through the set list. The
-// speaker's window jumps to each step, because browsers do not animate a covered window.
+// Next and Back in a presentation. They move through a story's steps, question and ending, then on through the set
+// list. The speaker's window jumps to each step without animation, because browsers do not animate a covered window.
 
 import { NEXT } from '../../../lab/run/words/next.ts'
 import { isQuestionOpen } from '../../state/player.ts'

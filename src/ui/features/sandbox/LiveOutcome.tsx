@@ -12,7 +12,7 @@ export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availab
 const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
 const P99 = 'p99Ms'
 const P99_HELP = 'Successful requests since the start of the run. It has no value while every request fails.'
-/** These metrics get a check mark at zero. Others, such as keys moved, are not harms in themselves. */
+/** These metrics get a check mark when they are zero. Other metrics, such as keys moved, do not indicate harm. */
 const HARM_COUNTS = ['errors', 'lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
 export function LiveOutcome({

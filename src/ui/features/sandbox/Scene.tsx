@@ -113,7 +113,7 @@ function useStroke(box: RefObject<HTMLElement | null>, actor: Tools): Stroke | n
     },
     move({ x, y }) {
       const { points, nodes, hasBegun } = drag.current
-      // Escape has canceled this stroke.
+      // The user has canceled this stroke with Escape.
       if (hasBegun && !isDrawing()) return setStroke(null)
       points.push({ x, y })
       const side = findSide(points, nodes)

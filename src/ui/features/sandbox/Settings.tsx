@@ -1,4 +1,5 @@
-// The settings that define the system's trade-off. Changing one replays the run, with the user's actions, from its start.
+// The settings that define the system's trade-off. Changing a setting replays the run from the start, including the
+// user's actions.
 
 import { memo } from 'react'
 import type { SettingOption } from '../../../kit/sandbox/sandbox.ts'

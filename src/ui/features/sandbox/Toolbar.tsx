@@ -1,4 +1,4 @@
-// The sandbox's tools. A request tool acts at once if there is only one client to send it.
+// The sandbox's toolbar. If there is only one client, a request tool sends its request as soon as it is selected.
 
 import {
   Clock,
@@ -37,7 +37,7 @@ export function armTrigger(workspace: Workspace, id: string): void {
     lab.dismiss()
     const { trouble } = await lab.editSandbox({ kind: 'trigger', id })
     if (trouble === null) return
-    // A trigger that does not fire is not bad input, so a notice is enough.
+    // A trigger that does not fire is not an input error, so show a notice instead of an alert.
     lab.dismiss()
     view.set({ notice: trouble.sentence })
   })

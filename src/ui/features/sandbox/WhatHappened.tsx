@@ -1,4 +1,5 @@
-// "What happened": the user's actions up to the playhead, each with its consequences. Every line seeks to its moment.
+// The "What happened" panel: the user's actions up to the playhead, each with its consequences. Clicking a line seeks
+// to its event.
 
 import { CircleX, Undo2 } from 'lucide-react'
 import { memo, useEffect, useRef, useState } from 'react'
@@ -166,7 +167,8 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
         {action.consequences
           .filter(({ row }) => row <= seenRow)
           .map((line, i, all) => (
-            // The key must not use the text: it counts requests up to the playhead, so it changes when "Why?" seeks.
+            // The React key must not depend on the line's text. The text counts requests up to the playhead, so it
+            // changes when "Why?" seeks.
             <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
               <Line
                 line={line}
@@ -245,7 +247,7 @@ function showAtTop(element: HTMLElement | null): (() => void) | undefined {
   if (element === null) return
   const observer = new ResizeObserver(() => element.parentElement?.scrollIntoView({ block: 'start' }))
   observer.observe(element)
-  // This attribute makes the section taller. CSS :has() would do, but Firefox 115 lacks it.
+  // This attribute makes the section taller. It is used instead of CSS :has(), which Firefox 115 lacks.
   const section = element.closest('.sandbox-account')
   section?.toggleAttribute('data-is-why-open', true)
   return () => {

@@ -47,7 +47,9 @@ export function partitionOf(frame: Frame, side: readonly string[]): Command | nu
   return areCut(frame, links) ? null : { kind: 'cut', name: split(side, []).name, links }
 }
 
-/** `items` is the lab's menu for a node. */
+/**
+ * Lists the menu entries for a node, link or message. For a node, `items` holds the actions that the lab offers for it.
+ */
 export function listChoices(scene: Scene, target: StageItem, items: readonly MenuItem[]): readonly Choice[] {
   if (target.kind === 'link') return linkChoices(scene, target)
   if (target.kind === 'message') return messageChoices(scene, target.id)
@@ -64,12 +66,13 @@ export function listChoices(scene: Scene, target: StageItem, items: readonly Men
     : [...serverFaults(scene, target.id, items), ...own]
 }
 
-/** The id of the menu item with which a system that models service time provides its own slowdown. */
+/** Systems that model service time provide their own slowdown action. This is the id of that menu item. */
 const SYSTEM_SLOW = 'slower'
 
 /**
- * Returns the faults for a client. Only a database session can be crashed, which is instructive because it may hold
- * locks. The database figure draws no links, so a session's menu also offers slowing its link.
+ * Returns the faults for a client. Database sessions are the only clients that can be crashed, which is instructive
+ * because a session may hold locks. The database figure draws no links, so a session's menu also offers slowing its
+ * link.
  */
 function clientFaults(scene: Scene, node: string): Choice[] {
   const { database } = scene.frame

@@ -36,7 +36,10 @@ function isPlural({ name, isGroup }: ClientStatus): boolean {
   return isGroup === true && name.endsWith('s')
 }
 
-/** With several affected clients, reports the shortest outage, which is true of all of them. */
+/**
+ * Describes an outage. If several clients are affected, reports the shortest duration, so that the sentence is true for
+ * all of them.
+ */
 function describeOutage(stuck: readonly ClientStatus[], clients: number): string {
   const duration = formatSeconds(Math.min(...stuck.map(({ outage }) => outage!.durationUs)))
   const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'

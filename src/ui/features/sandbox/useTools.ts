@@ -49,7 +49,10 @@ export function useToolState(actor: Tools): ReturnType<Tools['getSnapshot']> {
   return useSyncExternalStore(subscribe, () => actor.getSnapshot())
 }
 
-/** Reads the state before querying the lab, because pausing can move the playhead past a message's arrival. */
+/**
+ * Fetches the menu entries for a target. The frame is read before the lab is queried, because pausing can move the
+ * playhead past a message's arrival.
+ */
 async function fetchChoices(
   { lab }: Workspace,
   target: StageItem,

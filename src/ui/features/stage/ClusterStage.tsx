@@ -1,4 +1,4 @@
-// Connects the card stage to the playhead.
+// Connects the stage of node cards to the playhead.
 
 import { useMemo } from 'react'
 import { overlayClusters } from '../../figures/stage/overlayClusters.ts'

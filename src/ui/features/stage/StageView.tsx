@@ -21,7 +21,6 @@ const FlowStage = lazyView(async () => (await import('./FlowStage.tsx')).FlowSta
 const RingStage = lazyView(async () => (await import('./RingStage.tsx')).RingStage, Waiting)
 const DatabaseStage = lazyView(async () => (await import('./DatabaseStage.tsx')).DatabaseStage, Waiting)
 
-/** Handlers for a figure that follows the playhead but is not interactive. */
 export const WATCH_ONLY: StageHandlers = {}
 
 interface Props {
@@ -30,7 +29,7 @@ interface Props {
   readonly ref?: Ref<HTMLDivElement>
   /** The sandbox's active tool, which a figure's styles may depend on. */
   readonly tool?: string
-  /** Drawn over the figure. */
+  /** Content drawn over the figure. */
   readonly children?: ReactNode
 }
 

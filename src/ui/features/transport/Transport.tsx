@@ -88,7 +88,9 @@ interface StepProps {
   readonly canGoBack?: boolean
   readonly canGoOn?: boolean
   readonly nextLabel: ReactNode
-  /** De-emphasizes Next. Used while a question is open, when its options are the main action. */
+  /**
+   * De-emphasizes the Next button. Set while a question is open, because choosing an option is then the main action.
+   */
   readonly isNextQuiet?: boolean
   readonly nextRef?: Ref<HTMLButtonElement>
   /** Extra buttons shown before Next. */

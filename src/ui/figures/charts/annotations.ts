@@ -24,7 +24,6 @@ export interface AnnotationsView {
     readonly h: number
   }[]
   readonly labels: readonly { readonly text: string; readonly x: number; readonly isEnd: boolean }[]
-  /** The recovery grace period. */
   readonly grace: {
     readonly x1: number
     readonly x2: number
@@ -61,7 +60,8 @@ export function placeAnnotations(
   })
   const brokenX = brokenUs === null || brokenUs > atUs || x(brokenUs) < 0 ? null : x(brokenUs)
   const labels = labelsOf(faults, leftX, brokenX === null ? end : brokenX - 10, sizes)
-  // Start the grace line after any label that follows its span, so the line does not cross the text.
+  // A fault's label may be placed after its span. Start the grace period line after such labels, so that it does not
+  // cross the text.
   const named = Math.max(
     0,
     ...labels.map(({ text, x: at, isEnd }) => (isEnd ? 0 : at + textWidth(text, sizes.small))),

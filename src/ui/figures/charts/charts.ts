@@ -12,7 +12,6 @@ import { type TimeWindow, ticksIn, windowOf } from './window.ts'
 
 export interface ChartsInput extends AnnotationsInput {
   readonly here: TimeCharts
-  /** The compared run, or null. */
   readonly there: { readonly charts: TimeCharts; readonly name: string } | null
   /** The story's duration, which determines the visible time span. */
   readonly lastsUs: number

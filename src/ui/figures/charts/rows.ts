@@ -96,6 +96,6 @@ function linePath(
     .x((_, i) => (i + 1) * stepPx)
     .y((value) => baseY - value! * pxPerUnit)
     .digits(2)
-  // D3 ends an isolated point with Z, which draws nothing.
+  // D3 ends an isolated point with Z, which draws nothing, so replace Z with a short dash.
   return (draw(values) ?? '').replaceAll('Z', 'm-2,0h4')
 }

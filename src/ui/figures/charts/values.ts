@@ -39,7 +39,9 @@ interface ComparedCharts {
   readonly name: string
 }
 
-/** Returns the value labels for one chart. The compared run gets a label only for the main line of its first chart. */
+/**
+ * Returns the value labels for one chart. The compared run gets only one label, for the main line of its first chart.
+ */
 export function valuesOf(
   row: ChartRow,
   everyUs: number,

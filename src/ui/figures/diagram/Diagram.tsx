@@ -93,7 +93,7 @@ export function Diagram(props: DiagramProps) {
   const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
   const lit = useMemo(() => (pointed === null ? null : highlightOf(model, pointed)), [model, pointed])
-  // With more lanes than fit, the drawer scrolls.
+  // The minimum height for all lanes. If the drawer is shorter than this, it scrolls.
   const minHeight = useMemo(
     () =>
       Math.floor(
@@ -276,7 +276,7 @@ function useFollowPlayhead(latest: Latest, viewport: Viewport, drawn: Drawn, ask
   )
 }
 
-/** Clamps the playhead to the loaded rows, because the UI can be an event ahead of its columns. */
+/** Clamps the playhead to the loaded rows, because the playhead can be one event ahead of the loaded data. */
 function clampPlayhead({ columns }: Model, { row, atUs }: Playhead): Playhead {
   return { row: Math.min(row, columns.rowCount - 1), atUs }
 }

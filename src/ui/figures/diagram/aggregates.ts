@@ -21,7 +21,10 @@ const HEARTBEAT_WEIGHT = 0.35
 /** Lost-message crosses within one grid cell of this many pixels are merged. */
 const CROSS_CELL_PX = 6
 
-/** Vertical strokes between adjacent lanes. `strength` is messages per pixel, for each column and lane gap (space). */
+/**
+ * Vertical strokes between adjacent lanes. `spaces` is the number of gaps between lanes. `strength` holds the messages
+ * per pixel for each column and gap.
+ */
 export interface DensityStrokes {
   readonly columnPx: number
   /** Left edge of the first column. */
@@ -58,7 +61,10 @@ export interface Aggregates {
   readonly x: number
 }
 
-/** Columns of `columnPx` pixels, aligned to the run so that their boundaries stay fixed when panning. */
+/**
+ * Columns that are `columnPx` pixels wide. They are aligned to the run rather than the viewport, so that their
+ * boundaries stay fixed when panning.
+ */
 export interface Columns {
   readonly columnPx: number
   readonly x: number
@@ -76,7 +82,10 @@ export function columnsOf(scale: Scale, columnPx: number, placeFrom: (row: numbe
   return { columnPx, x, places }
 }
 
-/** The previous frame's counts. Panning exposes few new columns, so the rest are reused. */
+/**
+ * Caches the previous frame's counts. Panning exposes only a few new columns, so the counts of the other columns are
+ * reused.
+ */
 const lastCounted = new WeakMap<Model, Counter>()
 
 /**
@@ -122,7 +131,8 @@ class Counter {
   private readonly orderOf: readonly number[]
   private readonly crossed = new Set<number>()
   /**
-   * For each column, the lane pairs with lost messages, and the average fraction of the way those messages traveled.
+   * For each column, the lane pairs with lost messages, and the average fraction of the path that those messages
+   * traveled.
    */
   private readonly losses: { readonly pair: Pair; readonly share: number }[][] = []
 

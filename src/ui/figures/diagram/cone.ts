@@ -19,7 +19,7 @@ export interface Cone {
 
 export const NEVER = 0x7fffffff
 
-/** Whether the row is an event on some lane. A message loss is not. */
+/** Whether the row is an event on some node's lane. A message loss has no lane. */
 export function hasLane({ rows }: RunColumns, row: number): boolean {
   return rows.kind[row] !== LOST && rows.lane[row] !== NO_LANE
 }
@@ -30,7 +30,10 @@ export function coneOf(columns: RunColumns, row: number): Cone {
   return { row, past, future, carriers: { past: before, future: after } }
 }
 
-/** Scans backward from the event. Each delivery inside the cone adds the sender's events up to the send. */
+/**
+ * Computes the causal past by scanning backward from the event. Each delivery inside the cone adds the sender's events
+ * up to the send.
+ */
 function pastOf(columns: RunColumns, row: number) {
   const { rows, messages, nodes } = columns
   const past = new Int32Array(nodes.length).fill(-1)

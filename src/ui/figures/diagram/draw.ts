@@ -1,5 +1,5 @@
-// Draws the diagram with any pen. From back to front: aggregated messages, faults, lanes, messages, individual events,
-// the rail and the axis. Losses and violations are drawn on top.
+// Draws the diagram to a canvas or as SVG. From back to front: aggregated messages, faults, lanes, messages, individual
+// events, the landmark rail and the axis. Losses and violations are drawn on top.
 
 import { ALARM, type CanvasTheme, DIAMOND, drawText, hatch, outline, type Pen } from '../shared/pen.ts'
 import { drawClocks } from './clocks.ts'
@@ -160,7 +160,7 @@ function drawRailMark(pen: Pen, look: CanvasTheme, { x, kind, hue }: RailMark, y
   }
 }
 
-/** A hatched flag where a fault began, an open one where it was healed. */
+/** Draws a flag on the rail: hatched where a fault began, and hollow where it was healed. */
 function flag(pen: Pen, look: CanvasTheme, x: number, y: number, isHatched: boolean): void {
   pen.fillStyle = look.paper
   pen.fillRect(x, y - 7, 9, 7)

@@ -68,7 +68,10 @@ function strokeStretches(
   pen.setLineDash([])
 }
 
-/** Marks the event that starts a stretch: a cross for a crash, two bars for a pause, a dashed ring for a candidacy. */
+/**
+ * Marks the event at which a node changes state: a cross for a crash, two bars for a pause, a dashed ring for becoming
+ * a candidate.
+ */
 export function drawStretchStarts(pen: Pen, look: CanvasTheme, views: readonly StretchView[]): void {
   let last = Number.NEGATIVE_INFINITY
   for (const { style, hue, x1, y, begins } of views) {

@@ -15,7 +15,10 @@ const STEPS = 12
 const MAX_OPACITY = 0.86
 /** The gap in pixels between a lane and the aggregated strokes on either side. */
 const LANE_GAP_PX = 4
-/** Message count thresholds. Marks are large up to the first, small up to the second, and omitted beyond that. */
+/**
+ * Message count thresholds. Marks are drawn large up to MAX_LARGE_MARKS messages, small up to MAX_SMALL_MARKS, and
+ * omitted beyond that.
+ */
 const MAX_LARGE_MARKS = 260
 const MAX_SMALL_MARKS = 900
 /** With more lost messages than this, crosses are drawn small and without a halo. */
@@ -97,8 +100,8 @@ function drawRibbons(pen: Pen, look: CanvasTheme, ribbons: readonly Ribbon[]): v
 }
 
 /**
- * Draws crosses for the aggregated messages that were lost. Called after the other messages are drawn, so none is
- * covered.
+ * Draws crosses for the aggregated messages that were lost. Called after the other messages are drawn, so that no cross
+ * is covered.
  */
 export function drawCrosses(pen: Pen, look: CanvasTheme, { crosses }: Aggregates): void {
   pen.beginPath()
@@ -257,7 +260,7 @@ function tip(lines: Lines, i: number, r: number) {
   return { at: { x: to.x - dx * r, y: to.y - dy * r }, dx, dy }
 }
 
-/** Draws a cross where each message was lost, with a halo if there are few enough. */
+/** Draws a cross where each message was lost. The crosses get a halo if there are few enough of them. */
 function drawLost(pen: Pen, look: CanvasTheme, lines: Lines, r: number): void {
   let count = 0
   for (let i = 0; i < lines.count; i++) if (lines.end[i] === WITH_CROSS) count++

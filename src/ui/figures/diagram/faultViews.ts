@@ -116,7 +116,7 @@ function placedWalls(model: Model, layout: Layout): readonly Placed[] {
  * Returns which of two adjacent lanes cannot send to the other: -1 the upper, 1 the lower, 0 both, or null for neither.
  */
 function teethOf({ cut }: FaultStretch, above: Lane, below: Lane): -1 | 0 | 1 | null {
-  // Clients never send messages to each other.
+  // Clients never send messages to each other, so no wall is drawn between two clients.
   if (cut === null || (above.isClient && below.isClient)) return null
   const stops = (from: string, to: string) => cut.some(([a, b]) => a === from && b === to)
   const [down, up] = [stops(above.id, below.id), stops(below.id, above.id)]
@@ -124,7 +124,10 @@ function teethOf({ cut }: FaultStretch, above: Lane, below: Lane): -1 | 0 | 1 | 
   return down ? -1 : up ? 1 : null
 }
 
-/** Returns the faults that affect no single node and are not drawn as a wall in the current lane order. */
+/**
+ * Returns the faults to draw as bands above the lanes. These are the faults that neither target a single node nor
+ * appear as a wall in the current lane order.
+ */
 function bandsIn(model: Model): readonly FaultStretch[] {
   const lanes = shownLanes(model.columns.nodes, model.options.hiddenLanes)
   const isWall = (fault: FaultStretch) =>
@@ -140,7 +143,7 @@ function isGap({ kind }: FaultStretch): boolean {
   return kind === 'crash' || kind === 'pause'
 }
 
-/** Assigns each fault a row, stacking those that overlap in time. Any overflow shares the last row. */
+/** Assigns each fault a row, stacking those that overlap in time. Faults beyond the row limit share the last row. */
 function rowsOfBands(faults: readonly FaultStretch[]): readonly number[] {
   const until: number[] = []
   return faults.map(({ fromRow, untilRow }) => {

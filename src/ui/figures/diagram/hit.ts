@@ -12,12 +12,11 @@ export interface Hit {
   readonly row: number
   /** The id of the message that was hit, or -1 for an event. */
   readonly message: number
-  /** The position of the hit item. */
   readonly at: Point
   readonly distancePx: number
 }
 
-/** Events win over messages by this many pixels, because messages start and end on events. */
+/** Events are treated as this many pixels closer than messages, because every message starts and ends on an event. */
 const EVENT_BONUS_PX = 3
 /** The maximum number of rows searched on each side of the pointer. */
 const MAX_ROWS = 3_000

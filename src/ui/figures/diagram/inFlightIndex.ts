@@ -31,7 +31,10 @@ export class InFlightIndex {
     } while (count > 1)
   }
 
-  /** Returns, in order, the indexes below `before` of the shown messages that end at or after `row`. */
+  /**
+   * Returns the shown messages that end at or after `row`, as ascending indexes. Only indexes below `before` are
+   * considered.
+   */
   places(row: number, before: number): number[] {
     const found: number[] = []
     const visit = (level: number, block: number) => {

@@ -46,7 +46,8 @@ export function stretchesOf(model: Model, scale: Scale, layout: Layout): readonl
 }
 
 /**
- * Returns a lane's stretches. Those under half a pixel are skipped, except crashes and pauses, which are always drawn.
+ * Returns a lane's stretches (periods in one state). Those narrower than half a pixel are skipped, except crashes and
+ * pauses, which are always drawn.
  */
 function laneStretches({ columns, stretchesOf: places }: Model, scale: Scale, row: LaneRow): StretchView[] {
   const { stretches } = columns.circumstances
@@ -85,7 +86,10 @@ const MIN_DISTINCT_BAR_PX = 2
 
 type Bar = Omit<BarView, 'label' | 'answer'>
 
-/** Returns a client's operation bars. Short adjacent bars are merged, but open and incorrect operations never are. */
+/**
+ * Returns a client's operation bars. Short adjacent bars are merged, except for pending operations and those with an
+ * incorrect result.
+ */
 function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow): Bar[] {
   const { operations, rowCount, knownUs } = columns
   const firstRow = scale.rowFrom(0)

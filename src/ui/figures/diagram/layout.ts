@@ -20,7 +20,6 @@ export interface Layout {
   readonly railY: number
   readonly faultsY: number
   readonly faultPitch: number
-  /** The visible lanes, from top to bottom. */
   readonly lanes: readonly LaneRow[]
   /** The y of each node's lane by node index, or NaN if it is hidden. */
   readonly yOf: Float64Array
@@ -31,7 +30,7 @@ export interface Layout {
   readonly height: number
 }
 
-/** The height of a client's lane relative to a node's, which has more to show. */
+/** The height of a client's lane relative to a server's lane, which has more to show. */
 const CLIENT_SHARE = 0.68
 /** The gap between clients and nodes, as a fraction of the lane height. */
 const GAP_SHARE = 0.35
@@ -92,7 +91,7 @@ function axisHeight(sizes: FigureSizes): number {
   return sizes.small * 2.4
 }
 
-/** The lane whose line is nearest. */
+/** Returns the lane whose line is nearest to `y`. */
 export function laneAt({ lanes }: Layout, y: number): LaneRow | null {
   let best: LaneRow | null = null
   for (const row of lanes) if (best === null || Math.abs(row.y - y) < Math.abs(best.y - y)) best = row

@@ -8,19 +8,22 @@ import { type Lines, linesOf } from './lines.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
 
-/** More individual lines than this are unreadable and too slow to draw. */
+/** The limit on individually drawn messages. More lines would be unreadable and too slow to draw. */
 const MAX_LINES = 1_600
 /** A message that spans fewer horizontal pixels than this is drawn vertically. */
 const UPRIGHT_PX = 2
-/** Limits the number of ribbons, which determines their minimum width. */
+/** The maximum number of ribbons. This limit determines the minimum width of a ribbon. */
 const MAX_RIBBONS = 2_400
 /** The number of messages sampled to estimate the typical slant. */
 const SAMPLES = 64
 
 export interface Messages {
-  /** The number of unfiltered messages in the viewport. */
+  /** The number of messages in the viewport that pass the filter. */
   readonly count: number
-  /** The individually drawn messages. When aggregating, only those sent before the viewport that reach into it. */
+  /**
+   * The individually drawn messages. When messages are aggregated, this holds only those that were sent before the
+   * viewport and extend into it.
+   */
   readonly lines: Lines
   readonly aggregates: Aggregates | null
 }

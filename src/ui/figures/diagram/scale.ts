@@ -26,7 +26,6 @@ export interface Scale {
   xAt(row: number, us: number): number
   /** Returns the first row at or to the right of `x`. */
   rowFrom(x: number): number
-  /** Returns the time at `x`. */
   usAt(x: number): number
 }
 

@@ -7,8 +7,8 @@ import { lostShare } from './messageProgress.ts'
 
 const HUES = 5
 /**
- * Offsets within each lane pair's counters: ordinary messages by hue, heartbeats by hue, lost messages, and the total
- * distance the lost ones traveled in 255ths of a path.
+ * Offsets into each lane pair's counters. The counters are: ordinary messages by hue, heartbeats by hue, lost messages,
+ * and the total distance that lost messages traveled, in units of 1/255 of a path.
  */
 export const ORDINARY_OFFSET = 0
 export const HEARTBEAT_OFFSET = HUES

@@ -1,5 +1,5 @@
-// The visible span of the diagram. It lives outside React, which is too slow for a hundred updates a second, and is
-// reported once a gesture pauses.
+// The visible span of the diagram. It is stored outside React, which is too slow for a hundred updates a second, and is
+// reported to the parent once a gesture pauses.
 
 import { useEffect, useMemo, useRef } from 'react'
 import { clampSpan } from './panZoom.ts'
@@ -61,7 +61,7 @@ export function useViewport(
         now.mode = mode
         now.whole = whole
         now.span = span
-        // A reported gesture returns here through props and is already drawn, so skip the redraw.
+        // After a gesture is reported, the same span comes back through props. It is already drawn, so skip the redraw.
         if (!isUnchanged) now.onMove()
       },
     }),

@@ -47,7 +47,7 @@ export function useZoom(
         const [from, to] = transform.rescaleX(wholeScale()).domain()
         viewport.move(transform.k === 1 ? null : { from: from!, to: to! })
       })
-    // Keys, links and playback also move the viewport, so D3 reads it before each gesture.
+    // Copies the current viewport to D3 before each gesture, because keys, links and playback also move the viewport.
     const sync = () => {
       const [span, length] = [viewport.span(), lengthOf(viewport.whole())]
       synced = zoomIdentity
@@ -72,7 +72,10 @@ export function useZoom(
   }, [ref, viewport, mode, leftPx, widthPx])
 }
 
-/** D3 cancels every touchmove, which can suppress the click of a slightly unsteady tap. */
+/**
+ * Hides small finger movements from D3. D3 cancels every touchmove event, which can suppress the click of a slightly
+ * unsteady tap.
+ */
 function protectTaps(selection: Selection<HTMLElement, unknown, null, undefined>): void {
   let tapX: number | null = null
   selection.on('touchstart.tap touchmove.tap', (event: TouchEvent) => {

@@ -36,7 +36,7 @@ export interface EvidenceRow extends EvidenceOperation {
   /** The x of the center of the numbered disc, left of the bar. */
   readonly placeX: number
   readonly textX: number
-  /** The end of the text that is anchored at `textX`. */
+  /** Which end of the text is anchored at `textX`. */
   readonly anchor: 'start' | 'end'
 }
 

@@ -10,7 +10,10 @@ const FONT_PX = 11
 const CHIP_EXTRA_PX = 9
 const PADDING_PX = 14
 
-/** A group of caches shares one row, which prefers a server with a stale entry. */
+/**
+ * A group of cache servers shares one row. The row shows the entries of one server, preferably one that has a stale
+ * entry.
+ */
 export function CacheEntries({
   boxes,
   widthPx,

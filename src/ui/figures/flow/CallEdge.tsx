@@ -1,4 +1,4 @@
-// A call as a React Flow edge: a stream or a thin line, with its rate and its circuit breaker.
+// Renders a call as a React Flow edge: a traffic stream or a thin line, with its rate and its circuit breaker.
 
 import type { Edge, EdgeProps } from '@xyflow/react'
 import { use } from 'react'

@@ -33,7 +33,7 @@ export function FaultMarks({ marks }: { readonly marks: readonly FaultMark[] }) 
   )
 }
 
-/** A wall across a cut link, and a zigzag on a slow or lossy one. */
+/** Draws a wall across a cut link, or a zigzag on a slow or lossy link. */
 function Sign({ at, angle, cut, wires }: FaultMark) {
   const length = wires.length > 0 ? 18 : 32
   return (

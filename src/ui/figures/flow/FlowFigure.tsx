@@ -45,7 +45,7 @@ export interface FlowFigureProps extends GestureHandlers {
   readonly isStream: boolean
   /** The maximum zoom used when fitting the figure to its container. */
   readonly maxZoom?: number
-  /** Dragging and pinching move the viewport. Leave it off where the parent has a drag gesture of its own. */
+  /** If true, dragging and pinching move the viewport. Leave this off if the parent has a drag gesture of its own. */
   readonly canPan?: boolean
   readonly selected?: StageItem | null
   readonly editing?: FlowEditing
@@ -64,7 +64,7 @@ const UNLABELED = {
   domAttributes: { 'aria-roledescription': undefined, 'aria-label': undefined },
 } as const
 
-/** Fills its container. */
+/** The figure, sized to fill its container. */
 export function FlowFigure(props: FlowFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const room = useBox(box)

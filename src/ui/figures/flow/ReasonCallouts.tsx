@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function ReasonCallouts({ nodes, layout, faults, viewport, room }: Props) {
-  // Causes lie downstream of their effects, so the deepest servers are placed first.
+  // Place the callouts of the most downstream servers first, because an upstream problem is caused by a downstream one.
   const explained = nodes.filter(({ reason }) => reason !== undefined).reverse()
   // Digits are masked in the key, because rates change every frame and must not move the callouts.
   const key = explained.map(({ id, reason }) => id + reason!.replace(/\d/g, '0')).join()
@@ -56,7 +56,7 @@ function placeReasons({ nodes, layout, faults, viewport: { x, y, zoom }, room }:
     w: box.w * zoom,
     h: box.h * zoom,
   })
-  // Badges and captions stick out of a component.
+  // Add a margin, because badges and captions extend beyond a component's box.
   const outlineOf = (component: Box) => inflateBox(onScreen(component), 8)
   const cards = new Map(
     layout.components.flatMap((each) => each.servers.map(({ id }) => [id, outlineOf(each)] as const)),

@@ -1,4 +1,4 @@
-// A replicated database: its replicas with their roles and lag, the replication links, and what is at risk.
+// Draws a replicated database: its replicas with their roles and lag, the replication links, and the data at risk.
 
 import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'

@@ -63,7 +63,7 @@ export function Badges({ badges }: { readonly badges: readonly string[] }) {
   )
 }
 
-/** Waiting requests, the next one first. A retry has the hue of its attempt. */
+/** Draws the queued requests, starting at the head of the queue. Retries are colored by attempt number. */
 export function Queue({ box: { waiting }, max }: { readonly box: BoxPicture; readonly max: number }) {
   return (
     <span className="flow-queue">
@@ -75,7 +75,9 @@ export function Queue({ box: { waiting }, max }: { readonly box: BoxPicture; rea
   )
 }
 
-/** One cell for each worker; a bar for many workers, or for the tokens of a rate limiter. */
+/**
+ * Draws one cell per worker. A bar is drawn instead if there are many workers, and for the tokens of a rate limiter.
+ */
 export function Workers({ box: { workers, bucket } }: { readonly box: BoxPicture }) {
   if (workers === null) return bucket && <Meter share={bucket.level / bucket.of} />
   if (workers.of > MAX_WORKER_CELLS) return <Meter share={workers.busy / workers.of} />

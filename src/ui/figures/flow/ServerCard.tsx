@@ -27,7 +27,9 @@ interface Props {
 }
 
 const GAP_PX = 14
-/** The placement cost of one pixel of distance from the server, in square pixels of covered area. */
+/**
+ * The placement cost of each pixel of distance from the server, expressed as the equivalent overlap in square pixels.
+ */
 const COST_PER_PX = 150
 /** The width to keep free for the sandbox's server menu, which opens above or below the server's left edge. */
 const MENU_WIDTH_PX = 236
@@ -66,7 +68,7 @@ export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClo
   )
 }
 
-/** Places the card near the server, where it covers the least. */
+/** Places the card near the server, where it overlaps other components the least. */
 function placeCard({ width: w, height: h }: Size, server: Box, components: readonly Box[], room: Size): Box {
   const frame = inflateBox({ x: 0, y: 0, w: room.width, h: room.height }, -4)
   const menu = { x: server.x, y: 0, w: MENU_WIDTH_PX, h: room.height }

@@ -18,7 +18,8 @@ export function StreamMark({
   readonly movedPx: number
 }) {
   const { width, first, again, failing } = stripes
-  // Moving dashes also show the direction, and would obscure chevrons on a narrow stream.
+  // Omit chevrons on a narrow stream with failing traffic. Its moving dashes already show the direction and would
+  // obscure them.
   const hasChevrons = width >= (failing.width > 0 ? 10 : 4) && failing.width < width
   return (
     <>

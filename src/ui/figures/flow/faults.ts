@@ -36,7 +36,7 @@ export interface FaultMark {
   readonly angle: number
   /** Extra wires to draw. Empty if the mark lies on an existing line. */
   readonly wires: readonly (readonly Point[])[]
-  /** Null if there are too many faults to label them all. */
+  /** The label's box, or null if there are too many faults to label them all. */
   readonly label: Box | null
 }
 
@@ -143,8 +143,8 @@ function clampPoint(point: Point, box: Box): Point {
 }
 
 /**
- * Marks faults between servers of one component. Only a shard's servers and manager, or a group's caches, communicate
- * with each other.
+ * Marks faults between servers of the same component. Within a component, messages flow only among a shard's servers
+ * and its manager, or among the caches of a group.
  */
 function markInside(
   component: PlacedComponent,
@@ -169,8 +169,8 @@ function markInside(
 }
 
 /**
- * Returns a bent wire between two servers. In a ring it bends inward, away from the captions, except that a manager's
- * wire passes outside the replication links.
+ * Returns a bent wire between two servers. In a ring it bends inward, away from the captions. A manager's wire instead
+ * passes outside the replication links.
  */
 function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Point): [Point, Point, Point] {
   const { form, body, shards } = component
@@ -198,7 +198,8 @@ function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[]
       box: clampInto(boxAt(translatePoint(mark.at, offset, 1), w, h), inflateBox(area, -2)),
       is: null,
     }))
-    // A leader line that crosses another component would appear to label that component.
+    // The line from a label to its mark must not cross another component, or the label would appear to belong to that
+    // component.
     const others = components.filter((each) => overlap(each, boxAt(mark.at, 2, 2)) === 0)
     const isClear = ({ box }: { box: Box }) =>
       !others.some((each) => meetsBox({ from: mark.at, to: centre(box) }, each))

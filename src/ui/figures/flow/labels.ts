@@ -1,4 +1,4 @@
-// The text of servers, groups and routes, on screen and for screen readers.
+// Builds the text for servers, groups and routes, both on screen and for screen readers.
 
 import { withCommas } from '../shared/time.ts'
 import type { FlowComponent } from './graph.ts'
@@ -24,14 +24,15 @@ export function listServerLines({ box, out, breaker }: ServerView): string[] {
 }
 
 /**
- * Returns two lines for a group: its load ("64% busy, 14 waiting"), then its unusual states ("1 crashed, 2 ejected") or
- * else its regions.
+ * Returns two lines of text for a group. The first gives its load ("64% busy, 14 waiting"). The second lists unusual
+ * server states ("1 crashed, 2 ejected"), or the group's regions if there are none.
  */
 export function listGroupLines({ servers, shape }: FlowComponent, views: readonly ServerView[]): string[] {
   const up = views.filter(({ box }) => box.status === 'up' && !box.isStandby)
   const loads = up.flatMap(({ box }) => box.load ?? [])
   const waiting = views.reduce((sum, { box }) => sum + (box.waiting?.count ?? 0), 0)
-  // The nodes of a database do not share its load, so an average would hide a saturated primary or a hot shard.
+  // Use the maximum for a database. Its nodes are not evenly loaded, so an average would hide a saturated primary or a
+  // hot shard.
   const load = shape === 'store' ? Math.max(...loads) : loads.reduce((a, b) => a + b, 0) / loads.length
   const figures = [
     loads.length > 0 ? `${Math.round(100 * load)}% busy` : summarize(up),
@@ -88,7 +89,7 @@ export function labelRoute({ role, isMain, hasRate }: Route, view: RouteView): s
   return `${role === 'fallback' ? 'fallback ' : ''}${formatCount(view.callPerS)}/s`
 }
 
-/** Names a route's two ends: the server id if there is only one, otherwise the component name. */
+/** Names a route's two ends. Each end uses the server id if it has only one server, otherwise the component name. */
 export function nameEnds({ from, to, senders, receivers }: Route): readonly [string, string] {
   return [senders.length > 1 ? from : senders[0]!, receivers.length > 1 ? to : receivers[0]!]
 }

@@ -10,7 +10,7 @@ import { measure, type Shape, type Style } from './shapes.ts'
 export interface PlacedComponent extends FlowComponent, Omit<Shape, 'servers'> {
   readonly x: number
   readonly y: number
-  /** Each server's box, relative to the component like `body`. */
+  /** The box of each server. Like `body`, it is relative to the component. */
   readonly places: Shape['servers']
 }
 
@@ -39,7 +39,8 @@ export function layOut(graph: FlowGraph, room: Size, maxZoom: number): Layout {
     for (const isExpanded of [true, false]) {
       const next = layOutIn(graph, { isVertical, isExpanded }, room, maxZoom)
       if (next.zoom >= READABLE_ZOOM * Math.min(1, maxZoom)) return next
-      // Detail that is too small to read is clutter, so the compact style wins a tie.
+      // Prefer the compact style when the zoom levels are similar, because details that are too small to read only add
+      // clutter.
       if (best === null || next.zoom >= best.zoom * (isExpanded ? 1.1 : 0.95)) best = next
     }
   return best!
@@ -106,7 +107,7 @@ function rank(
   })
   if (nodes.length > 0) layout(graph, { useDynamic: false })
   const xs = [...new Set(nodes.map(({ x }) => x!))].sort((a, b) => a - b)
-  // Dagre puts the first of a caller's callees last, so its result is mirrored.
+  // Dagre places a component's callees in reverse order, so mirror its result.
   return {
     nodes: nodes.map(({ x, y, width }): Ranked => ({ column: xs.indexOf(x!), y: -y!, width })),
     crossings: edges.map(({ points = [] }) =>

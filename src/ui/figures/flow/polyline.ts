@@ -25,8 +25,8 @@ export interface Polyline {
 
 const CURVE_SEGMENTS = 18
 /**
- * The Bézier control point distance, as a fraction of the step. Curves leave a component straight and still look
- * smooth.
+ * The Bézier control point distance, as a fraction of the distance between two knots, measured along the tangent. With
+ * this value, curves leave a component straight and still look smooth.
  */
 const CURVATURE = 0.5
 

@@ -1,4 +1,5 @@
-// The path of each call. It runs straight through columns and bends only between them, so it crosses no component.
+// Computes the path of each call. A path runs straight through columns and bends only between them, so it crosses no
+// component.
 
 import { type Box, centre, lerpPoint, type Point } from '../shared/geometry.ts'
 import type { FlowCall, FlowGraph } from './graph.ts'
@@ -13,7 +14,7 @@ export interface Column {
 export interface Route extends FlowCall {
   readonly key: string
   readonly senders: readonly string[]
-  /** A single server if the callee draws its servers separately, otherwise all of them. */
+  /** The receiving servers: a single server if the callee's servers are drawn separately, otherwise all of them. */
   readonly receivers: readonly string[]
   /** True for the one route of each call that carries the label. */
   readonly isMain: boolean
@@ -73,7 +74,8 @@ export function routeCalls(
       receivers,
       isMain,
       hasRate: isLabeled(call, graph),
-      // The label goes in the first column that the route passes through, or else in the gap between its ends.
+      // The label goes in the first column that the route passes through. If there is no such column, it goes in the
+      // gap between the route's ends.
       labelAt:
         points.length > 4 ? lerpPoint(points[2]!, points[3]!, 0.5) : lerpPoint(points[1]!, points[2]!, 0.5),
       way: buildPolyline((isBackward ? points.reverse() : points).map((at) => ({ at, towards }))),

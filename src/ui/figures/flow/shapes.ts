@@ -1,5 +1,5 @@
-// The size of each component and the position of its servers, at zoom 1. They are computed and not measured, so that the
-// layout is ready for the first paint.
+// The size of each component and the positions of its servers, at zoom 1. Sizes are computed rather than measured in
+// the DOM, so that the layout is ready for the first paint.
 
 import { describeRegion } from '../../base/format.ts'
 import { type Box, type Point, squareAround } from '../shared/geometry.ts'
@@ -7,9 +7,9 @@ import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
 
 export interface Style {
-  /** Calls point down instead of to the right. */
+  /** If true, calls point down instead of to the right. */
   readonly isVertical: boolean
-  /** Small groups show each server with its own metrics, and components show two lines of metrics. */
+  /** If true, small groups show each server with its own metrics, and components show two lines of metrics. */
   readonly isExpanded: boolean
 }
 
@@ -18,7 +18,7 @@ export interface Shape {
   readonly form: 'users' | 'bar' | 'plate' | 'stack' | 'slots' | 'ring' | 'shards'
   readonly w: number
   readonly h: number
-  /** The outline, to which wires attach. The rest is the caption. */
+  /** The component's outline, to which wires attach. The caption occupies the rest of the shape. */
   readonly body: Box
   readonly servers: ReadonlyMap<string, Box>
 }
@@ -40,7 +40,7 @@ export function measure(component: FlowComponent, { isVertical, isExpanded }: St
     const isRing = isExpanded && shards.length === 1 && shards[0]!.length <= MAX_IN_RING
     const managers = ids.filter((id) => !shards.some((shard) => shard.includes(id)))
     if (!isRing) return measureShards(shards, managers, titlePx)
-    // The manager's region shares a line with the title.
+    // The label with the failover manager's region shares a line with the title, so add its width.
     const manager = servers.find(({ id }) => id === managers[0])
     const regionPx = manager ? textWidth(`manager ${describeRegion(manager.region)}`, 12) : 0
     return measureRing(shards[0]!, managers, titlePx + regionPx)
@@ -58,7 +58,7 @@ export function measure(component: FlowComponent, { isVertical, isExpanded }: St
   return frame('plate', w, h, [[ids[0]!, { x: 0, y: 0, w, h }]])
 }
 
-/** The middle of the side where calls arrive (0) or leave (1). */
+/** Returns the midpoint of the side where calls arrive (0) or leave (1). */
 export function findPort(
   { body: { x, y, w, h } }: Pick<Shape, 'body'>,
   isVertical: boolean,
@@ -73,7 +73,10 @@ function frame(form: Shape['form'], w: number, h: number, servers: Placed): Shap
   return { form, w, h, body: { x: 0, y: 0, w, h }, servers: new Map(servers) }
 }
 
-/** The caption stays clear of the wires: below the glyph, or beside it. */
+/**
+ * Measures a glyph with its caption. To stay clear of the wires, the caption goes below the glyph, or beside it in a
+ * vertical layout.
+ */
 function measureGlyph(
   form: Shape['form'],
   id: string,
@@ -122,7 +125,7 @@ function measureRing(ids: readonly string[], managers: readonly string[], titleP
   const inset = Math.max(48, ...ids.map((id) => Math.ceil(textWidth(`${id} primary`, 12) / 2) + 6))
   const w = Math.max((ids.length > 3 ? 184 : 154) + 2 * inset, titlePx + 30)
   const reach = { x: w / 2 - inset, y: [0, 0, 0, 54, 78, 86][ids.length]! }
-  // An odd ring has no replica at its right end.
+  // With an odd number of replicas, none sits at the rightmost point of the ring.
   const right = ids.length % 2 === 0 ? 1 : Math.max(0.5, Math.cos(Math.PI / ids.length))
   const replicas = ids.map((id, i) => {
     const angle = (2 * Math.PI * i) / ids.length
@@ -137,7 +140,10 @@ function managerBox(width: number, index: number): Box {
   return { x: width - 30 - index * 26, y: 5, w: 24, h: 24 }
 }
 
-/** One row of replicas for each shard, followed by its manager if it has its own. */
+/**
+ * Lays out one row of replicas per shard. If each shard has its own failover manager, the manager goes at the end of
+ * the row.
+ */
 function measureShards(
   shards: readonly (readonly string[])[],
   managers: readonly string[],

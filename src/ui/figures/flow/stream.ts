@@ -3,9 +3,9 @@
 
 import type { WirePicture } from '../../../kit/pictures/flowPicture.ts'
 
-/** A hop that takes less screen time than this is too fast to see. */
+/** A message hop that takes less playback time than this is too fast to see. */
 const MIN_VISIBLE_HOP_MS = 150
-/** A hop that takes at least this much screen time is easy to follow. */
+/** A message hop that takes at least this much playback time is easy to follow. */
 const MIN_FOLLOWABLE_HOP_MS = 500
 /** Requests per second per pixel of width. The scale is fixed, so widths are comparable across wires and runs. */
 const RATE_PER_PX = 33
@@ -64,8 +64,8 @@ export function stripesOf({ perS, againPerS, failedPerS }: Rates): Stripes {
 }
 
 /**
- * Returns the width of the failing stripe. Failures lag behind requests, so over 90% counts as all. Under 5% is not
- * drawn, and anything more gets a visible minimum width.
+ * Returns the width of the stripe for failing requests. Failures lag behind requests, so a failure share above 90%
+ * fills the whole stream. A share below 5% is not drawn, and any larger share gets a visible minimum width.
  */
 function failingOf(width: number, share: number): number {
   if (share < 0.05) return 0

@@ -55,7 +55,7 @@ export interface RequestGeometry {
 }
 
 const MAX_ROWS = 9
-/** To show abandoned work, the axis extends to at most this multiple of the time that the user waited. */
+/** The axis is extended to show work on abandoned requests, up to this multiple of the time that the user waited. */
 const MAX_AXIS_STRETCH = 1.5
 const MIN_BAR = 3
 

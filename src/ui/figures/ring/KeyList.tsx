@@ -1,4 +1,4 @@
-// Named keys with the nodes that hold them, and the owners that they had before the latest change.
+// Lists the named keys, each with the nodes that hold it and its owners before the latest change.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { hasNewPrimary, listDots } from './holdings.ts'

@@ -31,7 +31,7 @@ export function NodeBars({ picture }: { readonly picture: RingPicture }) {
 
 interface BarProps {
   readonly value: number
-  /** The rest of the bar is hollow: keys that the node owns but does not hold. */
+  /** The filled part of the bar. The rest is hollow and represents keys that the node owns but does not hold. */
   readonly filled: number
   readonly max: number
 }

@@ -33,7 +33,8 @@ interface QuietRingProps {
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  // With a circle, the second line of the placement rule goes in the notes below, so a lookup does not replace it.
+  // When the ring is drawn, the second line of the placement rule goes in the notes below it, so that a lookup does not
+  // replace that line.
   const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">
@@ -43,7 +44,7 @@ export function QuietRing(props: QuietRingProps) {
   const listed = arcs === null || props.isSmall ? picture.keys : listTableKeys(picture)
   const hasList = !hasNamedKeys(picture) || listed.length > 0
   const hints = listHints(picture)
-  // A few moved keys fit under the circle, which then keeps its size.
+  // A short list of moved keys fits under the ring without shrinking it.
   const isListLong = !hasNamedKeys(picture) || props.isSmall || hasReplicas(picture)
   const layout = arcs === null ? 'rule' : isListLong ? 'circle and list' : 'circle'
   return (

@@ -19,7 +19,6 @@ import { type Pointing, usePointing } from './usePointing.ts'
 /** The props shared by all placement figures. */
 export interface PlacementProps {
   readonly model: RingModel
-  /** The id of the selected node. */
   readonly selected: string | null
   readonly onSelect: (id: string | null) => void
   readonly onMenu: (id: string, at: { readonly x: number; readonly y: number }) => void
@@ -91,7 +90,7 @@ export function Ring(props: RingProps) {
 interface HighlightCaptionProps {
   readonly model: RingModel
   readonly pointing: Pointing
-  /** Shown while nothing is highlighted. */
+  /** The text shown while nothing is highlighted. */
   readonly hint: string
 }
 

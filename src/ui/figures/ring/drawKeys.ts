@@ -72,7 +72,7 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
   }
 }
 
-// The path from a key to its replicas.
+// Draws the path from a key to its replicas.
 
 function drawReplicaPath(
   pen: Pen,

@@ -202,7 +202,7 @@ function drawQuarters(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void
   })
 }
 
-// The bars.
+// Load bars.
 
 function drawBar(
   pen: Pen,

@@ -1,5 +1,5 @@
-// Shows where keys are actually stored, as opposed to where the cluster map assigns them: each key's dots, and summary
-// text.
+// Shows where keys are actually stored, which may differ from where the cluster map assigns them. Provides each key's
+// dots and the summary text.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -13,13 +13,16 @@ export interface KeyDot {
   readonly isHeld: boolean
 }
 
-/** One dot per copy, from the ring outward: owners that hold the key, other holders, then owners that lack it. */
+/**
+ * Returns one dot per copy of the key, starting at the ring: owners that hold the key, then other nodes that hold it,
+ * then owners that lack it.
+ */
 export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
   const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
   return [...new Set([...holders, ...owners])].map((node) => ({ node, isHeld: holders.has(node) }))
 }
 
-/** Whether the latest join or departure gave the key another primary. */
+/** Whether the latest node join or departure moved the key to a different primary. */
 export function hasNewPrimary(picture: RingPicture, { owners, ownersBefore }: RingKeyPicture): boolean {
   return isRebalance(picture) && owners[0] !== ownersBefore[0]
 }
@@ -85,8 +88,8 @@ function describeRewritten({ keys }: RingPicture): KeyNote[] {
 }
 
 /**
- * Describes the copies still to be made. With replication it counts replicas, whereas the headline counts keys whose
- * primary changes.
+ * Describes the copies still to be made. With replication this text counts replicas, whereas the headline counts keys
+ * whose primary changes.
  */
 function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
   const copies = moving.flatMap((key) => listTargets(picture, key)).length
@@ -99,7 +102,9 @@ function listTargets({ isMoving }: RingPicture, { owners, ownersBefore, held }: 
   return isMoving ? owners.filter((node) => !ownersBefore.includes(node) && !held.includes(node)) : []
 }
 
-/** Returns text such as " from B to D", naming each end only if all moving keys share it. */
+/**
+ * Returns text such as " from B to D". The source or destination is named only if it is the same for all moving keys.
+ */
 function describeRoute(picture: RingPicture, moving: readonly RingKeyPicture[]): string {
   const name = (word: string, ends: readonly number[]) =>
     new Set(ends).size === 1 ? ` ${word} ${picture.nodes[ends[0]!]!.id}` : ''

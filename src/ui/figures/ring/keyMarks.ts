@@ -16,7 +16,7 @@ export function progressOf(
 ): number | null {
   if (!isMoved) return null
   const { owners, held } = keys[key]!
-  // If no data is transferred (a cache tier), the key belongs to its new owner immediately.
+  // If no data is transferred, as in a cache tier, the key belongs to its new owner immediately.
   if (keyBytes === null || held.includes(owners[0]!)) return 1
   const flight = flights.find((one) => one.key === key && one.to === owners[0])
   return flight === undefined ? 0 : transferProgressOf(flight, atUs)

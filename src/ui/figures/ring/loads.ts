@@ -100,7 +100,10 @@ export function nodeAt({ rowH, panelH, headPx }: LoadsGeometry, y: number, nodes
   return index >= 0 && index < nodes ? index : null
 }
 
-/** Returns the measures by importance: keys first, then the ring share if it is bounded. */
+/**
+ * Returns the measures in order of importance. Key count comes first. With bounded loads, each node's share of the ring
+ * comes second.
+ */
 function valuesOf(model: RingModel): readonly Values[] {
   const { picture, shares } = model
   const { nodes, keyBytes } = picture

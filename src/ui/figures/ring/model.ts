@@ -18,7 +18,7 @@ interface Totals {
   /** The number of copies that the change requires, and the number made so far. */
   readonly copies: number
   readonly made: number
-  /** The same two figures in bytes, or null if the system transfers no data. */
+  /** `copies` and `made` in bytes, or null if the system transfers no data. */
   readonly bytes: { readonly all: number; readonly made: number } | null
 }
 

@@ -1,8 +1,9 @@
-// Whether a ring's keys are few enough to be named. The stage's legend needs this before the ring is loaded.
+// Decides whether a ring has few enough keys to show their names. The stage's legend needs this before the ring's code
+// is loaded.
 
 import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 
-/** More keys than this are drawn as dots and counted. */
+/** With more keys than this, keys are drawn as unlabeled dots and only their count is shown. */
 const MAX_NAMED_KEYS = 16
 
 export function hasNamedKeys({ keys }: RingPicture): boolean {
@@ -13,7 +14,7 @@ export function hasReplicas({ keys }: RingPicture): boolean {
   return (keys[0]?.owners.length ?? 1) > 1
 }
 
-/** Dots alone do not show the order of replicas, so a list names each key's nodes. */
+/** Whether to show a list of each key's replicas. The dots alone do not show the order of the replicas. */
 export function listsReplicas(picture: RingPicture): boolean {
   return hasNamedKeys(picture) && hasReplicas(picture)
 }

@@ -3,7 +3,7 @@
 import type { ClusterPicture, Hue, NodePicture } from '../../../kit/pictures/picture.ts'
 import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 
-/** Two more hues than other figures use, because color is the only indication of an arc's owner. */
+/** The ring uses two more hues than other figures, because color is the only indication of an arc's owner. */
 const RING_HUES = 6
 
 function hueAt(index: number): number {
@@ -17,7 +17,10 @@ export function colorOf({ nodes }: RingPicture, index: number) {
     : { 'data-down': true }
 }
 
-/** Gives each card the hue of its node on the ring. Cards only pass a hue on to CSS, so any number is safe. */
+/**
+ * Gives each card the hue of its node on the ring. Cards pass the hue straight to CSS, so the ring's extra hues are
+ * safe to use.
+ */
 export function withRingHues(cluster: ClusterPicture, { nodes }: RingPicture): ClusterPicture {
   const recolor = (card: NodePicture): NodePicture => {
     const hue = hueAt(nodes.findIndex(({ id }) => id === card.id)) as Hue

@@ -19,7 +19,7 @@ interface Badge {
 
 export interface QuietGeometry {
   readonly radius: number
-  /** 0 if keys are not labeled. */
+  /** The font size of key labels, or 0 if keys are not labeled. */
   readonly labelPx: number
   /** A key's first dot is at distance `first` from the center, and each further replica is offset by `step`. */
   readonly dots: { readonly radius: number; readonly first: number; readonly step: number }
@@ -27,12 +27,14 @@ export interface QuietGeometry {
   readonly badges: readonly Badge[]
 }
 
-/** Coordinates are relative to the center of the ring. */
+/** Returns the point at a ring position and radius, relative to the center of the ring. */
 export function pointAt(radius: number, at: number): Point {
   return onCircle({ x: 0, y: 0 }, radius, angleOf(at))
 }
 
-/** Clockwise, in two halves, because one SVG arc cannot draw a full circle. */
+/**
+ * Returns the SVG path of a clockwise arc. It is drawn in two halves, because one SVG arc cannot draw a full circle.
+ */
 export function arcPath(radius: number, from: number, until: number): string {
   const end = until < from ? until + CIRCLE : until
   const points = [from, (from + end) / 2, end].map((at) => pointAt(radius, at))
@@ -57,7 +59,8 @@ export function quietGeometry(
   const dotRadius = Math.round(isNamed ? 6 + side / 70 : 3 + side / 190) / 2
   const stepPx = 2 * dotRadius + 1
   const copies = keys[0]?.owners.length ?? 1
-  // Named keys stack their copies inward, clear of the names. Others stack outward, with room for one copy in transit.
+  // The dots of labeled keys are stacked inward, away from the labels. The dots of unlabeled keys are stacked outward,
+  // with room for one copy in transit.
   const outside = Math.max(nodeRadius, isNamed ? 0 : 6 + (copies + 1) * stepPx)
   const labelWidth = labelPx && Math.max(...keys.map(({ key }) => dataWidth(key, labelPx))) + labelPx * 1.4
   const margins = { x: Math.max(outside, labelWidth), y: Math.max(outside, labelPx * 2.2) }

@@ -86,7 +86,6 @@ const GAP = 0.24
 export interface RingGeometryOptions {
   readonly size: Size
   readonly measure: Measure
-  /** The index of the selected node, or null. */
   readonly selected: number | null
   readonly labelPx: number
 }

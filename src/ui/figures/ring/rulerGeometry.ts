@@ -75,7 +75,7 @@ export function rowY({ rowH }: RulerGeometry, strip: Strip, node: number): numbe
   return strip.y + (node + 0.5) * rowH
 }
 
-// The strip in hash order.
+// Builds the strip that orders keys by hash.
 
 function hashStrip({ picture }: RingModel, width: number, y: number): Strip {
   const x = scaleLinear([0, CIRCLE], [0, width])
@@ -111,7 +111,7 @@ function binnedSegments(
   )
 }
 
-// The strip in key order.
+// Builds the strip that orders keys by name.
 
 function keyStrip({ picture }: RingModel, width: number, y: number): Strip {
   const { keys } = picture
@@ -135,7 +135,7 @@ function keyStrip({ picture }: RingModel, width: number, y: number): Strip {
   }
 }
 
-/** Returns the index in the sorted `names` at which each range after the first starts. */
+/** Returns the start of each range except the first, as an index into the sorted `names`. */
 function boundsOf({ ranges }: RingPicture, names: readonly string[]): readonly number[] {
   const starts = ranges?.starts.slice(1) ?? []
   const places = starts.map((start) => names.findIndex((name) => name >= start))

@@ -40,7 +40,8 @@ export function chooseRingLayout(
   const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
   const widePx = Math.round(Math.max(RING_WIDTH.minPx, Math.min(width * RING_WIDTH.share, usefulPx)))
   if (!isNamed) return { kind: 'beside', ringPx: widePx }
-  // Only full cards list their keys. Walls are left out, so that a partition does not change the layout.
+  // Prefer a ring width that leaves room for full cards, because only those list their keys. Partition walls are
+  // ignored here, so that a partition does not change the layout.
   const keepsFullCards = (ringPx: number) =>
     planStage(
       { ...cluster, walls: [] },

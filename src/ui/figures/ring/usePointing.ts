@@ -1,5 +1,5 @@
-// Tracks the highlighted item of a placement figure: the hovered item, or else the keyboard's item while focused, or
-// else the pinned key.
+// Tracks the highlighted item of a placement figure. In order of priority, that is the hovered item, the item with
+// keyboard focus, or the pinned key.
 
 import { useCallback, useState } from 'react'
 import type { PlacementProps } from './Ring.tsx'

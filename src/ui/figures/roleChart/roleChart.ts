@@ -99,7 +99,6 @@ function statesOf(
   return states.map((state, i) => ({ state, box: { x: 2 + i * (w + gap), y: top, w, h } }))
 }
 
-/** Whether every label fits on its arrow. */
 function fits(chart: ChartPicture, width: number, place: Place, sizes: FigureSizes): boolean {
   const [first] = statesOf(chart.states, width, 0, false, sizes)
   const w = first?.box.w ?? 0

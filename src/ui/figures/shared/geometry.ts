@@ -90,7 +90,7 @@ export function overlap(a: Box, b: Box): number {
   return w > 0 && h > 0 ? w * h : 0
 }
 
-/** Area of `box` that sticks out of `frame`. */
+/** Returns the area of `box` that lies outside `frame`. */
 export function areaOutside(box: Box, frame: Box): number {
   return box.w * box.h - overlap(box, frame)
 }

@@ -1,5 +1,5 @@
-// Drawing support for dense figures: the subset of the canvas API they use (so it can also emit SVG), the theme's
-// colors and sizes, and shared primitives.
+// Drawing support for dense figures: the theme's colors and sizes, shared primitives, and the `Pen` interface. A pen is
+// the subset of the canvas API that these figures use, so the same code can also emit SVG.
 
 import type { FigureSizes } from './sizes.ts'
 
@@ -28,7 +28,6 @@ export type Pen = Pick<
   | 'textBaseline'
 >
 
-/** The current theme's colors, fonts and sizes. */
 export interface CanvasTheme {
   readonly paper: string
   readonly wash: string

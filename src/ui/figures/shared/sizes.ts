@@ -73,7 +73,7 @@ function read(): FigureSizes {
 }
 
 function watch(): void {
-  // Changes made before the observer was attached were missed, so re-read.
+  // Re-read the sizes, because they may have changed before the observer was attached.
   isStale = true
   const changed = () => {
     isStale = true

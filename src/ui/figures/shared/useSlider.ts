@@ -39,8 +39,8 @@ export function useSlider(
 }
 
 /**
- * Returns the time that a key seeks to, or null for other keys. Page Up and Page Down are left to presentation
- * clickers.
+ * Returns the time that a key seeks to, or null for other keys. Page Up and Page Down are not handled, because
+ * presentation clickers use them.
  */
 function timeAfterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
   const clamp = (us: number) => Math.max(0, Math.min(endUs, Math.round(us)))

@@ -1,5 +1,5 @@
-// A callout beside a node's card that explains its state and recent decisions. Screen readers get this from the card's
-// label.
+// A callout beside a node's card that explains the node's state and recent decisions. Screen readers get the same text
+// from the card's label.
 
 import { type CSSProperties, use } from 'react'
 import { type Box, direction, normal, pathOf, translatePoint } from '../shared/geometry.ts'
@@ -7,7 +7,7 @@ import { type Callout as CalloutView, inThePast, TITLE_OVERHANG_PX } from './cal
 import type { LossList } from './lossList.ts'
 import { MomentContext } from './moment.ts'
 
-/** An older decision is paler, so that it is not taken for the present state. */
+/** Decisions at least this old are drawn paler, so that they are not mistaken for the current state. */
 const FADE_US = 1_000_000
 
 export function Callout({ node, title, lines, box }: CalloutView) {
@@ -25,7 +25,7 @@ export function Callout({ node, title, lines, box }: CalloutView) {
   )
 }
 
-/** Screen readers get the list from the stage's label. */
+/** The list of lost messages. It is hidden from screen readers, which get the same text from the stage's label. */
 export function LostMessages({ lines, omitted, box }: LossList) {
   return (
     <div className="stage-callout stage-losses" style={styleOf(box)} aria-hidden>

@@ -10,7 +10,7 @@ interface Props {
   readonly density: Density
 }
 
-/** Memoized by content: every frame brings new objects, but most cards are unchanged. */
+/** Memoized by content, because every frame arrives as new objects although most cards are unchanged. */
 export const CardContents = memo(
   function CardContents({ node, density }: Props) {
     if (density === 'tiny') return <Tiny node={node} />

@@ -1,4 +1,5 @@
-// The parts of a card. Each value carries its state as data attributes, which cards.css and the legend share.
+// The parts of a card. Each value exposes its state through data attributes, which cards.css uses to style both cards
+// and the legend.
 
 import { Fragment, use } from 'react'
 import type {
@@ -64,7 +65,7 @@ export function CompactPart({ part }: { readonly part: NodePart }) {
   return <Queue {...line} items={items} total={part.total} title={items.length === 0 ? part.title : ''} />
 }
 
-/** Entries between a pinned first entry and the end of the log. */
+/** Counts the entries hidden between a pinned first entry and the visible tail of the log. */
 function countHidden([first, second]: LogPart['entries']): number {
   return first && second ? second.index - first.index - 1 : 0
 }
@@ -133,7 +134,7 @@ function Queue({ title, lines, items, total, widthPx }: QueuePart & { readonly w
   )
 }
 
-/** Returns how many items fit. The first always counts, and is truncated if it is too long. */
+/** Returns how many items fit. The first item is always included, and is truncated if it is too long. */
 function countFitting(
   items: readonly PartValue[],
   widthPx: number,

@@ -31,7 +31,7 @@ export interface StageProps extends GestureHandlers {
   readonly onHeal?: ((fault: string) => void) | undefined
 }
 
-/** Fills its parent. */
+/** The stage, sized to fill its parent. */
 export function Stage({ atUs, isStill = false, ...props }: StageProps) {
   const { cluster } = props
   const box = useRef<HTMLDivElement>(null)

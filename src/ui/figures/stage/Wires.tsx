@@ -1,4 +1,4 @@
-// Everything between the cards: regions, links, walls and messages.
+// Draws everything between the cards: regions, links, partition walls and messages.
 
 import { type KeyboardEvent, use } from 'react'
 import { isReplyMark } from '../../../kit/pictures/picture.ts'

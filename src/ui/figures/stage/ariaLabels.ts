@@ -56,7 +56,7 @@ export function arrowText({ caption, flaw, ageUs, isQueued }: ArrowPicture): str
   return remarks.length === 0 ? text : `${text} (${remarks.join(', ')})`
 }
 
-/** "At 2.1 s, k1 → BankA: “prepare c1.2” (receiver was down)" */
+/** Describes a lost message, e.g. "At 2.1 s, k1 → BankA: “prepare c1.2” (receiver was down)". */
 export function lossWords({ from, to, caption, atUs, reason }: LossPicture, cluster: ClusterPicture): string {
   const receivers = to.map((id) => nameIn(cluster, id)).join(', ')
   return `At ${(atUs / 1e6).toFixed(1)} s, ${nameIn(cluster, from)} → ${receivers}: “${caption}” (${reason})`

@@ -59,7 +59,7 @@ export function arrangeNodes(problem: LayoutProblem): Arrangement {
   return least(results, ({ cost }) => cost)!.arrangement
 }
 
-/** Moves as few nodes as possible to make room for the problem's partitions. */
+/** Moves as few nodes as possible, so that the walls of the given partitions fit between them. */
 export function rearrangeNodes(before: Arrangement, problem: LayoutProblem): Arrangement {
   const grouped = fillRing(before, groupedOrder(problem))
   if (problem.kinds.length > MAX_OPTIMIZED_NODES) return grouped
@@ -74,7 +74,7 @@ export function boxesOf(arrangement: Arrangement, room: Room): Box[] {
   return placeCards(arrangement, room.sizes[density], area)
 }
 
-/** Zero if a straight wall fits between the sides. */
+/** Returns the layout cost of a partition. It is zero if a straight wall fits between the two sides. */
 function partitionCost(sides: readonly [Group, Group], boxes: readonly Box[]): number {
   const [a, b] = sides.map((side) => side.map((node) => boxes[node]!)) as [Box[], Box[]]
   if (findDivider(a, b) !== null) return 0
@@ -96,8 +96,8 @@ function groupedOrder({ kinds, partitions, regions }: LayoutProblem): number[] {
 }
 
 /**
- * Returns an extra starting order with both clients in the first line, which may fit only because clients are narrow.
- * Single swaps would not find it.
+ * Returns an extra starting order that puts both clients in the first line of cards. That line may fit only because
+ * clients are narrow, and swapping one pair of nodes at a time would not find this order.
  */
 function withClientsAtEnds(
   nodes: readonly number[],

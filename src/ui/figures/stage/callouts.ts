@@ -23,7 +23,9 @@ export interface Callout {
   readonly node: string
   /** The node's name, on the top edge of the box. */
   readonly title: string
-  /** `atUs` is null for a reason that still holds. */
+  /**
+   * The callout's lines. `atUs` is the time of a decision, or null for a line that explains the node's current state.
+   */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
   /** The tail from the card to the box. Empty if they are far apart, because a long line would look like a link. */
@@ -31,11 +33,11 @@ export interface Callout {
 }
 
 interface Surroundings {
-  /** Each card, with its tags. */
+  /** The box of each card, including its tags. */
   readonly cards: ReadonlyMap<string, Box>
   readonly stage: Box
   readonly reserved: readonly Box[]
-  /** Links, which a callout covers only if it has to. */
+  /** The routes of the links. A callout covers them only if there is no other room. */
   readonly routes: readonly Route[]
   /** Message arrows. Pass none during playback, or the callouts would move with every message. */
   readonly arrows?: readonly Route[]
@@ -54,7 +56,7 @@ const WALL_HALF_WIDTH_PX = 5
 /** Text metrics, which must match the `.stage-callout` styles. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
-/** The widest age, which precedes the sentence of a decision. */
+/** The widest possible age prefix of a decision, used to measure its text. */
 const AGE = '2.5 s ago:'
 const COST = {
   arrow: 160,
@@ -116,8 +118,8 @@ function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
 }
 
 /**
- * Orders nodes for callouts: ongoing reasons first, then decisions by rank, with harmed nodes winning ties. Nodes that
- * only repeat earlier ones go last.
+ * Orders nodes for callouts. Nodes with an ongoing condition come first, then nodes with decisions by rank, with harmed
+ * nodes winning ties. A node whose text only repeats an earlier node's goes last.
  */
 function byImportance(nodes: readonly NodePicture[]): { node: NodePicture; isRepeat: boolean }[] {
   const explained = sort(
@@ -230,7 +232,10 @@ export function heightOf(lines: Callout['lines'], widthPx: number): number {
   return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx + TEXT.titlePx
 }
 
-/** A decision is shown with its age, so a time in its sentence counts back from then and not from now. */
+/**
+ * Replaces "ago" with "earlier". A decision is shown with its age, so times in its text are relative to the decision
+ * and not to the playhead.
+ */
 export function inThePast(text: string): string {
   return text.replace(/\bago\b/g, 'earlier')
 }

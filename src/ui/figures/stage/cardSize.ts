@@ -4,7 +4,10 @@ import type { NodePart } from '../../../kit/pictures/nodeParts.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { Size } from '../shared/geometry.ts'
 
-/** From the most detailed. `compact` shows one part and the status line, `mini` one part, and `tiny` one value. */
+/**
+ * The detail levels, from most to least detailed. `compact` shows one part and the status line, `mini` one part, and
+ * `tiny` one value.
+ */
 export const DENSITIES = ['full', 'compact', 'mini', 'tiny'] as const
 export type Density = (typeof DENSITIES)[number]
 
@@ -42,7 +45,7 @@ export function describeTags({ status, badges, parts = [] }: NodePicture) {
   const shown = entries.slice(0, MAX_DISCARDED).map(({ text }) => text)
   const faults = (status === 'paused' ? ['paused', ...badges] : badges).join(', ')
   const values = [...shown, ...(entries.length > shown.length ? ['…'] : [])].join(' ')
-  // Beside a fault's tag there is no room for the values.
+  // Next to a fault tag there is no room for the discarded values, so show only "entries".
   return { faults, discarded: faults !== '' && entries.length > 0 ? 'entries' : values }
 }
 
@@ -54,7 +57,7 @@ export function cardSize(node: NodePicture, density: Density): Size {
   return { width, height }
 }
 
-/** Each group is drawn on its own lines: one part, or two counters side by side. */
+/** Groups the parts for layout. A group is one part, or two counters side by side, and starts on a new line. */
 export function groupParts(parts: readonly NodePart[]): NodePart[][] {
   const groups: NodePart[][] = []
   for (const part of parts) {

@@ -5,7 +5,7 @@ import { DENSITIES, type Density } from './cardSize.ts'
 import { type Arrangement, COMFORTABLE_GAP, measure } from './grid.ts'
 
 export interface Room {
-  /** In CSS pixels. */
+  /** The available space, in CSS pixels. */
   readonly size: Size
   readonly sizes: Readonly<Record<Density, readonly Size[]>>
   readonly hasRegions: boolean
@@ -24,10 +24,12 @@ export interface Fit {
 
 const ZOOM = { min: 0.88, preferred: 0.96, max: 1.35 }
 const LARGE_ZOOM = { min: 1, preferred: 1.2, max: 2 }
-/** Room for a wall, and for the fault tags on the top edge of a card. */
+/**
+ * The minimum gap between cards. It leaves room for a partition wall, and for the fault tags on the top edge of a card.
+ */
 const MIN_GAP: Size = { width: 18, height: 20 }
 const MIN_TINY_GAP: Size = { width: 6, height: 6 }
-/** Room for the outlines of two regions and a name. */
+/** The minimum gap when there are regions. It leaves room for two region outlines and a region name. */
 const MIN_REGION_GAP: Size = { width: 34, height: 40 }
 const MIN_TINY_REGION_GAP: Size = { width: 8, height: 18 }
 const MARGIN = { plain: 12, regions: 27 }

@@ -1,5 +1,5 @@
-// Converts an arrangement of cards to boxes. Cards are laid out in rows or columns, so they cannot overlap. Inner lines
-// hold at most two, which keeps the middle of the stage free for messages.
+// Converts an arrangement of cards to boxes. Cards are laid out in lines (rows or columns), so they cannot overlap.
+// Inner lines hold at most two cards, which keeps the middle of the stage free for messages.
 
 import { max, sum } from 'd3-array'
 import type { Box, Size } from '../shared/geometry.ts'
@@ -15,12 +15,12 @@ export interface Arrangement extends Shape {
   readonly order: readonly number[]
 }
 
-/** Room for an arrow with its label. */
+/** A gap that leaves room for an arrow with its label. */
 export const COMFORTABLE_GAP: Size = { width: 130, height: 72 }
 const MAX_GAP: Size = { width: 250, height: 330 }
 const MAX_BOW_PX = 110
 
-/** Sizes along and across a line. */
+/** A card's size, measured along and across its line. */
 interface Extent {
   readonly along: number
   readonly across: number
@@ -51,7 +51,7 @@ export function measure(arrangement: Arrangement, sizes: readonly Size[], gapSiz
   return arrangement.axis === 'rows' ? { width: along, height: across } : { width: across, height: along }
 }
 
-/** One box per node, spread over the area and centered in it. */
+/** Returns one box per node. The boxes are spread over the area and centered in it. */
 export function placeCards(arrangement: Arrangement, sizes: readonly Size[], area: Box): Box[] {
   const widest = measure(arrangement, sizes, MAX_GAP)
   const used = { width: Math.min(area.w, widest.width), height: Math.min(area.h, widest.height) }
@@ -72,7 +72,8 @@ export function placeCards(arrangement: Arrangement, sizes: readonly Size[], are
       room.along,
       isInset,
     )
-    // Curve a long line toward the middle, so that the link between its end cards does not cross the ones between.
+    // Curve a long row or column toward the middle, so that the link between its two end cards does not cross the cards
+    // between them.
     const bow = line.length < 3 ? 0 : Math.max(0, Math.min(MAX_BOW_PX, spare)) * (i === 0 ? 1 : -1)
     line.forEach((node, j) => {
       const along = middles[j]!

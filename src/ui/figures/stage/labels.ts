@@ -52,7 +52,7 @@ const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
 /** Offsets for a second label in a narrow gap between two cards. */
 const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
 const MAX_SHORT_TIE_PX = 26
-/** In covered routes. */
+/** The cost of placing a label far from its anchor. For comparison, covering another route costs 1. */
 const LONG_TIE_COST = 1.5
 
 /** Labels avoid the other `routes`, because a label on another route would appear to belong to it. */
@@ -104,7 +104,7 @@ export function createLabeler(
 
 type Offsets = readonly (readonly [number, number])[]
 
-/** Returns the preferred offsets. A short route gets none that would put the label on top of it. */
+/** Returns the preferred label offsets. For a short route, offsets that would cover the route are excluded. */
 function listNearOffsets(route: Route, { w, h }: Pick<Box, 'w' | 'h'>): Offsets {
   const [from, to] = [route[0]!, route.at(-1)!]
   const [dx, dy] = [Math.abs(from.x - to.x), Math.abs(from.y - to.y)]
@@ -112,7 +112,7 @@ function listNearOffsets(route: Route, { w, h }: Pick<Box, 'w' | 'h'>): Offsets 
   return dy > dx ? [...BESIDE, ...NEAR.slice(1)] : NEAR.slice(1)
 }
 
-/** Stops at the first that costs nothing, which is the usual case. */
+/** Returns the label with the lowest cost. Stops at the first label with zero cost, which is the usual case. */
 function findCheapest(labels: Iterable<Label>, costOf: (label: Label) => number): Label | null {
   let best: { label: Label; cost: number } | null = null
   for (const label of labels) {

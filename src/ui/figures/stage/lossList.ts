@@ -1,4 +1,4 @@
-// Finds room for the list of lost messages. It takes only what the cards and the callouts leave free.
+// Places the list of lost messages, using only the space that the cards and callouts leave free.
 
 import { least, range, sum } from 'd3-array'
 import type { LossPicture } from '../../../kit/pictures/losses.ts'
@@ -12,21 +12,21 @@ import { type Route, touches } from './routes.ts'
 
 export interface LossList {
   readonly lines: readonly string[]
-  /** How many lost messages the lines leave out. */
+  /** The number of lost messages that are not listed. */
   readonly omitted: number
   readonly box: Box
 }
 
 type Placed = Omit<LossList, 'omitted'>
 
-/** The narrowest still has room for the title. */
+/** The widths to try. Even the narrowest has room for the title. */
 const WIDTHS_PX = [400, 300, 230, 180]
 const PADDING_PX = 16
 const COST = { arrow: 200, link: 25, line: 150, height: 0.3, edge: 0.1 }
 
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly placed: Placed | null }>()
 
-/** Pass no `arrows` during playback, or the list would jump with each one. */
+/** Pass no `arrows` during playback, or the list would move with every message. */
 export function lossListOf(
   cluster: ClusterPicture,
   plan: StagePlan,
@@ -50,7 +50,10 @@ export function lossListOf(
   )
 }
 
-/** Where room is short, the latest lines go: the earliest loss is the likeliest cause. */
+/**
+ * Places the list. If space is short, the latest losses are dropped first, because the earliest loss is the most likely
+ * root cause.
+ */
 function place(
   all: readonly string[],
   { stage, walls }: StagePlan,

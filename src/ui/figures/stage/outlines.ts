@@ -1,4 +1,4 @@
-// Lines between groups of cards and around them: the walls of partitions, and the outlines of regions.
+// Geometry of the lines between and around groups of cards: partition walls and region outlines.
 
 import { polygonHull } from 'd3-polygon'
 import {
@@ -18,7 +18,10 @@ const DIRECTIONS: readonly Point[] = [0, 90, 15, -15, 75, 105, 30, -30, 60, 120,
   y: Math.sin((degrees * Math.PI) / 180),
 }))
 const MIN_DIVIDER_GAP_PX = 14
-/** Paddings to try, widest first. A wider enclosure leaves room to draw the messages that it blocks. */
+/**
+ * The paddings to try, widest first. A wider outline around one side of a partition leaves room to draw the blocked
+ * messages.
+ */
 const ENCLOSURE_PADDINGS_PX = [48, 36, 26, 17]
 const MIN_PADDING_PX = 9
 const FAR_PX = 10_000
@@ -49,7 +52,7 @@ function project(boxes: readonly Box[], { x: dx, y: dy }: Point) {
   return { min, max }
 }
 
-/** The part of a line inside a box. */
+/** Returns the part of a line that lies inside a box. */
 function clip({ from, to }: Segment, box: Box): Segment {
   const range = (axis: 'x' | 'y', length: number) => {
     const delta = to[axis] - from[axis]
@@ -63,7 +66,7 @@ function clip({ from, to }: Segment, box: Box): Segment {
   }
 }
 
-/** The convex outline of some cards, closed: its last point repeats the first. */
+/** Returns the convex hull of the cards as a closed polygon, whose last point repeats the first. */
 export function enclose(boxes: readonly Box[], paddingPx: number): Point[] {
   const corners = boxes.flatMap((box): [number, number][] => {
     const { x, y, w, h } = inflateBox(box, paddingPx)

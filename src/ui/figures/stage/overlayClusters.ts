@@ -1,4 +1,4 @@
-// Overlays two runs in one picture: a card whose state differs in the other run also shows that run's state.
+// Overlays two runs in one picture. If a node's state differs between the runs, its card shows both states.
 
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 

@@ -42,7 +42,8 @@ export interface PlanOptions {
 }
 
 /**
- * Nodes are arranged for the first of these sizes whose `minWidth` fits, so they keep their order when a panel opens.
+ * Nodes are arranged for the first of these typical sizes whose `minWidth` fits, rather than for the actual size. This
+ * keeps the nodes in the same order when a panel opens.
  */
 const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
   { minWidth: 820, width: 940, height: 440 },
@@ -53,7 +54,7 @@ const REGION_PADDING_PX = 13
 const REGION_LABEL = { px: 12, height: 13 }
 const MAX_CACHED = 24
 
-// Both are keyed by content, because every frame arrives from the worker as a new object.
+// Both caches are keyed by content, because every frame arrives from the worker as a new object.
 const plans = new Map<string, StagePlan>()
 const arrangements = new Map<string, Arrangement>()
 

@@ -1,4 +1,5 @@
-// The path of a link between two cards: straight if that is free, otherwise curved around the cards in between.
+// Computes the path of a link between two cards. The path is straight if nothing is in the way, and otherwise curves
+// around the cards in between.
 
 import { least } from 'd3-array'
 import {
@@ -20,8 +21,8 @@ export type Route = readonly Point[]
 const BENDS_PX = [0, ...[25, 50, 90, 140, 200, 270].flatMap((px) => [px, -px])]
 const SAMPLES = 24
 /**
- * The cost of crossing a wall, where each sample point behind a card costs 1. Crossing a wall is misleading, while
- * passing behind a card is only untidy.
+ * The cost of crossing a wall. For comparison, each sample point behind a card costs 1. Crossing a wall is misleading,
+ * while passing behind a card is only untidy.
  */
 const WALL_COST = 7
 const CARD_CLEARANCE_PX = 5

@@ -21,7 +21,9 @@ import { cutShort, findCrossing, pointAt, type Route, touches } from './routes.t
 export interface LinkView {
   readonly link: LinkPicture
   readonly route: Route
-  /** For a one-way cut, the direction that still works. It runs beside `route`, clear of the cross. */
+  /**
+   * For a one-way cut, the route of the direction that still works. It runs beside `route`, away from the cut marker.
+   */
   readonly openRoute?: Route
   /** True if the link has a fault that is not already shown by a wall or as a network-wide fault. */
   readonly isFaulty: boolean
@@ -63,7 +65,7 @@ const ASIDE_PX = 8
 const ONE_WAY_ASIDE_PX = 11
 const FONT_PX = 12
 const LABEL_HEIGHT_PX = 20
-/** More idle links than this would hide the ones that matter. */
+/** The limit on idle links drawn. More would obscure the active and faulty links. */
 const MAX_IDLE_LINKS = 60
 const MAX_FAULT_LABELS = 6
 const MAX_ARROW_LABELS = 10
@@ -99,7 +101,10 @@ export function buildScene(
   }
 }
 
-/** Callouts are the largest, so they are placed first. No label covers an arrowhead or a cross. */
+/**
+ * Places the callouts and labels. Callouts go first, because they are the largest. No label may cover an arrowhead or a
+ * cross.
+ */
 function annotate(
   cluster: ClusterPicture,
   plan: StagePlan,
@@ -129,7 +134,7 @@ function annotate(
   )
   const labelled = new Set(faulty.slice(0, MAX_FAULT_LABELS))
   return {
-    // Arrows choose first: a fault's label names its link, so it is understood from further away.
+    // Arrow labels are placed first. A fault label names its link, so it stays clear even when placed further away.
     arrows: labelArrows(arrows, place),
     links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
     notes: labelWalls(cluster, plan, place),
@@ -232,13 +237,19 @@ function labelFault(view: LinkView, cluster: ClusterPicture, place: Labeler): Li
   return { ...view, label: place.along(view.route, text, labelSize(textWidth(text, FONT_PX)), true, shares) }
 }
 
-/** Returns the disturbance shared by every link, so that it can be stated once, or null if there is none. */
+/**
+ * Returns the network fault that affects every link, or null if there is none. Such a fault is shown once instead of on
+ * each link.
+ */
 export function findNetworkFault({ links }: ClusterPicture): string | null {
   const first = links[0]?.disturbed ?? null
   return links.length > 1 && links.every(({ disturbed }) => disturbed === first) ? first : null
 }
 
-/** The label names both ends, because links cross. */
+/**
+ * Returns a link fault's label. It names both ends of the link, because links cross and the position alone is
+ * ambiguous.
+ */
 function describeFault({ a, b, cut, disturbed }: LinkPicture, cluster: ClusterPicture): string {
   const [one, other] = [nameIn(cluster, a), nameIn(cluster, b)]
   if (cut === 'forth') return `${one}→${other} cut`
@@ -250,7 +261,10 @@ function labelSize(textWidthPx: number): Pick<Box, 'w' | 'h'> {
   return { w: Math.ceil(textWidthPx) + 12, h: LABEL_HEIGHT_PX }
 }
 
-/** The first arrow with each caption has priority for a label. Duplicates get one only if there is room. */
+/**
+ * If several arrows have the same caption, the first has priority for a label. The others are labeled only if there is
+ * room.
+ */
 function labelArrows(views: readonly ArrowView[], place: Labeler): ArrowView[] {
   const firsts = views.filter(
     (view, i) => views.findIndex(({ arrow }) => arrowText(arrow) === arrowText(view.arrow)) === i,

@@ -39,7 +39,9 @@ export function findSide(stroke: readonly Point[], nodes: readonly StrokeNode[])
   return { nodes: inside.map(({ id }) => id), area }
 }
 
-/** Servers decide which side is the minority, and clients only break a tie. */
+/**
+ * Measures the size of a side by its number of servers, to decide which side is the minority. Clients only break ties.
+ */
 function weigh(nodes: readonly StrokeNode[]): number {
   return nodes.reduce((sum, { isClient }) => sum + (isClient ? 0.01 : 1), 0)
 }

@@ -64,8 +64,8 @@ export function useStageGestures(
     setCurrent(stop.key)
     box.current?.querySelector<SVGElement>(`[data-key="${stop.key}"]`)?.focus()
   }
-  // A delivered message disappears and loses the focus. Move it to the nearest node, so that the keyboard keeps
-  // working.
+  // If the focused message is delivered, its element disappears and the focus is lost. Move the focus to the nearest
+  // node, so that the keyboard keeps working.
   useLayoutEffect(() => {
     const had = focused.current
     if (had === null || stops.some(({ key }) => key === had.key)) return

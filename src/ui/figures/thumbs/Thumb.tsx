@@ -10,7 +10,9 @@ import { LanesStill } from './LanesStill.tsx'
 import { LogsStill } from './LogsStill.tsx'
 import { RingStill } from './RingStill.tsx'
 
-/** Only search results show the lessons outside a topic's core, so their thumbnails are a separate download. */
+/**
+ * Lessons outside a topic's core appear as cards only in search results, so their thumbnails are a separate download.
+ */
 const useMoreThumbnails = lazyValue(
   async () => (await import('../../../catalog/moreThumbnails.generated.ts')).THUMBNAILS,
 )
@@ -24,7 +26,7 @@ function LazyThumb({ scenario }: { readonly scenario: string }) {
   return <Drawing still={useMoreThumbnails()?.[scenario]} />
 }
 
-/** Without a still it is an empty frame, so that the layout does not shift. */
+/** Draws the thumbnail. Without `still`, draws an empty frame so that the layout does not shift. */
 function Drawing({ still }: { readonly still: Still | undefined }) {
   return (
     <svg

@@ -28,7 +28,6 @@ import { fitRows, type TimePaneGeometry, type TimePaneInput, timePaneGeometry } 
 import { trailPaths } from './trailPaths.ts'
 
 export interface TimePaneProps extends TimePaneInput {
-  /** The selected node or client. */
   readonly selected?: string | null
   readonly onSelect?: (id: string) => void
   /** Called with the time at which the lanes were clicked. */
@@ -173,7 +172,7 @@ function Drawing({
   )
 }
 
-/** Drawn over the needle, which would otherwise cut through the text. */
+/** Draws the clock labels. They go on top of the playhead needle, which would otherwise cut through the text. */
 function Clocks({ geometry }: { readonly geometry: TimePaneGeometry }) {
   return (
     <g pointerEvents="none">

@@ -19,8 +19,8 @@ interface Plot {
   /** The right edge that labels must stay within. */
   readonly right: number
   /**
-   * The vertical center of the lanes. Labels prefer the side facing away from it, because messages run between the
-   * lanes.
+   * The vertical center of the lanes. Labels prefer the side of their lane that faces away from this center, because
+   * messages run between the lanes.
    */
   readonly middleY: number
   readonly locate: (clock: ClockPicture) => Point
@@ -28,7 +28,10 @@ interface Plot {
 
 const PADDING = 4
 
-/** A label without room is left out. Local events take precedence, and only they may cover the messages. */
+/**
+ * Places the clock labels, omitting those that do not fit. Labels of local events take precedence, and only those
+ * labels may cover messages.
+ */
 export function placeClocks(
   clocks: readonly ClockPicture[],
   { right, middleY, locate }: Plot,

@@ -1,5 +1,5 @@
-// Geometry of transaction locks and waits (bars on a node's lane) and log records (marks under it). Concurrent
-// transactions split the lane's height, each keeping its own line.
+// Geometry of transaction locks and lock waits (bars on a node's lane) and log records (marks under the lane).
+// Concurrent transactions divide the lane's height, and each transaction stays on its own line.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { HoldPicture, RecordPicture } from '../../../kit/pictures/transactionsPicture.ts'

@@ -45,7 +45,9 @@ export function placeFlights(input: TimePaneInput, x: Scale, middle: Middles): r
   })
 }
 
-/** Places past messages. One that was just lost is still drawn as a flight, so it is skipped here. */
+/**
+ * Places past messages. A message that was just lost is still drawn with the in-flight messages, so it is skipped here.
+ */
 export function placeTrails(
   input: TimePaneInput,
   x: Scale,

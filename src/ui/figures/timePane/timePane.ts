@@ -282,7 +282,8 @@ function placeFaultLabels(
     const y = span.node === null ? undefined : middle.get(span.node)
     const at = x(span.fromUs)
     const needs = textWidth(span.title, sizes.small)
-    // A label must not extend past the playhead, so it goes before the mark until there is room after it.
+    // A label must not extend past the playhead, so it is placed before the fault's mark until there is room after the
+    // mark.
     const left = at + 14 + needs > Math.min(width, x(input.atUs)) ? at - 12 - needs : at + 10
     const isShown = y !== undefined && at >= 0 && left >= 0 && span.fromUs <= input.atUs
     if (!isShown || left < (taken.get(y) ?? 0)) return []
@@ -291,7 +292,7 @@ function placeFaultLabels(
   })
 }
 
-/** Returns the axis ticks, without labels under the playhead's time tag or at the edges. */
+/** Returns the axis ticks. Labels are omitted under the playhead's time tag and at the edges. */
 function placeTicks(input: TimePaneInput, x: Scale, width: number, needleX: number, sizes: FigureSizes) {
   const ticks = timeTicks(input.fromUs, input.toUs, width / (sizes.small * 10))
   return ticks.map((tick) => {

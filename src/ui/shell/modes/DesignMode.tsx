@@ -1,4 +1,4 @@
-// A design in the workspace: the palette and the canvas, with the properties beside them.
+// The workspace mode for editing a design: the palette and the canvas, with the properties panel beside them.
 
 import { Code, Info, Redo2, Undo2 } from 'lucide-react'
 import { memo, useCallback, useEffect, useState } from 'react'

@@ -1,4 +1,5 @@
-// A story in the workspace: one picture and one caption. The side panel opens only when the step needs it.
+// The workspace mode for a story: one picture and one caption. The side panel opens only when the current step needs
+// it.
 
 import { FlaskConical } from 'lucide-react'
 import { memo, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
@@ -96,7 +97,10 @@ interface HeaderProps {
   readonly isPractice: boolean
 }
 
-/** The story and its variant are counted separately, each with its summary as the last step. */
+/**
+ * The lesson header with its step counter. The story and its variant are numbered separately, and each counts its
+ * summary as the last step.
+ */
 const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: HeaderProps) {
   const workspace = useWorkspace()
   const title = useLabPart(({ scenario }) => scenario.title)
@@ -105,7 +109,7 @@ const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: Heade
     const total = listSteps(state).length + 1
     const step = isSummary ? total : countStepsReached(state)
     const variant = isSummary ? 'Comparison' : (state.scenario.sides?.[1] ?? 'Variant')
-    // The steps after a candidate's open question are not known yet.
+    // Omit the total while a candidate's question is unanswered, because the later steps are still hidden.
     const place = isAwaitingCandidateAnswer(state) ? `Step ${step}` : `${step} of ${total}`
     return `${state.isContrast ? `${variant}, ` : ''}${step === 0 ? 'Start' : place}`
   })
@@ -139,8 +143,8 @@ function useWhy(page: string): readonly [boolean, () => void] {
 }
 
 /**
- * Registers the lesson's keyboard shortcuts. While something is selected, E is left to explain the selection instead of
- * the step.
+ * Registers the lesson's keyboard shortcuts. While something is selected, E keeps its usual meaning and explains the
+ * selection instead of the step.
  */
 function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
   const workspace = useWorkspace()

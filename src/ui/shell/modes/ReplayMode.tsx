@@ -1,4 +1,5 @@
-// A generated story in the workspace: a found failure, its safer setting, or an incident.
+// The workspace mode for a generated story: a failure that the search found, the same run with a safer setting, or an
+// incident.
 
 import { ArrowLeft, FlaskConical } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -23,7 +24,7 @@ import { Shell } from '../Shell.tsx'
 
 interface Props {
   readonly walkthrough: Walkthrough
-  /** Completes "Back to …". Null if the page was opened by its link. */
+  /** The name of the previous page, shown as "Back to …". Null if this page was opened directly from its link. */
   readonly origin: string | null
   readonly isSafer: boolean
   /** Switches between the failing run and the safer run. Null if there is only one run. */
@@ -46,7 +47,7 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
   const offersSafer = isLast && onSwitch !== null && !isSafer
   const isWhyOpen = whyAt === `${title} ${row}`
   const leave = () => (origin === null ? openInSandbox(workspace) : history.back())
-  // Each move depends on where the previous one ends.
+  // Wait for the previous move to finish, because each move starts where the previous one ended.
   const move = async (direction: 1 | -1, mayLeave: boolean) => {
     if (!player.getPlaying().isPlaying) await lab.settled()
     const { row: now } = lab.getState().frame
@@ -144,7 +145,10 @@ async function openInSandbox({ lab, player }: Workspace): Promise<void> {
   goTo(link.slice(link.indexOf('#')))
 }
 
-/** The captions and the verdict describe the run as it was found, so a changed run continues in the sandbox. */
+/**
+ * Switches to the sandbox when the user changes the run, because the captions and the verdict describe only the
+ * original run.
+ */
 function useSandboxOnChange(): void {
   const workspace = useWorkspace()
   const isChanged = useLabPart(({ canUndo }) => canUndo)

@@ -1,4 +1,5 @@
-// A running system in the workspace: tools over the stage, and beside it what the user's actions caused.
+// The workspace mode for a running system: tools above the stage, and a side panel with the consequences of the user's
+// actions.
 
 import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react'
 import { memo, useCallback, useEffect, useMemo, useState } from 'react'

@@ -1,4 +1,4 @@
-// A story in the speaker's window: the script beside the stage, and the clicker's two buttons.
+// The workspace mode for the speaker's window: the script beside the stage, and the Back and Next buttons.
 
 import { useCallback, useEffect, useRef } from 'react'
 import { useStore } from '../../base/store.ts'
@@ -37,7 +37,10 @@ export function SpeakerMode() {
   )
 }
 
-/** The bar above the workspace in every mode while presenting. It keeps the audience's window in sync. */
+/**
+ * The bar that is shown above the workspace during a presentation, in every mode. It keeps the audience's window in
+ * sync.
+ */
 export function SpeakerBar({ talk }: { talk: Talk }) {
   const workspace = useWorkspace()
   useEffect(() => startSendingCues(workspace, talk.id), [workspace, talk.id])

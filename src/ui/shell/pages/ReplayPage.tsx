@@ -1,5 +1,5 @@
-// A generated run in the lesson view: a found failure and then its safer setting, or an incident. Each run has its own
-// lab, so the user's run, branches and undo history are unaffected.
+// Shows a generated run in the lesson view. This is either a failure that the search found, followed by the run with a
+// safer setting, or an incident. Each run has its own lab, so the user's run, branches and undo history are unaffected.
 
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'
@@ -18,7 +18,7 @@ export function ReplayPage({ query }: { readonly query: string }) {
   const [origin, setOrigin] = useState<string | null>(null)
   const [isSafer, setSafer] = useState(false)
   const { prefs } = useWorkspace()
-  // Both runs share one view, so that Inspect stays open from one to the other.
+  // Both runs share one view state, so that Inspect stays open when the user switches between them.
   const [view] = useState(() => createView(prefs.get()))
   const [run, safer] = [useWalkthrough(links.run, view), useWalkthrough(links.safer, view)]
   useEffect(() => setOrigin(recallOrigin()), [])

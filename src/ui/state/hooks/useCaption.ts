@@ -1,4 +1,4 @@
-// The caption of a story that is being presented.
+// A hook that returns the caption of the story being presented.
 
 import { findCaption } from '../lesson.ts'
 import { isTakeawayShown } from '../storyEnd.ts'

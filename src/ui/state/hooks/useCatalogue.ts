@@ -21,7 +21,8 @@ export function fetchCatalogue({ lab, catalogue }: Workspace): void {
 /** Empty until the catalogue has loaded. */
 export function useCatalogue(): readonly GallerySection[] {
   const workspace = useWorkspace()
-  // Fetching starts a session, which would replace the one that a set list is about to resume.
+  // Wait until the lab is ready. Fetching earlier would start a new session, replacing the session that a set list is
+  // about to resume.
   const isReady = useLabPart(({ status }) => status === 'ready')
   useEffect(() => {
     if (isReady) fetchCatalogue(workspace)

@@ -45,8 +45,8 @@ export function useRequestedChain(): RequestedChain | null {
 }
 
 /**
- * Whether the playhead is at the row where the chain was requested or on the chain, and the interventions are
- * unchanged.
+ * Whether the chain still applies. The interventions must be unchanged, and the playhead must be on the chain or at the
+ * row where the chain was requested.
  */
 export function isPlayheadOnChain(asked: RequestedChain, { frame, run }: LabState): boolean {
   const isOnIt = frame.row === asked.fromRow || asked.lines.some(({ row }) => row === frame.row)

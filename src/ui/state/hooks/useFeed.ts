@@ -45,8 +45,8 @@ export function useFeed(): FeedLines {
 }
 
 /**
- * The lines among the first `rows` that match the filter, updated as each block is searched. Null if the filter is
- * empty.
+ * Returns the lines that match the filter, searching only the first `rows` rows. The result is updated as each block is
+ * searched. Null if the filter is empty.
  */
 export function useFiltered(filter: string, rows: number): readonly FeedLine[] | null {
   const { lab } = useWorkspace()

@@ -1,4 +1,5 @@
-// The result of a watched drill applies only until the user changes its run.
+// Provides the result of the grading run (drill) being watched. The result applies only until the user changes that
+// run.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { WatchedDrill } from '../view.ts'

@@ -1,8 +1,8 @@
-// Events name nodes by id, while a lesson's stage shows their labels.
+// Replaces node ids in event text with the labels that a lesson's stage shows.
 
 import { useLabPart } from '../workspace.ts'
 
-/** Returns a function that writes "Alice" for "c1", and "Alice’s request 2" for "c1.2". */
+/** Returns a function that replaces "c1" with "Alice", and "c1.2" with "Alice’s request 2". */
 export function useNodeLabels(): (text: string) => string {
   const nodes = useLabPart(({ frame }) => frame.cluster.nodes)
   return (text) =>

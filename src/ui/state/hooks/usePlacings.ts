@@ -1,5 +1,6 @@
-// Compares all placement schemes on the same keys and the same change. The schemes run one at a time in a second lab
-// opened at the same moment, so the displayed run can keep playing. A new request cancels the previous one immediately.
+// Compares all placement schemes on the same keys and the same membership change. The schemes run one at a time in a
+// second lab, opened at the same playhead position, so that the displayed run can keep playing. A new request cancels
+// the previous one immediately.
 
 import { useEffect, useState } from 'react'
 import type { PlacementQuery, PlacingPicture } from '../../../kit/pictures/placement.ts'

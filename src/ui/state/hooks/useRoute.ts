@@ -1,6 +1,6 @@
-// Routing: derives the open page from the URL, and writes the run's link back as the playhead moves. Moving replaces
-// the URL at most once a second. Opening another scenario adds a history entry, so Back returns to the previous
-// scenario and not to every playhead position.
+// Routing: derives the open page from the URL, and updates the URL with the run's link as the playhead moves. Playhead
+// moves replace the URL at most once a second. Opening another scenario adds a history entry, so Back returns to the
+// previous scenario and not to every playhead position.
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
@@ -13,14 +13,14 @@ import { fetchCatalogue } from './useCatalogue.ts'
 
 export type Route =
   | { readonly page: 'lab'; readonly text: string | null }
-  /** `system`: the system to scroll to, or null for the top. */
+  /** `system` is the system to scroll to, or null for the top of the page. */
   | { readonly page: 'gallery'; readonly system: string | null }
-  /** `term`: any name of the term to show, or null for the top. */
+  /** `term` is any name of the term to show, or null for the top of the page. */
   | { readonly page: 'glossary'; readonly term: string | null }
   | { readonly page: 'audience'; readonly talk: string }
   | { readonly page: 'set'; readonly link: string }
   | { readonly page: 'replay'; readonly query: string }
-  /** `path`: the rest of the URL after the page name. */
+  /** `path` is the rest of the URL after the page name. */
   | { readonly page: 'diagnose'; readonly path: string }
 
 export function routeOf(hash: string): Route {
@@ -38,8 +38,8 @@ export function routeOf(hash: string): Route {
 /** The URL hash that this page last wrote. Navigating back to it does not reopen the run. */
 let lastWrittenHash = ''
 /**
- * The URL hash that the page last handled. Any other value means a navigation is in progress, and must not be
- * overwritten.
+ * The URL hash that the page last handled. If the current hash differs, a navigation is in progress and the URL must
+ * not be overwritten.
  */
 let lastHandledHash = ''
 let isReturningToLab = false
@@ -80,8 +80,8 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
-      // A link may match the last written URL although the run has changed since. Unlike Back, following a link carries
-      // no history state.
+      // A link may match the last written URL even though the run has changed since, and must then be reopened. The
+      // history state tells the cases apart: Back restores that state, but following a link does not.
       const isOpen = text === lastWrittenHash && (isReturningToLab || readHistorySession() !== null)
       isReturningToLab = false
       if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
@@ -105,7 +105,8 @@ export function useRoute(workspace: Workspace, home: string): Route {
     lastWrittenHash = ''
     void openHome(workspace, home)
   }, [workspace, home, route])
-  // The page rewrites the address without a new route, so two routes in a row can have the same text.
+  // Depend on the route object rather than its text. The page rewrites the URL without creating a route, so two
+  // consecutive routes can have the same text.
   useEffect(() => {
     if (route.page !== 'lab' || route.text === null || route.text === lastWrittenHash) return
     void openLink(workspace, route.text, readHistorySession())
@@ -158,7 +159,10 @@ export function writeAddress(lab: Lab, address: string): void {
   write(lab, address, !isSamePlace)
 }
 
-/** Call before a change of screen within one run, so that the browser's Back button returns to this one. */
+/**
+ * Adds a history entry. Call this before switching screens within a run, so that the browser's Back button returns to
+ * the current screen.
+ */
 export async function addHistoryEntry(workspace: Workspace): Promise<void> {
   const link = await linkHere(workspace)
   const address = link.slice(link.indexOf('#'))
@@ -169,7 +173,7 @@ export async function addHistoryEntry(workspace: Workspace): Promise<void> {
 }
 
 const URL_DEBOUNCE_MS = 1000
-/** On a reload `pagehide` fires too late, but it is the only one of the two that phones fire. */
+/** Both events are needed: on a reload `pagehide` fires too late, but phones do not fire `beforeunload`. */
 const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
 /** Keeps the URL in sync with the run, so that a copied URL reproduces what is on screen. */
@@ -191,8 +195,8 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   const moment = isPlaying ? tree : run
   const restingUs = isPlaying ? null : frame.atUs
   const restingRow = isPlaying ? null : frame.row
-  // Deliberate extra dependency. Store the session right away, because generating the link takes a while, and at the
-  // latest when the page unloads.
+  // Store the session right away instead of waiting for the link, which takes a while to generate. Store it again when
+  // the page unloads. The extra dependencies are deliberate.
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {

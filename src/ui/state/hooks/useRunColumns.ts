@@ -29,7 +29,8 @@ export function useRunColumns(): ShownColumns {
     let isStale = false
     let shown = columns.version
     fillColumns(lab, columns, ({ version }) => {
-      // The columns change in place. A canvas that is drawn before the next render would index them with a stale model.
+      // Re-render synchronously, because the columns are mutated in place. A canvas drawn before the next render would
+      // otherwise index them with a stale model.
       if (version !== shown) flushSync(rerender)
       shown = version
       return !isStale

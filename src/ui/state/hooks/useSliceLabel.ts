@@ -1,11 +1,14 @@
-// The figures of a 1:N slice are a fraction of the design's, so every picture of its run has to say so.
+// Provides the label for a design that is simulated at 1:N scale (a slice). Its metrics are a fraction of the full
+// design's, so every picture of the run must show this label.
 
 import { useEffect, useState } from 'react'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
 import type { Lab } from '../../../lab/remote/lab.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
-/** "1:100 slice: simulating 1,000 of 100,000 req/s", or null if the whole design runs. */
+/**
+ * Returns a label such as "1:100 slice: simulating 1,000 of 100,000 req/s", or null if the design runs at full scale.
+ */
 export async function fetchSliceLabel(lab: Lab): Promise<string | null> {
   const { line } = lab.getState()
   const reading = line?.grammar === LATEST_GRAMMAR ? await lab.readDesign(line.text) : null

@@ -1,5 +1,5 @@
-// Starts and ends a presentation. This window becomes the speaker's and opens the audience's. The module is in the
-// initial bundle, because browsers allow a pop-up only in direct response to a click.
+// Starts and ends a presentation. This window becomes the speaker's window and opens a second window for the audience.
+// The module is in the initial bundle, because browsers allow a pop-up only in direct response to a click.
 
 import { createStore } from '../../base/store.ts'
 import { OPENING_VIEW } from '../view.ts'

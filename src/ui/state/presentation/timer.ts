@@ -38,7 +38,7 @@ export function phaseOf(timer: Timer, nowMs: number): { readonly at: number; rea
   return { at: PHASES.length, says: left === 0 ? 'Time is up' : `${-left} min over` }
 }
 
-/** "12:05" */
+/** Formats the elapsed time, e.g. "12:05". */
 export function elapsedText(timer: Timer, nowMs: number): string {
   const seconds = Math.floor(elapsedMs(timer, nowMs) / 1000)
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`

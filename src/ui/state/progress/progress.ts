@@ -1,7 +1,7 @@
 // The user's progress through the stories, as plain data: merging, serializing and parsing. Parsing accepts any input
 // and drops invalid entries.
 
-/** How a story ended: with a prediction that was right or wrong, or without one. */
+/** How a story ended: with a correct prediction, with an incorrect prediction, or without a prediction. */
 export type Outcome = 'right' | 'wrong' | 'played'
 
 export interface Progress {

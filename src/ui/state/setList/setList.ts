@@ -74,7 +74,7 @@ export async function forAudience(lab: Lab, list: SetList): Promise<Result<SetLi
     const problem = stopped ?? trouble?.sentence
     if (problem !== undefined)
       return { ok: false, error: `“${item.title}” cannot be handed over. ${problem}` }
-    // Use the scenario's title, because the author's name for it in My runs may give the answer away.
+    // Use the scenario's title, because the name that the author gave the run in My runs may give the answer away.
     items.push({ title: scenario.title, link: await lab.link({ for: 'audience' }) })
   }
   return { ok: true, value: { title: list.title, items } }

@@ -19,7 +19,10 @@ interface AutosaveState {
   /** The run's entry in My runs, as this tab last read or wrote it. Null until the run has one. */
   entry: { id: string; content: string } | null
   content: string
-  /** Undoing past this version leads to a different run, which must not overwrite the entry. */
+  /**
+   * The first version of the run that the entry belongs to. Undoing past this version leads to a different run, which
+   * must not overwrite the entry.
+   */
   firstVersion: number
 }
 
@@ -40,7 +43,10 @@ function getAutosaveState(): AutosaveState | null {
   return autosaveStates.get(state)!
 }
 
-/** A few faults in a stock sandbox are not work that belongs in My runs. An edited cluster or a story is. */
+/**
+ * Whether the run should be autosaved to My runs. An edited cluster or a custom story is saved, but a built-in sandbox
+ * with only injected faults is not.
+ */
 export function isWorthSaving(state: LabState): boolean {
   const { scenario, line, isOwnStory, isHanded } = state
   if (isHanded || isOwnStory) return !isHanded
@@ -80,7 +86,10 @@ export async function autosaveEdits({ lab, view }: Workspace): Promise<void> {
   Object.assign(entry, { id, content })
 }
 
-/** Some sandbox settings are options of the design, so they change its text without being an edit. */
+/**
+ * Whether the run is a built-in sandbox whose design is unedited. Some sandbox settings are design options, so changing
+ * them alters the design's text but does not count as an edit.
+ */
 async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: LabState): Promise<boolean> {
   return !isOwnStory && isSandboxId(scenario.id) && !(await lab.sandbox()).isLineEdited
 }
@@ -88,7 +97,8 @@ async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: L
 export async function saveRunToShelf({ lab, view }: Workspace): Promise<void> {
   const link = await lab.link()
   const state = lab.getState()
-  // Two candidates' runs may differ only in the answer, which only the link contains.
+  // Identify a candidate's run by its link. Two candidates' runs may differ only in the answer, and only the link
+  // contains the answer.
   const content = state.isHanded ? link : contentOf(state)
   view.set({ notice: saveShelfEntry({ ...describeEntry(state), link, content }) })
   const work = getAutosaveState()

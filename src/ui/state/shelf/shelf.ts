@@ -20,7 +20,10 @@ const EntrySchema = v.object({
   keptMs: v.number(),
 })
 
-/** An item of the draft set list. `of` is the id of the entry whose edits it tracks, or a scenario id. */
+/**
+ * An item of the draft set list. `of` is either a scenario id or the id of a saved entry. In the latter case, the item
+ * follows edits to that entry.
+ */
 const Pick = v.object({ id: v.string(), of: v.string(), title: v.string(), link: PageLink })
 const Schema = v.object({
   entries: v.array(EntrySchema),
@@ -52,8 +55,8 @@ export function withEntry(shelf: Shelf, entry: Entry): Shelf {
 }
 
 /**
- * Returns the entry to save for an edit based on `baseContent`: the edit itself, or a copy if another tab has changed
- * the entry since.
+ * Returns the entry to save for an edit that was based on `baseContent`. Normally this is the edited entry. If another
+ * tab has changed the entry since, it is a separate copy.
  */
 export function resolveEdit({ entries }: Shelf, edit: Entry, baseContent: string): Entry {
   const stored = entries.find(({ id }) => id === edit.id)
@@ -66,8 +69,8 @@ export function withoutEntry(shelf: Shelf, id: string): Shelf {
 }
 
 /**
- * Merges two shelves without overwriting anything. Conflicting versions of a run are both retained, and so is a
- * non-empty draft set list in `shelf`.
+ * Merges two shelves without overwriting anything. If a run has conflicting versions, both are kept. The draft set list
+ * of `shelf` is kept unless it is empty.
  */
 export function mergeShelves(shelf: Shelf, other: Shelf): Shelf {
   let all = shelf.draft.picks.length === 0 ? { ...shelf, draft: other.draft } : shelf
@@ -91,7 +94,10 @@ export function listOf({ draft }: Shelf): SetList {
   }
 }
 
-/** Makes `list` the draft set list. Items that match a saved entry track its edits again. */
+/**
+ * Makes `list` the draft set list. Items that match a saved entry are linked to that entry again, so that they follow
+ * its edits.
+ */
 export function withList(shelf: Shelf, list: SetList): Shelf {
   const picks = list.items.map(({ title, link }) => {
     const of = shelf.entries.find((entry) => entry.link === link)?.id ?? ''

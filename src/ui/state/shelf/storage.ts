@@ -57,7 +57,10 @@ export function saveShelfEntry(
   return shelfStore.get().problem ?? SAVED_NOTICE
 }
 
-/** Saves an edit without overwriting another tab's. Returns the id of the entry that holds it, and a notice. */
+/**
+ * Saves an edit without overwriting changes from another tab. Returns the id of the entry that holds the edit, and a
+ * notice.
+ */
 export function saveEdit(edit: Omit<Entry, 'keptMs'>, baseContent: string): { id: string; notice: string } {
   let entry: Entry = { ...edit, keptMs: Date.now() }
   updateShelf((shelf) => {
