@@ -21,8 +21,11 @@ import type { QueueDisk } from './protocol/queue/disk.ts'
 import type { LoadSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
-/** The types of the non-numeric fields in notes and violations. */
-interface Fields
+/**
+ * The types of the non-numeric fields in notes and violations.
+ * @public The declaration build must be able to name it.
+ */
+export interface Fields
   extends Record<
     'server' | 'worker' | 'caller' | 'queue' | 'users' | 'scaler' | 'primary' | 'previous',
     kit.NodeId

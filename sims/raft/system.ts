@@ -18,8 +18,11 @@ type NodeField = 'server' | 'leader' | 'follower' | 'candidate' | 'client' | 'ta
 /** Node ids joined with commas: "n1, n2". */
 type NodeListField = 'servers' | 'voters' | 'outgoing' | 'learners'
 
-/** The fields of notes and violations that are not numbers. */
-interface Fields extends Record<NodeField, kit.NodeId>, Record<NodeListField | 'key' | 'order', string> {
+/**
+ * The fields of notes and violations that are not numbers.
+ * @public The declaration build must be able to name it.
+ */
+export interface Fields extends Record<NodeField, kit.NodeId>, Record<NodeListField | 'key' | 'order', string> {
   why: Reason
   status: Reason
   op: Command['op'] | AdminRequest['op'] | 'read'

@@ -105,7 +105,8 @@ export function nameFields(
   return fields
 }
 
-interface RecordedNote {
+/** @public The declaration build must be able to name it. */
+export interface RecordedNote {
   readonly code: string
   readonly params: readonly Scalar[]
 }
