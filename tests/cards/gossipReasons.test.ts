@@ -48,7 +48,7 @@ test('a false death is traced to the member that first declared it, until it is 
   )
   expect(early.join()).not.toContain('suspect')
   expect(await reasonsAfter(link, steps, 12_000)).toEqual([
-    'n3 hears nothing, so it cannot refute. It does not probe peers that it lists as dead, and their higher incarnations override its claims',
+    'n3 receives no messages, so it cannot refute. It does not probe peers that it lists as dead, and their higher incarnations override its claims',
   ])
 })
 

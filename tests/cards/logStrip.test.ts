@@ -44,7 +44,7 @@ test.each([
   const slow: Step = [2_400, { kind: 'slowDisk', node: 'n1', syncUs: 400_000 }]
   const crashed = await frameAfter(link, [slow, [3_050, crash('n1')]], 3_300)
   expect(logOf(crashed, 'n1').unsynced).toBe('x=1')
-  expect(cardOf(crashed, 'n1').detail).toBe(`crash lost unsynced #${index}`)
+  expect(cardOf(crashed, 'n1').detail).toBe(`lost before fsync: #${index}`)
   expect(logOf(await frameAfter(link, [slow, [3_050, wipe('n1')]], 3_300), 'n1').unsynced).toBeUndefined()
 })
 
@@ -68,7 +68,7 @@ test('a restarted replica compares its saved commit index with what it had appli
     [2_400, crash('n2')],
     [2_400, crash('n3')],
   ]
-  expect(cardOf(await frameAfter(link, down, 3_000), 'n2').detail).toBe('had applied #2; saved commit #1')
+  expect(cardOf(await frameAfter(link, down, 3_000), 'n2').detail).toBe('had applied #2; disk has commit #1')
   const frame = await frameAfter(link, [...down, [4_000, crash('n1')], [4_300, restart('n2')]], 7_000)
   expect(cardOf(frame, 'n2').detail).toBe('restart reset commit #2 to #1')
 })

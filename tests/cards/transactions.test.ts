@@ -67,7 +67,7 @@ test('an overdraft in the sandbox is compensated in sight', async () => {
     order: { name: 'transfer', from: 'a2', to: 'a1', amount: 500 },
   })
   expect(await cardAt(lab, 2_000, 'k1')).toBe(
-    '1 Alice +$500: compensated\n2 Bob −$500: refused\nc1.1 failed: not enough left',
+    '1 Alice +$500: compensated\n2 Bob −$500: refused\nc1.1 failed: insufficient funds',
   )
   expect(await cardAt(lab, 2_000, 'BankA')).toContain(
     'Alice: 100\nc1.1 undo 1: −$500 done\nc1.1 step 1: +$500 undone',

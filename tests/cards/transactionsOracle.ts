@@ -163,7 +163,7 @@ function transactions(node: Node, view: View): Card {
     transactions: tableWithPinned([...voted, ...running], [...ended, ...rolledBack], view),
     ...(view.settings.place === 'beside'
       ? decision(node, view)
-      : { [!isPrepared ? 'timeout' : takesOver ? 'take over' : 'ask again']: deadline(node, first?.dueUs) }),
+      : { [!isPrepared ? 'timeout' : takesOver ? 'take over' : 'retry']: deadline(node, first?.dueUs) }),
   }
 }
 

@@ -59,7 +59,7 @@ async function breakEverything(page: Page): Promise<void> {
 
   await onNode(page, 'n2', /^Cut off with others/)
   await dialog.getByText('n3', { exact: true }).click()
-  await dialog.getByText('Nothing they send arrives').click()
+  await dialog.getByText('Block outbound traffic').click()
   await expect(dialog.getByText(/^Closes n2→n1/)).toBeVisible()
   await dialog.getByRole('button', { name: 'Cut them off' }).click()
   await settled(page)

@@ -117,7 +117,7 @@ test.describe('on a touch screen', () => {
     }
     const key = await page.getByRole('button', { name: 'append x=7, n1 to n2' }).getAttribute('data-key')
     for (const [target, faults] of [
-      ['node n2', ['Crash', 'Pause', 'Cut off', 'lose the disk', 'Slow down', 'ignore fsync', 'clock']],
+      ['node n2', ['Crash', 'Pause', 'Cut off', 'wipe its disk', 'Slow down', 'ignore fsync', 'clock']],
       ['link n1 n2', ['Cut both ways', 'n1 → n2', 'Lose messages', 'Duplicate', 'Reorder', 'Hold']],
       [key!, ['Drop', 'Hold', 'Deliver now', 'Duplicate']],
     ] as const) {

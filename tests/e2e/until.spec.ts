@@ -32,7 +32,7 @@ test('until a leader change: stops on the event and reports the distance', { tag
   const { frame } = await labState(page)
   expect(frame.now?.text).toMatch(/leads term/)
   await expect(notice(page)).toHaveText(
-    new RegExp(`leads term .*, at [\\d,]+ ms, ${frame.row - row} events on`),
+    new RegExp(`leads term .*, at [\\d,]+ ms, ${frame.row - row} events later`),
   )
 })
 
@@ -78,7 +78,7 @@ test('from the palette, backward and forward; a failed search leaves the playhea
   await expect(notice(page)).toContainText(/events? back$/)
   const { row } = (await labState(page)).frame
   await find(page, 'run until a guarantee breaks')
-  await expect(notice(page)).toContainText('“violation” did not come within')
+  await expect(notice(page)).toContainText('“violation” did not occur within')
   expect((await labState(page)).frame.row).toBe(row)
 })
 

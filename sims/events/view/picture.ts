@@ -61,7 +61,7 @@ export function label({ f, key, value, level = '' }: Asked): string {
 
 export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
-  if (outcome === 'unknown') return 'gave up, unknown'
+  if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail') return result === 'refused' ? 'refused' : 'failed'
   return f === 'read' ? String(result) : 'OK'
 }

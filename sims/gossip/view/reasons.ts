@@ -1,6 +1,7 @@
 // Explains why a member is listed as suspect, dead or still alive, and why a client uses an instance that cannot reply.
 
 import * as kit from '../../../src/kit/index.ts'
+import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Source } from '../observer/claims.ts'
 import type { Entry, MemberMemory, PictureView } from '../system.ts'
 
@@ -39,7 +40,7 @@ function describeRumor({ claim: { by, member, status, atUs }, holders }: Rumor):
   const heard = holders.filter(({ id, isHeard }) => isHeard && id !== by).map(({ id }) => id)
   const verdict = status === 'dead' ? `declared ${member} dead` : `suspected ${member}`
   const spread = heard.length === 0 ? '' : `, and gossip told ${kit.listNodes(heard)}`
-  return `${by} first ${verdict} at ${(atUs / 1e6).toFixed(1)} s, after a failed probe${spread}`
+  return `${by} first ${verdict} at ${formatSeconds(atUs)}, after a failed probe${spread}`
 }
 
 function explainStopped(id: kit.NodeId, peers: readonly Running[], view: PictureView): string {
@@ -85,7 +86,7 @@ function explainDeaf({ id, memory: { members } }: Running, peers: readonly Runni
       peer.memory.members[peer.id]!.incarnation > members[peer.id]!.incarnation,
   )
   return isIgnored
-    ? `${id} hears nothing, so it cannot refute. It does not probe peers that it lists as dead, and their higher incarnations override its claims`
+    ? `${id} receives no messages, so it cannot refute. It does not probe peers that it lists as dead, and their higher incarnations override its claims`
     : `${id} can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute`
 }
 

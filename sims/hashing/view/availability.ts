@@ -47,7 +47,7 @@ function describeQuorum({ now, was }: View, keys: readonly string[]): string {
     was === null
       ? []
       : keys.filter((key) => ownersOf(now, key).some((id) => !ownersOf(was, key).includes(id)))
-  if (moving.length === keys.length) return ' (a moving key needs its old and new owners)'
-  if (moving.length > 0) return ` (${moving.length} of them moving, which takes both old and new owners)`
+  if (moving.length === keys.length) return ' (a migrating key needs its old and new owners)'
+  if (moving.length > 0) return ` (${moving.length} migrating; a migrating key needs both owners)`
   return copiesIn(now) === 1 ? '' : ` (each needs ${quorumOf(now)} of ${pluralize(copiesIn(now), 'replica')})`
 }

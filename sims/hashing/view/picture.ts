@@ -23,7 +23,7 @@ import type { StoreSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { latestMap, verdictsOf } from './copies.ts'
 import { explain } from './reasons.ts'
-import { describeClientStatus, describeDirectoryStatus, describeQueue } from './status.ts'
+import { describeClientStatus, describeDirectoryStatus, describeQueue, isReadingVersion } from './status.ts'
 import { drawStore, shortKeyCount } from './storeCard.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
@@ -150,8 +150,10 @@ function drawClient({ memory }: NodeView<'client'>, view: PictureView, latestEpo
   if (memory === null) return CLIENT
   const { task, finished } = memory
   const detail = describeClientStatus(memory, latestEpoch)
-  if (task !== null)
-    return { ...CLIENT, caption: waitingCaption(label(task), task.operation, 0, view), detail }
+  if (task !== null) {
+    const what = isReadingVersion(task) ? `read ${task.key}` : label(task)
+    return { ...CLIENT, caption: waitingCaption(what, task.operation, 0, view), detail }
+  }
   return { ...CLIENT, ...lastResultCaption(finished?.operation, view, label, answer), detail }
 }
 
@@ -164,7 +166,7 @@ export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>)
 
 export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
-  if (outcome === 'unknown') return 'gave up, unknown'
+  if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail') return 'failed'
   if (f === 'write' || f === 'both') return 'OK'
   return result === null ? 'not found' : String(result)

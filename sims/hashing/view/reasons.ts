@@ -2,6 +2,7 @@
 
 import {
   canTalk,
+  formatSeconds,
   isCut,
   listNodes,
   milliseconds,
@@ -89,7 +90,7 @@ function describeDeparture({ now, was }: View, view: PictureView): string | unde
   )
   if (latest === undefined) return undefined
   const [id, { atUs, hasAsked }] = latest
-  const time = `${(atUs / 1_000_000).toFixed(1)} s`
+  const time = formatSeconds(atUs)
   if (hasAsked) return `${id} asked to leave, and was taken off the map at ${time}`
   return view.settings.removeAfterUs === 0
     ? `${id} was removed by hand at ${time}`
@@ -107,7 +108,7 @@ function explainMembership(
   if (epoch < map.epoch && isMember(now, id) && faults.length > 0) {
     if (!isMember(map.now, id))
       return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still has map ${epoch}`
-    if (memory !== null) return `${id} has not received map ${map.epoch}, so it still works by map ${epoch}`
+    if (memory !== null) return `${id} has not received map ${map.epoch}, so it still routes by map ${epoch}`
   }
   const sinceUs = truth.rejoinUs[id]
   return memory !== null && !disk.hasLeft && sinceUs !== undefined && nowUs - sinceUs < CHANGE_SHOWN_US

@@ -129,8 +129,13 @@ export function describeClientStatus(memory: ClientMemory, latestEpoch: number):
   const { epoch } = memory.view
   const problems = [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean)
   if (problems.length > 0) return problems.join(', ')
-  // A write first reads the version. Without this note, its caption would contradict the "read" arrows.
-  return memory.task?.f === 'write' && memory.task.step === 'get' ? 'reads version first' : null
+  const { task } = memory
+  return task !== null && isReadingVersion(task) ? `then writes ${task.key}=${String(task.value)}` : null
+}
+
+/** A write first reads the key's version. Until then the client's caption says "read", like its arrows. */
+export function isReadingVersion({ f, step }: NonNullable<ClientMemory['task']>): boolean {
+  return f === 'write' && step === 'get'
 }
 
 /** Names the target of a delayed request. Null otherwise, because the arrows already show it. */

@@ -72,7 +72,7 @@ export const notes = {
     '{node} stores {key}={value} for {from}, and confirms it when it is on disk',
   'hasNewer(key, value, from)': '{node} already has a newer value than {key}={value} of {from}, and keeps it',
   'mends(key, owner)':
-    'A client’s read finds that {owner} lacks the newest {key}, so {node} sends {owner} a copy from another replica',
+    'A client’s read finds that {owner} lacks the newest {key}, so {node} copies it from another replica (read repair)',
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',
 
   // Rebalancing

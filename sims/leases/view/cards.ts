@@ -1,9 +1,10 @@
 // The cards of the lock server, the workers and the storage. Each shows the lease as that node sees it, on its own clock.
 
 import {
+  assignHues,
   counterPart,
   type DrawnNode,
-  hueOf,
+  type Hue,
   type NodePart,
   PLAIN_NODE,
   pluralize,
@@ -22,11 +23,26 @@ type Server = Node<'lock' | 'worker' | 'storage'>
 /** Without `truth`, as when a node looks at itself, no value is marked as stale. */
 interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
   readonly truth?: Pick<Truth, 'inForce' | 'written' | 'lost'>
+  readonly hueFor: (token: number) => Hue
 }
 
 const WRITES_SHOWN = 2
 /** An overwritten write stays on the card as long as it is among this many most recent writes. */
 const WRITES_SEARCHED = 10
+
+/** Where two tokens on the cards would share a hue, the newer one keeps it. */
+export function assignTokenHues(nodes: readonly PictureView['nodes'][number][]): Scene['hueFor'] {
+  const tokens = nodes.flatMap((node) => {
+    if (node.process === 'lock') return node.memory?.lease?.token ?? []
+    if (node.process === 'worker') return node.memory?.held?.token ?? []
+    if (node.process !== 'storage') return []
+    return [
+      node.memory?.token ?? node.disk.token,
+      ...node.disk.log.slice(-WRITES_SEARCHED).map(({ token }) => token),
+    ]
+  })
+  return assignHues(tokens.sort((a, b) => b - a))
+}
 
 export function drawServer(node: Server, scene: Scene): DrawnNode {
   if (node.process === 'lock') return drawLock(node, scene)
@@ -52,7 +68,7 @@ const CLOSED = { restart: 'restarted: waiting out old leases', delay: 'lock-dela
 function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
   const { disk, memory, unsyncedWrites } = node
   const { lease = null, closedFor = null, closedUntilUs } = memory ?? {}
-  const hue = lease && hueOf(lease.token)
+  const hue = lease && scene.hueFor(lease.token)
   const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'wait'
   const waitUs = closedFor === 'delay' ? scene.settings.lockDelayUs : disk.ttlUs
   return {
@@ -78,7 +94,7 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
   const { id, memory } = node
   const { truth } = scene
   const held = memory?.held ?? null
-  const hue = held && hueOf(held.token)
+  const hue = held && scene.hueFor(held.token)
   const isStale =
     held !== null &&
     truth?.inForce.some(({ worker, token }) => worker === id && token === held.token) === false
@@ -142,12 +158,12 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
   return {
     glyph: 'participant',
     letter: 'S',
-    hue: hueOf(disk.log.at(-1)?.token ?? 0),
+    hue: scene.hueFor(disk.log.at(-1)?.token ?? 0),
     role: 'storage',
     value: String(fileValueOf(disk)),
     caption: memory === null ? 'crashed' : `file=${fileValueOf(disk)}`,
     headline: counterPart('file', fileValueOf(disk)),
-    parts: [counterPart('highest token', token, { hue: hueOf(token) }), drawWrites(node)],
+    parts: [counterPart('highest token', token, { hue: scene.hueFor(token) }), drawWrites(node, scene)],
     detail:
       lost > 0
         ? `${pluralize(lost, 'update')} lost${checks === 'nothing' ? ': no fencing' : ''}`
@@ -159,7 +175,7 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
 /**
  * The latest accepted writes, newest first. After a recent lost update, the last line shows one of the writes involved.
  */
-function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart {
+function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>, { hueFor }: Scene): NodePart {
   const latest = log.slice(-WRITES_SEARCHED)
   const rows = latest.map((entry, i): RowPicture => {
     const version = log.length - latest.length + i + 1
@@ -169,7 +185,7 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart
     return {
       key: `v${version} file=${entry.value}`,
       text: `${entry.worker} token ${entry.token}`,
-      hue: hueOf(entry.token),
+      hue: hueFor(entry.token),
       isVolatile: version > (syncedLengths.log ?? 0),
       ...(isOverwritten && { state: 'lost' }),
     }

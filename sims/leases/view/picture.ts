@@ -3,17 +3,18 @@
 
 import { CLIENT, type DrawnNode, waitingCaption } from '../../../src/kit/index.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { drawServer } from './cards.ts'
+import { assignTokenHues, drawServer } from './cards.ts'
 import { holdsOf } from './holds.ts'
 import { findReason } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
 import { tokenTable } from './tokenTable.ts'
 
 export function picture(view: PictureView) {
+  const scene = { ...view, hueFor: assignTokenHues(view.nodes) }
   const nodes = view.nodes.map((node): DrawnNode => {
     if (node.process === 'client') return drawClient(node, view)
     const reason = findReason(node, view)
-    return { ...drawServer(node, view), ...(reason !== null && { reason }) }
+    return { ...drawServer(node, scene), ...(reason !== null && { reason }) }
   })
   if (view.isBrief) return { nodes, table: null, charts: [] }
   const workers = view.nodes.filter((node) => node.process === 'worker')

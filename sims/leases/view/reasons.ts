@@ -1,6 +1,13 @@
 // Explains each unusual state of the lock server, a worker or the storage for as long as that state lasts.
 
-import { canTalk, isCut, milliseconds, type NodeId, pluralize } from '../../../src/kit/index.ts'
+import {
+  canTalk,
+  formatSeconds,
+  isCut,
+  milliseconds,
+  type NodeId,
+  pluralize,
+} from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
 import type { PictureView } from '../system.ts'
 
@@ -99,5 +106,5 @@ function explainStorage({ id }: Node<'storage'>, { truth, nowUs }: PictureView):
     return `${id}’s disk lost ${pluralize(lostByDisk, 'acknowledged write')}. It has no replica, and a lock does not protect against that`
   if (lastFenced === null || nowUs - lastFenced.atUs > INCIDENT_SHOWN_US) return null
   const { worker, token, newest, atUs } = lastFenced
-  return `At ${(atUs / 1e6).toFixed(1)} s, ${id} rejected ${worker}’s token ${token} because it had seen token ${newest}: fencing keeps lower tokens from overwriting newer data`
+  return `At ${formatSeconds(atUs)}, ${id} rejected ${worker}’s token ${token} because it had seen token ${newest}: fencing keeps lower tokens from overwriting newer data`
 }

@@ -11,6 +11,7 @@ import { keyField } from '../protocol/components/store.ts'
 import { idOf, queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
 import { callerOf, countGroups, countPathsTo, downstreamOf, poolOf } from './design.ts'
+import { explainDuplicate, type RecordedResend } from './duplicateCause.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'
 
 type Of<Kind> = Extract<Fact, { kind: Kind }>
@@ -57,8 +58,6 @@ interface Dirty {
   isSent: boolean
 }
 
-const RETRIED =
-  'The request was delivered more than once (a retry, hedge or duplicate message) and was not deduplicated.'
 const REDELIVERED = 'Queues deliver at least once, and nothing deduplicates this job.'
 
 /** A queue that lost its disk reuses job ids, so the request is part of the key. */
@@ -96,6 +95,7 @@ export class Audit {
   /** For each key, the writes whose flush has not been confirmed. */
   readonly dirty = new Map<number, Dirty[]>()
   private readonly writes = new Map<string, Write>()
+  private readonly resends = new Map<string, RecordedResend[]>()
   private readonly jobs = new Map<string, QueuedJob>()
   /** Stored writes by node and key, oldest first. */
   private readonly stored: readonly Map<number, Stored[]>[]
@@ -116,6 +116,8 @@ export class Audit {
     else if (fact.kind === 'enqueued') this.enqueue(entry, fact)
     else if (fact.kind === 'processed') this.finishJob(entry, fact)
     else if (fact.kind === 'buffered') this.buffer(entry, fact)
+    else if (fact.kind === 'resent')
+      listAt(this.resends, requestKey(fact)).push({ ...fact, caller: this.design.nodes[entry.node]! })
     else if (fact.kind === 'surveyed') this.survey(entry, fact)
     else if (fact.kind === 'flushing') this.startFlush(entry, fact.key)
     else this.confirmFlush(entry, fact.key)
@@ -144,7 +146,7 @@ export class Audit {
     const newest = this.stored.map(
       (lists, node) => new Map([...lists.keys()].map((key) => [key, this.newest(node, key)])),
     )
-    for (const index of [this.writes, this.jobs, ...this.stored]) index.clear()
+    for (const index of [this.writes, this.resends, this.jobs, ...this.stored]) index.clear()
     const routes = [...this.routes.values()]
     for (const { copies, next } of routes) {
       copies.clear()
@@ -273,14 +275,24 @@ export class Audit {
   }
 
   /** A flush overwrites its key with the cached value, so repeating it is harmless. */
-  private countDuplicates([copy]: readonly Copy[], { n, from }: Delivery): void {
+  private countDuplicates([copy]: readonly Copy[], fact: Delivery): void {
+    const { n, from } = fact
     if (n === 0 || copy === undefined || copy.write.isDuplicated) return
     const survivors = copy.siblings.filter(survives)
     if (survivors.length <= this.design.sender(from).paths) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    const isRedelivered = copy.source !== null && survivors[0]!.source === copy.source
-    recordIncident(this.duplicates, { row, nowUs: atUs }, isRedelivered ? REDELIVERED : RETRIED)
+    // Only the first incident keeps its explanation.
+    const explanation = this.duplicates.first === null ? this.explain(survivors[0]!, copy, fact) : null
+    recordIncident(this.duplicates, { row, nowUs: atUs }, explanation)
+  }
+
+  /** Follows both copies back to the queue that redelivered one job, or to the component that got the request twice. */
+  private explain(first: Copy, second: Copy, fact: Delivery): string {
+    if (first.source !== null && second.source !== null)
+      return first.source === second.source ? REDELIVERED : this.explain(first.source, second.source, fact)
+    const { nodes } = this.design
+    return explainDuplicate(this.resends.get(requestKey(fact)) ?? [], nodes[second.accepted.node]!, nodes)
   }
 
   private writeOf(key: string): Write {

@@ -4,10 +4,12 @@
 
 import type { EventRef } from '../../../src/kit/index.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'
+import type { Resend } from '../parts/resends.ts'
 import type { Versions } from '../protocol/call/callState.ts'
 
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>
+  | Resend
   | (RequestId & { readonly kind: 'acknowledged' })
   /** After a crash or failover: the versions that a database still has, or how many jobs are on a queue's disk. */
   | {

@@ -9,7 +9,14 @@ import {
   recordIncident,
 } from '../../../src/kit/index.ts'
 import { add, has } from '../parts/marks.ts'
-import { type DataReceipt, type Proposal, requestKey, type UserReceipt } from '../parts/receipts.ts'
+import {
+  type DataReceipt,
+  type Proposal,
+  type Receipts,
+  requestKey,
+  type UserReceipt,
+} from '../parts/receipts.ts'
+import type { Resend } from '../parts/resends.ts'
 import { isDatabase, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
 import { keyField } from '../protocol/components/store.ts'
 import type { NodeView, WorldView } from '../system.ts'
@@ -49,6 +56,7 @@ export interface Ledger {
   readonly hasOneStore: boolean
   // Indexed by node.
   readonly receiptsSeen: number[]
+  readonly resendsSeen: number[]
   readonly feedsQueue: readonly boolean[]
   readonly homes: readonly number[]
   /** The stores that assign the versions which a cache or replica serves. */
@@ -81,6 +89,7 @@ export function emptyLedger(nodes: readonly NodeView[]): Ledger {
     outdatedCount: 0,
     hasOneStore: countComponents(nodes.filter(isDatabase)) === 1,
     receiptsSeen: nodes.map(() => 0),
+    resendsSeen: nodes.map(() => 0),
     feedsQueue: nodes.map((node) => node.process === 'users' && downstreamOf(node, nodes).some(isQueue)),
     homes: Object.freeze(homes),
     backingStores: Object.freeze(nodes.map(storesOf)),
@@ -97,12 +106,22 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
       recordReceipt(ledger, world, index, latest[i]!)
     ledger.receiptsSeen[index] = total
   }
+  if (memory !== null && 'tries' in memory) recordResends(ledger, world, index, memory.tries.resends)
   if (process === 'queue' && disk.dead.length > 0)
     ledger.firstDeadLetter ??= { row: world.row, atUs: world.nowUs }
   const home = ledger.homes[index]!
   const shard = ledger.shards[home] ?? null
   if (shard !== null && process !== 'failoverManager')
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))
+}
+
+/** Only a request that writes or creates a job can be applied twice. */
+function recordResends(ledger: Ledger, world: WorldView, node: number, resends: Receipts<Resend>): void {
+  const unseen = resends.total - ledger.resendsSeen[node]!
+  if (unseen === 0) return
+  ledger.resendsSeen[node] = resends.total
+  for (const resend of resends.latest.slice(-unseen))
+    if (resend.isWrite || ledger.feedsQueue.includes(true)) append(ledger, world, node, resend)
 }
 
 function recordReceipt(
@@ -176,6 +195,7 @@ function checkStaleRead(
 function recordCrash(ledger: Ledger, world: WorldView, index: number): void {
   const node = world.nodes[index]!
   ledger.receiptsSeen[index] = 0
+  ledger.resendsSeen[index] = 0
   if (node.process === 'users') return abandonRequests(ledger.tally, index, world.nowUs)
   const mayHoldWrites = node.process === 'store' || isQueue(node) || isWriteBack(node)
   if (!mayHoldWrites) return

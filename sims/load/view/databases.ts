@@ -1,6 +1,6 @@
 // Replicated databases in the flow picture: the role and lag of each server, and what is wrong.
 
-import { canTalk, milliseconds, pluralize } from '../../../src/kit/index.ts'
+import { canTalk, formatSeconds, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
 import { latestLeader, unreplicatedIn } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
@@ -77,7 +77,7 @@ function describeLag(
     return missing < MIN_LAG_ENTRIES ? null : `${pluralize(missing, 'write')} behind`
   const lagUs = nowUs - oldestUs
   if (lagUs < MIN_LAG_US) return null
-  return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : `${(lagUs / 1_000_000).toFixed(1)} s`} behind`
+  return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : formatSeconds(lagUs)} behind`
 }
 
 /** Without a primary the log does not grow, so the lag is a number of writes and not a time. */

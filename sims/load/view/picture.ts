@@ -195,7 +195,9 @@ function describeUsers(at: number, lately: RecentGauges): Pick<BoxPicture, 'says
   const share = failed / (inTime + failed)
   return {
     says: [rate(wanted, lately)],
-    ...(share >= MIN_FAILING_SHARE && { failing: `${percent(share)} failing` }),
+    ...(share >= MIN_FAILING_SHARE && {
+      failing: `${percent(inTime > 0 ? Math.min(share, 0.99) : share)} failing`,
+    }),
   }
 }
 

@@ -4,6 +4,7 @@
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
   canTalk,
+  formatSeconds,
   listNodes,
   milliseconds,
   type NodeId,
@@ -171,8 +172,8 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
   const loser = nodes.find((_, i) => byNode[i]! > 0)
   const ids = nodes.map(({ id }) => id)
   const recent = [
-    ['A read was stale', truth.ledger.staleReads],
-    ['A write was applied twice', audited.duplicates],
+    ['A read was stale', 'reads were stale', truth.ledger.staleReads],
+    ['A write was applied twice', 'writes were applied twice', audited.duplicates],
   ] as const
   return [
     ...(loser === undefined
@@ -183,10 +184,12 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
             `${pluralize(incidents.count, 'write')} lost. ${incidents.explanation}`,
           ] as const,
         ]),
-    ...recent.flatMap(([title, { events, explanation }]) => {
+    ...recent.flatMap(([one, many, { count, first, events, explanation }]) => {
       const atUs = events?.at(-1)?.atUs
       if (atUs === undefined || nowUs - atUs >= HARM_SHOWN_US) return []
-      return [[ids, `${title} at ${(atUs / 1e6).toFixed(1)} s. ${explanation}`] as const]
+      // The explanation is that of the first incident.
+      const title = count === 1 ? one : `${count} ${many}, the first`
+      return [[ids, `${title} at ${formatSeconds(first!.atUs)}. ${explanation}`] as const]
     }),
   ]
 }

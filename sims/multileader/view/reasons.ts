@@ -1,6 +1,7 @@
 // Explanations shown beside a card: why a region is in an unusual state, or why a client's request went wrong.
 
 import * as kit from '../../../src/kit/index.ts'
+import { formatSeconds } from '../../../src/kit/index.ts'
 import { cellOf, isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { BALANCE, countMissing, hasSeen, type Task } from '../protocol/writes.ts'
@@ -99,17 +100,13 @@ function isRecentLoss({ incident, request }: Loss, sinceUs: number, { faults, no
 }
 
 function describeLoss({ request, incident }: Loss): string {
-  const acked = formatTime(request.completedUs ?? incident.atUs)
+  const acked = formatSeconds(request.completedUs ?? incident.atUs)
   const harm = `${request.client}’s “${formatRequest(request)}”, acked at ${acked}, is lost`
   return incident.explanation === null ? harm : `${harm}. ${incident.explanation.slice(0, -1)}`
 }
 
 function formatRequest({ f, key, value }: kit.Operation): string {
   return formatTask({ op: f, key, arg: value } as Task)
-}
-
-function formatTime(us: number): string {
-  return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
 }
 
 /** Explains a delayed write by this client that overwrote a write issued after it. Null if there is no recent one. */
@@ -133,7 +130,7 @@ function explainLateWrite(
     )
     if (replaced === undefined) continue
     const rival = view.history[replaced.id]!
-    const delay = `${id} first sent “${formatRequest(request)}” at ${formatTime(invokedUs)}, but it was acked only at ${formatTime(completedUs!)}`
+    const delay = `${id} first sent “${formatRequest(request)}” at ${formatSeconds(invokedUs)}, but it was acked only at ${formatSeconds(completedUs!)}`
     const effect = `Writes are stamped on arrival, so it overwrote ${rival.client}’s later “${formatRequest(rival)}”`
     return { text: `${delay}. ${effect}`, atUs: completedUs! }
   }

@@ -74,7 +74,19 @@ function listWrites({ disk, memory }: Region, key: string): Write[] {
   if (memory === null || mergesOperations(memory.resolution, key)) return recent.slice(0, ROWS)
   const { versions } = cellOf(memory.data, key)
   const others = recent.filter((write) => !isAmong(versions, write))
-  return [...versions, ...others].slice(0, Math.max(ROWS, versions.length))
+  return [...versions, ...rankLosers(others, memory)].slice(0, Math.max(ROWS, versions.length))
+}
+
+/**
+ * Under last write wins, regions list writes by timestamp and not by arrival, so that a late old write does not hide
+ * the write that beat it. The write that was discarded last comes first, because the status line names it.
+ */
+function rankLosers(writes: readonly Write[], memory: RegionMemory): readonly Write[] {
+  if (!isLastWriteWins(memory.resolution)) return writes
+  const discarded = writes.slice(0, ROWS - 1).find((write) => isDiscarded(write, memory))
+  const stampOf = (write: Write) => (memory.resolution === 'lamport' ? write.lamport : write.wallUs)
+  const rest = writes.filter((write) => write !== discarded).sort((a, b) => stampOf(b) - stampOf(a))
+  return discarded === undefined ? rest : [discarded, ...rest]
 }
 
 function isAmong(writes: readonly Write[], { actor, seq }: Write): boolean {

@@ -2,6 +2,7 @@
 
 import {
   describeStaleRead,
+  formatSeconds,
   haltText,
   isDisconnected,
   listNodes,
@@ -162,7 +163,7 @@ function explainRefusal(id: string, view: PictureView): string | null {
   const { r, w } = quorumSizesOf(level, nodesRunning(view.nodes, 'replica').length, settings)
   const { f, key, value, outcome, completedUs } = request
   const operation = f === 'read' ? `read of ${key}` : `write ${operationLabel({ f, key, value })}`
-  const rejection = `${id}’s ${operation} was rejected at ${(Math.floor(completedUs! / 100_000) / 10).toFixed(1)} s`
+  const rejection = `${id}’s ${operation} was rejected at ${formatSeconds(completedUs!)}`
   if (f === 'read')
     return settings.writeBack && w > r
       ? `${rejection}: a read needs R=${r} replies, and also writes its value back to W=${w} replicas`

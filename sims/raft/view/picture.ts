@@ -71,7 +71,7 @@ export function operationResultText({
   result,
 }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
-  if (outcome === 'unknown') return 'gave up, unknown'
+  if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail') return 'failed'
   if (f === 'cas') return result === true ? 'OK' : 'no match'
   if (f === 'write') return 'OK'

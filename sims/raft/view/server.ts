@@ -59,7 +59,7 @@ export function drawServer(node: View, view: PictureView, marks: LogMarks = NO_M
 /** The commit index is in memory, so a crashed server's entries are neither committed nor pending. */
 function drawLog(
   { id, disk, memory, syncedLengths }: View,
-  { nodes, truth }: PictureView,
+  { nodes, truth, broken }: PictureView,
   { lost, pinned, hueFor, crashOf }: LogMarks,
 ): NodePart {
   const compacted = compactedIndex(disk)
@@ -67,18 +67,21 @@ function drawLog(
   const leader = serversIn(nodes).find((each) => each.id === truth.leaders[`t${truth.ledTerm}`])
   const isGapShown = leader === undefined || lastLogIndex(leader.disk) === longest
   const unsynced = describeUnsynced(crashOf(id), lastLogIndex(disk), entryText)
+  const deduplicates = broken.noDedup !== true && broken.expiredIsNew !== true
   const log = logPart(
     'log',
     { first: compacted + 1, last: lastLogIndex(disk), longest, isGapShown, pinned, unsynced },
     (index) => {
       const entry = entryAt(disk, index)!
       const isRetry = isDuplicate(disk.log, index - compacted - 1)
+      const isSkipped = isRetry && deduplicates && index <= (memory?.commitIndex ?? 0)
       return {
         text: entryText(entry),
         tag: `t${entry.term}`,
         ...(isRetry && { note: RETRY_MARK }),
         hue: hueFor(entry.term),
         ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
+        ...(isSkipped && { state: 'stale' }),
         ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
         isVolatile: index > compacted + (syncedLengths.log ?? 0),
       }

@@ -66,7 +66,7 @@ export const notes = {
   'duplicateSkipped(index, client, sequenceNum)':
     'Entry {index} duplicates request {sequenceNum} of {client}, which {node} has executed, so it is not applied again',
   'duplicateRequest(client, sequenceNum, why)':
-    '{node} has seen request {sequenceNum} of {client} before: {why:reason}',
+    '{node} recognizes a retry of {client}’s request {sequenceNum}: {why:reason}',
   'redirected(client, leader, sequenceNum)': '{node} is not the leader, so it redirects {client} to {leader}',
   'turnedAway(client, sequenceNum)': '{node} does not know the leader, so it rejects {client}’s request',
   'answered(client, sequenceNum, value)': '{node} replies to {client}’s request {sequenceNum}',
@@ -125,7 +125,7 @@ export const reasons = {
     'it heard from a leader, or started, only {elapsedUs:ms} ago',
   'logBehind(candidate)': '{candidate}’s log is older than its own',
 
-  'higherTerm(why, term, from)': '{from} is in the higher term {term}',
+  'higherTerm(why, term, from)': '{from} reports a higher term ({term})',
   'leaderFound(why, term, from)': '{from} leads term {term}',
   quorumLost: 'No majority has answered for one election timeout',
 

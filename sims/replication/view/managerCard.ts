@@ -78,7 +78,7 @@ function describeStatus(node: LiveManager, current: Configuration | null, view: 
   const late = silentIn(node, lateAfterUs(view))
   const lateMembers = late.filter((id) => current.members.includes(id))
   if (lateMembers.length > 0) return `no heartbeat from ${nameSome(lateMembers)}`
-  return late.length === 0 ? 'renews leases on heartbeats' : `removed the silent ${nameSome(late)}`
+  return late.length === 0 ? 'renews leases on heartbeats' : `removed ${nameSome(late)}: no heartbeat`
 }
 
 /** Follows the order of the checks in `decide`. */

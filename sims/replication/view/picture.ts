@@ -54,7 +54,7 @@ function client({ memory }: View<'client'>, view: PictureView): DrawnNode {
 export function resultText({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome !== 'ok' && result === REFUSED) return 'refused'
-  if (outcome === 'unknown') return 'gave up, unknown'
+  if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail') return 'failed'
   if (f !== 'read') return 'OK'
   return result === null ? 'nothing' : String(displayValue(result))

@@ -193,7 +193,7 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
   const members = configurationOf(node)?.members
-  // Its status line already says that no client reaches it, and the stage has room for few callouts.
+  // Its status line already says that clients cannot reach it, and the stage has room for few callouts.
   if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
   if (slowness === null && members?.includes(id) === false)

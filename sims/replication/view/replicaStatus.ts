@@ -49,7 +49,7 @@ function describeCrash({ id, disk }: Replica, observed: PictureView | null): str
   const unsynced = describeCrashLoss(crash, disk.log.length)
   if (unsynced !== null) return unsynced
   return crash.applied > disk.committed
-    ? `had applied #${crash.applied}; saved commit #${disk.committed}`
+    ? `had applied #${crash.applied}; disk has commit #${disk.committed}`
     : 'log on disk; applied state lost'
 }
 
@@ -71,7 +71,7 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
   const { whenCutOff, reads } = rules.settings
-  if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: no client reaches it`
+  if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: unreachable by clients`
   if (whenCutOff === 'answer') return `${label}: may serve its copy`
   // A single request can ask for a local read, whatever the setting.
   const hasLocalReads = reads === 'anywhere' || observed?.history.at(-1)?.level === 'eventual'

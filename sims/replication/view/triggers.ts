@@ -1,5 +1,6 @@
 // Describes what triggered a removal or a failover, in wording that stays true for as long as it is shown.
 
+import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Trigger } from '../observer/groupChanges.ts'
 import type { PictureView } from '../system.ts'
 
@@ -29,5 +30,5 @@ export function describeFailoverTrigger({ truth }: PictureView): string {
 }
 
 export function describeTime({ atUs }: Pick<Trigger, 'atUs'>): string {
-  return `at ${(Math.floor(atUs / 100_000) / 10).toFixed(1)} s`
+  return `at ${formatSeconds(atUs)}`
 }

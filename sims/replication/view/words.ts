@@ -69,7 +69,7 @@ export const notes = {
   'duplicateSkipped(index, client, sequenceNum)':
     'Entry {index} repeats request {sequenceNum} of {client}, which {node} executed before, so it has no effect',
   'duplicateRequest(client, sequenceNum, why)':
-    '{node} has seen request {sequenceNum} of {client} before: {why:reason}',
+    '{node} recognizes a retry of {client}’s request {sequenceNum}: {why:reason}',
   'read(client, key)': '{node} serves {client}’s read of {key} from its committed state',
   'readHere(client, key, value)': '{node} answers {client} from its own copy: {key} is {value}',
   'readWaits(client, key, seen, applied)':

@@ -1,9 +1,9 @@
 // Explains why a transaction is about to abort or recently did: work lost in a crash, a lost message, or a lock.
 
+import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Span } from '../observer/truth.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
-import { formatTime } from './damage.ts'
 import { describeLoss } from './lostRequests.ts'
 import { findSetback } from './overview.ts'
 import { ABORT_SHOWN_US } from './pinned.ts'
@@ -53,9 +53,9 @@ function explainTimeout(site: Site, view: PictureView): string | undefined {
   const self = nodeName(site, site.node.id)
   const loss = describeLoss(site, tx, silent, view)
   if (loss !== undefined)
-    return `${loss}. ${self} never resends it, so ${tx} timed out at ${formatTime(atUs)}`
+    return `${loss}. ${self} never resends it, so ${tx} timed out at ${formatSeconds(atUs)}`
   const [awaited, request] = phase === 'votes' ? ['vote', 'prepare'] : ['reply', 'the operations']
-  return `${self} aborted ${tx} at ${formatTime(atUs)}: it had no ${awaited} from ${nodeNames(site, silent)} at the timeout, and never resends ${request}`
+  return `${self} aborted ${tx} at ${formatSeconds(atUs)}: it had no ${awaited} from ${nodeNames(site, silent)} at the timeout, and never resends ${request}`
 }
 
 function explainLockTimeout(site: Site, sites: readonly Site[], view: PictureView): string | undefined {
@@ -72,7 +72,7 @@ function explainLockTimeout(site: Site, sites: readonly Site[], view: PictureVie
   // Spans do not name their rows, so the blocker is certain only if there was a single holder.
   const [holder, ...others] = spans.filter((span) => span.kind === 'locks' && covers(span, wait.untilUs))
   if (holder === undefined || others.length > 0 || holder.tx === wait.tx) return undefined
-  return `${wait.tx} timed out at ${formatTime(wait.untilUs)} waiting for a lock at ${nodeName(site, id)}: ${holder.tx} held it and had not finished`
+  return `${wait.tx} timed out at ${formatSeconds(wait.untilUs)} waiting for a lock at ${nodeName(site, id)}: ${holder.tx} held it and had not finished`
 }
 
 function covers({ fromUs, untilUs }: Span, atUs: number): boolean {

@@ -1,6 +1,6 @@
 // Explains lasting damage and its cause. No node knows about it, so these reasons come from the observer.
 
-import { listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { formatSeconds, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
 import { type Fate, hasSplitOutcome, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
@@ -15,10 +15,6 @@ const RECENT_CHANGES = 120
 
 export function isRecent(atUs: number, nowUs: number): boolean {
   return nowUs - atUs < SHOWN_US
-}
-
-export function formatTime(us: number): string {
-  return `${(us / 1_000_000).toFixed(1)} s`
 }
 
 export function explainDamage(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
@@ -99,7 +95,7 @@ function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | 
     const step = Number(name.split('/')[1])
     const op = truth.sagas[tx]?.parts[step - 1]?.ops[0]
     const cause = isWiped(site) && loss.length === 0 ? 'wipe' : 'crash'
-    return `${nodeName(site, site.node.id)} ran step ${step} of ${tx}${op ? ` (${opText(op)})` : ''}, but the ${cause} at ${formatTime(loss.atUs)} erased it and its record, so the compensation found nothing to undo`
+    return `${nodeName(site, site.node.id)} ran step ${step} of ${tx}${op ? ` (${opText(op)})` : ''}, but the ${cause} at ${formatSeconds(loss.atUs)} erased it and its record, so the compensation found nothing to undo`
   }
   return undefined
 }
@@ -118,7 +114,7 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
     outcome === 'abort'
       ? `It failed${truth.sagas[tx]?.undone.s1 ? ' and was compensated' : ''}`
       : `${outcome === 'commit' ? 'It completed, and no step ran' : 'No step runs'} twice`
-  return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatTime(atUs)}. ${ending}`
+  return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatSeconds(atUs)}. ${ending}`
 }
 
 /** Describes each service's latest compensation, which newer steps soon push off its card. */
@@ -136,7 +132,7 @@ export function explainCompensations(
     const cause = describeFailure(sites, truth.sagas[tx]!)
     reasons.set(
       id,
-      `${nodeName(site, id)} compensated ${tx} at ${formatTime(atUs)} (${opText(op, -1)})${cause}`,
+      `${nodeName(site, id)} compensated ${tx} at ${formatSeconds(atUs)} (${opText(op, -1)})${cause}`,
     )
   }
   return reasons

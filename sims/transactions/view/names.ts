@@ -27,7 +27,7 @@ export function opText({ key, kind, add }: Op, sign: 1 | -1 = 1): string {
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  tooFew: 'not enough left',
+  tooFew: 'insufficient funds',
   lockTimeout: 'lock timeout',
   deadlock: 'deadlock',
   tooSlow: 'timeout',

@@ -110,7 +110,7 @@ function timeoutPart(site: Site, task: Task | undefined): NodePart {
   if (task === undefined) return deadlinePart(site, 'timeout', -1, 0)
   if (task.phase !== 'prepared')
     return deadlinePart(site, 'timeout', task.dueUs, task.phase === 'waits' ? lockTimeoutUs : idleUs)
-  const title = protocol === 'threePhase' && !task.isRecovered ? 'take over' : 'ask again'
+  const title = protocol === 'threePhase' && !task.isRecovered ? 'take over' : 'retry'
   return deadlinePart(site, title, task.dueUs, inquireUs)
 }
 

@@ -144,7 +144,7 @@ export function label({ f, key, value }: RequestFields): string {
 }
 
 const ABORTED: Readonly<Record<string, string>> = {
-  tooFew: 'not enough left',
+  tooFew: 'insufficient funds',
   noStep: 'undone, step timed out',
   lockTimeout: 'lock timeout',
   deadlock: 'aborted, deadlock',
@@ -162,7 +162,7 @@ export function resultText({
   readonly result: unknown
 }): string {
   if (outcome === 'pending') return 'no answer yet'
-  if (outcome === 'unknown') return 'gave up, unknown'
+  if (outcome === 'unknown') return 'outcome unknown'
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'
   return result === null ? 'done' : `total $${String(result)}`
 }

@@ -153,5 +153,5 @@ export function explainClientWait(
     return `${name} has no record of ${request}: attempt ${attempts} was dropped or lost in a crash. ${next}`
   return known?.outcome == null || known.tx in deals
     ? undefined
-    : `${request} is over, but no reply is on its way. ${next}`
+    : `${request} has finished, but no reply is in flight. ${next}`
 }

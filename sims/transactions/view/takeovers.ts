@@ -1,9 +1,10 @@
 // Explains why a 3PC participant committed or aborted a transaction without its coordinator.
 
+import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Takeover } from '../observer/ledger.ts'
 import type { Outcome } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
-import { formatTime, isRecent } from './damage.ts'
+import { isRecent } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /** Shown while the takeover is recent, and for as long as its outcome is the participant's last record. */
@@ -17,7 +18,7 @@ export function explainTakeover(site: Site, { truth, nowUs }: PictureView): stri
   const verb = outcome === 'commit' ? 'committed' : 'aborted'
   return (
     grounds &&
-    `${nodeName(site, site.node.id)} timed out on ${nodeName(site, coordinator)} at ${formatTime(atUs)}, took over ${tx} and ${verb} it: ${grounds}`
+    `${nodeName(site, site.node.id)} timed out on ${nodeName(site, coordinator)} at ${formatSeconds(atUs)}, took over ${tx} and ${verb} it: ${grounds}`
   )
 }
 

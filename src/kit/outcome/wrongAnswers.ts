@@ -3,6 +3,7 @@
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
+import { formatSeconds } from '../util/seconds.ts'
 import { type EventRef, type Findings, incidentsAt, type OutcomeView } from './findings.ts'
 
 export interface WrongOperation extends WrongAnswer {
@@ -47,7 +48,7 @@ export function recentWrongAnswers(
  * correct read.
  */
 export function describeStaleRead({ client, completedUs }: Operation, missed: string): string {
-  return `${client}’s read at ${(Math.floor((completedUs ?? 0) / 100_000) / 10).toFixed(1)} s missed ${missed}`
+  return `${client}’s read at ${formatSeconds(completedUs ?? 0)} missed ${missed}`
 }
 
 export function countWrongAnswers({

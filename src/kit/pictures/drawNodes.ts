@@ -5,6 +5,7 @@ import type { ProcessName, SystemTypes } from '../../engine/systemTypes.ts'
 import type { RetryingMemory } from '../client/retryingClient.ts'
 import type { PictureView, Sim } from '../system/sim.ts'
 import { milliseconds } from '../system/words.ts'
+import { formatSeconds } from '../util/seconds.ts'
 import type { DrawnNode } from './picture.ts'
 
 /** Default fields for a node with no state to show. */
@@ -29,7 +30,7 @@ export function waitingCaption(
   { history, nowUs }: PictureView,
 ): string {
   const sinceUs = nowUs - (history[operation]?.invokedUs ?? nowUs)
-  return `${what}, waiting ${sinceUs < 1e6 ? `${milliseconds(sinceUs)} ms` : `${(Math.floor(sinceUs / 1e5) / 10).toFixed(1)} s`}${queued > 0 ? `, ${queued} more` : ''}`
+  return `${what}, waiting ${sinceUs < 1e6 ? `${milliseconds(sinceUs)} ms` : formatSeconds(sinceUs)}${queued > 0 ? `, ${queued} more` : ''}`
 }
 
 /**

@@ -38,7 +38,7 @@ export interface CrashRecord<Entry> {
 /** A status line. Null if the crash lost no entry. */
 export function describeCrashLoss(crash: CrashRecord<unknown> | null, lastIndex: number): string | null {
   if (crash === null || crash.lastIndex <= lastIndex) return null
-  return `crash lost unsynced #${lastIndex + 1}${crash.lastIndex > lastIndex + 1 ? ` to #${crash.lastIndex}` : ''}`
+  return `lost before fsync: #${lastIndex + 1}${crash.lastIndex > lastIndex + 1 ? ` to #${crash.lastIndex}` : ''}`
 }
 
 /** A log cell: "x=1" or "3 more". Null if the crash lost no entry. */

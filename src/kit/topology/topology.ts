@@ -240,11 +240,11 @@ class Reader {
       return
     }
     if (isCounted && known.count > 1 && known.count !== box.count)
-      this.failAt(`“${box.name}” is said to be ${known.count} and ${box.count} nodes`, box)
+      this.failAt(`“${box.name}” has conflicting node counts: ${known.count} and ${box.count}`, box)
     if (box.kind !== null && known.kind !== null && known.kind !== box.kind)
-      this.failAt(`“${box.name}” is said to be a ${known.kind} and a ${box.kind}`, box)
+      this.failAt(`“${box.name}” has conflicting types: ${known.kind} and ${box.kind}`, box)
     if (box.region !== null && known.region !== null && known.region !== box.region)
-      this.failAt(`“${box.name}” stands in ${known.region} and in ${box.region}`, box)
+      this.failAt(`“${box.name}” is placed in two regions: ${known.region} and ${box.region}`, box)
     this.boxes.set(box.name, {
       ...known,
       kind: known.kind ?? box.kind,
@@ -271,7 +271,7 @@ class Reader {
     this.checkName(name, span)
     if (!this.take('[')) {
       if (!this.regions.includes(name))
-        this.failAt(`“${quoted(name)}” is not a region yet: write ${name}[…]`, span)
+        this.failAt(`Unknown region “${quoted(name)}”. Declare it with ${name}[…]`, span)
       return name
     }
     if (!this.regions.includes(name)) this.regions.push(name)

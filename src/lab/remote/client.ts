@@ -51,15 +51,18 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   function enqueue(call: Call, isMove: boolean): Promise<Answer> {
+    // A link is cheap and the address bar waits for it, so it overtakes the queries at the end of the queue.
+    const at = call.verb === 'link' ? queue.findLastIndex(isOrdered) + 1 : queue.length
+    const overtaken = at < queue.length ? latest : null
     const answered = new Promise<Answer>((settle, fail) => {
       const last = queue.at(-1)
       if (last !== undefined && supersedes(call, last.call)) {
         last.call = call
         last.settle.push(settle)
         last.fail.push(fail)
-      } else queue.push({ call, isMove, settle: [settle], fail: [fail] })
+      } else queue.splice(at, 0, { call, isMove, settle: [settle], fail: [fail] })
     })
-    latest = answered.catch(() => {})
+    latest = overtaken ?? answered.catch(() => {})
     if (state.stopped !== null) giveUp()
     else if (current === null) void work()
     return answered
@@ -171,6 +174,10 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     setBrief: (isBrief) => void set('setBrief', isBrief),
     dismiss: () => void set('report', null),
   }
+}
+
+function isOrdered({ call, isMove }: PendingCall): boolean {
+  return isMove || call.verb === 'link'
 }
 
 /** True if `call` supersedes `last`: both are absolute seeks with the same `asksFirst`. */

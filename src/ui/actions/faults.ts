@@ -96,7 +96,7 @@ function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[
         }),
     isolateAction(workspace, id),
     ...systemActions(workspace, items, id),
-    make('wipe', 'Crash and lose the disk', put({ kind: 'crash', node: id, loseDisk: true }), {
+    make('wipe', 'Crash and wipe its disk', put({ kind: 'crash', node: id, loseDisk: true }), {
       full: `Crash ${id} and lose its disk`,
       why: downWhy,
     }),

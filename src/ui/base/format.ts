@@ -2,6 +2,7 @@
 
 import type { Json } from '../../kit/engineTypes.ts'
 import { milliseconds } from '../../kit/system/words.ts'
+import { formatSeconds } from '../../kit/util/seconds.ts'
 
 /** "1,412 ms" */
 export function formatSimTime(us: number): string {
@@ -56,10 +57,7 @@ export function describeRegion(region: string | null): string {
   return region === null ? 'in no region' : `in ${region}`
 }
 
-/** Rounded down, for reading at a glance: "3.6 s". */
-export function formatSeconds(us: number): string {
-  return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
-}
+export { formatSeconds }
 
 export function formatDuration(us: number): string {
   return us < 999_500 ? `${Math.round(us / 1000)} ms` : formatSeconds(Math.max(us, 1_000_000))

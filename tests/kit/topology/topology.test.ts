@@ -73,11 +73,11 @@ test.each([
   ['users -> api*300', 'Invalid node count “300”: a design has 1 to 200 nodes in total', '300'],
   ['a*150 -> b*150', 'This design has 300 nodes; the limit is 200, users included', ''],
   ['a -> a', '“a” calls itself', 'a'],
-  ['a -> api*2; b -> api*3', '“api” is said to be 2 and 3 nodes', 'api*3'],
-  ['a -> b:store; c -> b:queue', '“b” is said to be a store and a queue', 'b:queue'],
+  ['a -> api*2; b -> api*3', '“api” has conflicting node counts: 2 and 3', 'api*3'],
+  ['a -> b:store; c -> b:queue', '“b” has conflicting types: store and queue', 'b:queue'],
   ['users(500/s -> db', 'A bracket is not closed', '(500/s -> db'],
   ['a -> b c', '“c” is not expected here', 'c'],
-  ['x[a] -5ms- y', '“y” is not a region yet: write y[…]', 'y'],
+  ['x[a] -5ms- y', 'Unknown region “y”. Declare it with y[…]', 'y'],
   ['a -> 7', 'A name is missing before “7”', '7'],
 ])('%s: %s', (text, error, about) => {
   const reading = readTopology(text)

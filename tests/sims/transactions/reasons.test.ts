@@ -95,7 +95,7 @@ test('a wiped orchestrator forgets a saga until its client retries', async () =>
     'k1 lost c1.2 with its disk, and reran it when c1 retried at 4.2 s. It failed and was compensated',
   ])
   expect(await calloutAt(13_000, 'BankA')).toEqual([
-    'BankA compensated c1.2 at 4.4 s (Alice −$500), because BankB refused step 2 (Bob −$500): not enough left',
+    'BankA compensated c1.2 at 4.4 s (Alice −$500), because BankB refused step 2 (Bob −$500): insufficient funds',
   ])
   expect(await calloutAt(14_900, 'BankA')).toEqual([])
 })
@@ -108,7 +108,7 @@ test('a saga that resumes after a crash answers its client only on a retry', asy
     [2_900, { kind: 'restart', node: 'k1' }],
   )
   expect(await calloutAt(3_400, 'c1')).toEqual([
-    'c1.2 is over, but no reply is on its way. c1 retries 2 s after its last attempt',
+    'c1.2 has finished, but no reply is in flight. c1 retries 2 s after its last attempt',
   ])
 })
 

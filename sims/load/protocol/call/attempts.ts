@@ -1,6 +1,9 @@
 // The table of open calls, looked up by the call number that a reply carries. The calls to each dependency form a
 // linked list in send order. They all have the same timeout, so the head of the list is always the next to time out.
 
+import { noReceipts, type Receipts } from '../../parts/receipts.ts'
+import type { Resend } from '../../parts/resends.ts'
+
 export interface CallAttempt {
   /**
    * The call number. It encodes the slot and how often the slot has been reused, so a late reply cannot match a newer
@@ -30,6 +33,7 @@ export interface CallAttempts {
   free: number[]
   /** The node's boot time. Call numbers start over after a crash. */
   readonly bootUs: number
+  readonly resends: Receipts<Resend>
 }
 
 /** The head and tail slots of a linked list, both -1 if it is empty. */
@@ -42,7 +46,7 @@ export interface ListEnds {
 export const MAX_OPEN = 65_536
 
 export function emptyAttempts(bootUs: number): CallAttempts {
-  return { list: [], free: [], bootUs }
+  return { list: [], free: [], bootUs, resends: noReceipts() }
 }
 
 export function isFull({ list, free }: CallAttempts): boolean {

@@ -7,6 +7,7 @@ import { nextDue, schedule } from '../../parts/agenda.ts'
 import { callEpoch } from '../../parts/epochs.ts'
 import type { Answer, FailureReason, LoadMessage } from '../../parts/messages.ts'
 import { foundVersionOf } from '../../parts/requestMetadata.ts'
+import { recordResend } from '../../parts/resends.ts'
 import type { Timer } from '../../system.ts'
 import { type CallAttempt, closeAttempt, findAttempt, isFull, openAttempt } from './attempts.ts'
 import { releaseProbe, tryAcquirePermit } from './breaker.ts'
@@ -125,6 +126,7 @@ function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
   )
     return
   if (!isFree) call.tokens -= MILLITOKENS_PER_TOKEN
+  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'hedge', ctx)
   one.twin = send(memory, one.call, one.job, one.number + 1, server, ctx)
   findAttempt(memory.tries, one.twin)!.twin = c
 }
@@ -223,17 +225,14 @@ function endAttempt<Memory extends CallerMemory>(
   const isFailure = why !== '' && !(plan.counts && why === 'limit')
   recordCallOutcome(call, plan, one.server, isFailure, nowUs, ctx)
   if (waitsForTwin(memory, call, one, isFailure, ctx)) return
-  if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx))
+  const job = memory.jobs.list[one.job]!
+  if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx)) {
+    recordResend(memory.tries.resends, job, call.box, why === 'timeout' ? why : 'error', ctx)
     return tryAgain(memory, plan, one, ctx, done)
-  const isDown = why === 'error' || call.servers[one.server]!.isDown
-  settle(
-    memory,
-    one.job,
-    onCacheEnd(memory.jobs.list[one.job]!, call, plan, why, isDown, ctx),
-    plan,
-    ctx,
-    done,
-  )
+  }
+  const result = onCacheEnd(job, call, plan, why, why === 'error' || call.servers[one.server]!.isDown, ctx)
+  if (result !== why) recordResend(memory.tries.resends, job, call.box, 'fallback', ctx)
+  settle(memory, one.job, result, plan, ctx, done)
 }
 
 /** Sets the timeout timer to the earliest deadline among the open attempts. */

@@ -9,6 +9,7 @@ import { mix } from '../../parts/hash.ts'
 import type { Job } from '../../parts/jobs.ts'
 import type { FailureReason, Role } from '../../parts/messages.ts'
 import { isWrite } from '../../parts/requestMetadata.ts'
+import { recordResend } from '../../parts/resends.ts'
 import type { CallAttempt } from './attempts.ts'
 import { releaseProbe } from './breaker.ts'
 import { breakerOf } from './callOutcome.ts'
@@ -129,6 +130,7 @@ function resend(memory: CallerMemory, one: CallAttempt, server: number, ctx: Loa
   call.servers[one.server]!.active--
   one.server = server
   one.isParked = false
+  recordResend(memory.tries.resends, memory.jobs.list[one.job]!, call.box, 'redirect', ctx)
   ctx.note('resends', memory.jobs.list[one.job]!.n, plansOf(ctx)[call.box]!.to[server]!)
   transmit(memory, one, ctx)
 }

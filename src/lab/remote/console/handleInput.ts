@@ -24,7 +24,9 @@ export function targetOf(to: SeekPosition): Target {
   if (typeof to === 'number') return { us: usOf(to) }
   if (isObject(to) && 'ms' in to) return { us: usOf(to.ms) }
   if (isObject(to) && 'row' in to) return { row: rowOf(to.row) }
-  throw new Error(`seek takes ms, { row }, { ms }, 'start', 'end' or 'opening', not ${formatArgument(to)}`)
+  throw new Error(
+    `seek expects a time in ms, { row }, { ms }, 'start', 'end' or 'opening', but got ${formatArgument(to)}`,
+  )
 }
 
 /**
@@ -32,29 +34,29 @@ export function targetOf(to: SeekPosition): Target {
  * `unit` is unknown.
  */
 export function stepsOf(by: number, unit: Unit): { readonly count: number; readonly step: Target } {
-  if (!Number.isInteger(by)) throw new Error(`step takes a whole number, not ${formatArgument(by)}`)
+  if (!Number.isInteger(by)) throw new Error(`step expects an integer, but got ${formatArgument(by)}`)
   if (!UNITS.includes(unit))
-    throw new Error(`step goes by event, landmark or beat, not by ${formatArgument(unit)}`)
+    throw new Error(`step expects the unit 'event', 'landmark' or 'beat', but got ${formatArgument(unit)}`)
   return { count: Math.abs(by), step: { by: unit, step: by > 0 ? 1 : -1 } }
 }
 
 /** Validates a search direction. Throws unless it is 1 or -1. */
 export function directionOf(step: number): 1 | -1 {
   if (step !== 1 && step !== -1)
-    throw new Error(`until goes on by 1 or back by -1, not by ${formatArgument(step)}`)
+    throw new Error(`until expects the direction 1 or -1, but got ${formatArgument(step)}`)
   return step
 }
 
 function usOf(ms: number): number {
   if (!Number.isFinite(ms) || ms < 0)
-    throw new Error(`a time is a number of ms from 0 on, not ${formatArgument(ms)}`)
+    throw new Error(`a time must be a non-negative number of ms, but got ${formatArgument(ms)}`)
   return Math.round(ms * 1000)
 }
 
 function rowOf(row: number): number {
   if (!Number.isInteger(row) || row < -1)
     throw new Error(
-      `a row is a whole number from 0 on, or -1 for before the first, not ${formatArgument(row)}`,
+      `a row must be a non-negative integer, or -1 for the start, but got ${formatArgument(row)}`,
     )
   return row
 }

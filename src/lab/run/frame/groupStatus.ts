@@ -5,6 +5,7 @@ import type { World } from '../../../engine/world.ts'
 import type { RequestGauges, Samples } from '../../../kit/metrics/timeCharts.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { ClientStatus, SlotState } from '../frame.ts'
+import { RATE_WINDOW_US } from '../timeline/gaugeSamples.ts'
 import { GAVE_UP_US, LATE_US, SLOT_US, SLOTS } from './clientStatus.ts'
 
 /** Request counts since the group's node last started. */
@@ -21,9 +22,6 @@ interface Series {
   readonly everyUs: number
   at(index: number): Totals
 }
-
-/** If the latest slot has fewer finished requests than this, the failure rate is computed over two slots. */
-const MIN_RESULTS = 20
 
 /** Returns the status of each user group, or null for a system whose history holds every request. */
 export function groupStatusesOf(
@@ -95,9 +93,7 @@ function fillSlots({ at, nowUs, everyUs }: Series): SlotState[] {
 }
 
 function describeFailure(series: Series): string | null {
-  const latest = growthWithin(series, SLOT_US)
-  const { succeeded, failed } =
-    latest.succeeded + latest.failed >= MIN_RESULTS ? latest : growthWithin(series, 2 * SLOT_US)
+  const { succeeded, failed } = growthWithin(series, RATE_WINDOW_US)
   if (failed === 0) return null
   const percent = Math.min(succeeded > 0 ? 99 : 100, (100 * failed) / (succeeded + failed))
   return `${percent < 1 ? 'under 1' : Math.round(percent)}% of requests are failing`

@@ -31,10 +31,14 @@ export class GaugeSamples implements Samples {
 
   /** Returns the sample taken about one second before `us`, and its age. Null at the start of the run. */
   before(us: number): { readonly values: readonly number[]; readonly overUs: number } | null {
-    const at = Math.max(0, Math.min(Math.floor((us - WINDOW_US) / SAMPLE_INTERVAL_US), this.rows.length - 1))
+    const at = Math.max(
+      0,
+      Math.min(Math.floor((us - RATE_WINDOW_US) / SAMPLE_INTERVAL_US), this.rows.length - 1),
+    )
     const values = this.rows[at]
     return values === undefined || us === 0 ? null : { values, overUs: us - at * SAMPLE_INTERVAL_US }
   }
 }
 
-const WINDOW_US = 1_000_000
+/** The stage and the client status compute their rates over the same window, so that they agree. */
+export const RATE_WINDOW_US = 1_000_000

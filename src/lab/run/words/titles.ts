@@ -179,6 +179,8 @@ export function faultTitle(command: Command): string {
 const CUT_TITLES: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) alone(?: with the clients)?$/, '$1 cut off from the other servers'],
   [/^(\S+) hears nobody$/, '$1 cannot receive from the other servers'],
+  [/^(.+) (?:hears nothing|hear nobody)$/, 'inbound traffic to $1 blocked'],
+  [/^(.+) not heard$/, 'outbound traffic from $1 blocked'],
   [/^nobody hears (\S+)$/, '$1 cannot send to the other servers'],
   [/^(\S+) is the only bridge$/, 'two sides connected only through $1'],
   [/^every node sees another majority$/, 'each node reaches a different majority'],

@@ -7,7 +7,7 @@ import { isLeaderNote, type UntilContext } from './conditions.ts'
 import { pathText } from './path.ts'
 import { type Until, untilText, valueText } from './until.ts'
 
-/** "n3 leads term 4, at 812 ms, 1,204 events on" */
+/** "n3 leads term 4, at 812 ms, 1,204 events later" */
 export function foundText(
   narrated: NarrationContext,
   sought: UntilContext,
@@ -16,8 +16,8 @@ export function foundText(
   row: number,
 ): string {
   const events = Math.abs(row - from)
-  const far = `${formatThousands(events)} ${events === 1 ? 'event' : 'events'} ${row > from ? 'on' : 'back'}`
-  return `${matchText(narrated, sought, until, row)}, at ${milliseconds(narrated.trace.atUs(row))} ms, ${far}`
+  const distance = `${formatThousands(events)} ${events === 1 ? 'event' : 'events'} ${row > from ? 'later' : 'earlier'}`
+  return `${matchText(narrated, sought, until, row)}, at ${milliseconds(narrated.trace.atUs(row))} ms, ${distance}`
 }
 
 function matchText(
@@ -28,13 +28,13 @@ function matchText(
 ): string {
   const line = narrate(narrated, row)
   if (until.kind === 'field') return fieldText(until)
-  if (until.kind === 'divergence') return `The runs part: ${line.text}`
+  if (until.kind === 'divergence') return `The runs diverge: ${line.text}`
   if (until.kind === 'violation') {
     const violation = timeline.end.violations.find((each) => each.row === row)
     const promise = sim.invariants.find(({ id }) => id === violation?.invariant)
     return promise === undefined
       ? line.text
-      : `Broken: ${promise.title}. ${fill(promise.broken, violation?.params ?? [], '', sim.words.reasons)}`
+      : `Violated: ${promise.title}. ${fill(promise.broken, violation?.params ?? [], '', sim.words.reasons)}`
   }
   const note = narrated.trace
     .notes(row)
@@ -50,12 +50,12 @@ function fieldText({ node, path, sign, value }: Extract<Until, { kind: 'field' }
   return sign === '=' ? `${field} is ${valueText(value)}` : `${field} is ${sign} ${valueText(value)}`
 }
 
-/** "“commit” did not come within 12,345 events, up to 60,812 ms" */
+/** "“commit” did not occur within 12,345 events, up to 60,812 ms" */
 export function notFoundText(until: Until, rows: number, us: number): string {
-  const wish = `“${untilText(until)}”`
-  return `${wish} did not come within ${formatThousands(rows)} events, up to ${milliseconds(us)} ms`
+  const condition = `“${untilText(until)}”`
+  return `${condition} did not occur within ${formatThousands(rows)} events, up to ${milliseconds(us)} ms`
 }
 
 export function notFoundBeforeText(until: Until, us: number): string {
-  return `“${untilText(until)}” did not come before ${milliseconds(us)} ms`
+  return `“${untilText(until)}” did not occur before ${milliseconds(us)} ms`
 }

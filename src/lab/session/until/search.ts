@@ -112,7 +112,7 @@ function divergenceProblem(
   const row = partingRow()
   if (row === undefined) return 'this run is not compared with another: choose one first'
   if (row === null || Math.sign(row - playhead) === step) return null
-  return `the runs part only once, at ${milliseconds(timeline.trace.atUs(row))} ms`
+  return `the runs diverge only once, at ${milliseconds(timeline.trace.atUs(row))} ms`
 }
 
 function searchForward(task: SearchTask): SliceResult {

@@ -12,9 +12,9 @@ import { useLab, useWorkspace } from '../../state/workspace.ts'
 type CutDirection = 'both' | 'out' | 'in'
 
 const CUT_DIRECTIONS: readonly (readonly [CutDirection, string])[] = [
-  ['both', 'Both ways'],
-  ['out', 'Nothing they send arrives'],
-  ['in', 'They receive nothing'],
+  ['both', 'Block both directions'],
+  ['out', 'Block outbound traffic'],
+  ['in', 'Block inbound traffic'],
 ]
 
 export function CutDialog({ nodes }: { nodes: readonly string[] }) {
@@ -29,6 +29,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
     workspace.view.set({ dialog: null })
     inject(workspace, { kind: 'cut', name, links: cut })
   }
+  // These names are stored in the run. `cutTitle` words them for display.
   const name = {
     both: `${formatNameList(chosen)} cut off`,
     out: `${formatNameList(chosen)} not heard`,
@@ -37,7 +38,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
   return (
     <DialogFrame title="Cut the network" kind="small">
       <CheckboxGroup className="checks" value={[...chosen]} onChange={setChosen}>
-        <Label>Cut these off from the rest</Label>
+        <Label>Nodes to isolate</Label>
         <div className="row-of-buttons">
           {all.map(({ id }) => (
             <Checkbox key={id} value={id} className="check">
@@ -48,7 +49,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
         </div>
       </CheckboxGroup>
       <RadioGroup className="options across" value={way} onChange={(next) => setWay(next as CutDirection)}>
-        <Label>Which way</Label>
+        <Label>Direction</Label>
         {CUT_DIRECTIONS.map(([id, title]) => (
           <Radio key={id} value={id} className="option">
             {title}
@@ -65,7 +66,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
           Cut them off
         </button>
       </div>
-      <h3>Or a named shape</h3>
+      <h3>Predefined partitions</h3>
       <ul className="shapes">
         {cutShapes(state, chosen[0] ?? null).map((shape) => (
           <li key={shape.id}>

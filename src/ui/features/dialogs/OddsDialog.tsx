@@ -25,8 +25,8 @@ export function OddsDialog() {
   return (
     <DialogFrame title="Was it luck?" kind="wide">
       <p>
-        From {milliseconds(frame.atUs)} on: what is planned happens as planned, and what is drawn from now on
-        is drawn otherwise. Each future is {milliseconds(sim.futureUs ?? HORIZON_US)} long.
+        Each future continues from {milliseconds(frame.atUs)} with the same planned faults and a different
+        random seed. It is {milliseconds(sim.futureUs ?? HORIZON_US)} long.
       </p>
       <p className="quiet" role="status">
         {isDone ? `${odds.futures} futures` : `${odds.futures} of ${FUTURES} futures`}
@@ -63,7 +63,7 @@ function Findings({ odds, titleOf }: { odds: OddsPicture; titleOf: (id: string) 
       {odds.leaderless !== null && <Leaders {...odds} leaderless={odds.leaderless} />}
       <h3>What went wrong</h3>
       {odds.harm.length === 0 ? (
-        <p>From here on, no client was harmed and no guarantee broke in any of {odds.futures}.</p>
+        <p>No client was affected and no guarantee was violated in any of the {odds.futures} futures.</p>
       ) : (
         <ul>
           {odds.harm.map(({ title, count, example: number }) => (
@@ -97,8 +97,8 @@ function Leaders({ leaders, futures, leaderless: { median, p90, most, example } 
       </ul>
       <h3>Time without a leader</h3>
       <p>
-        In half of them at most <span className="data">{milliseconds(median)}</span>, in nine of ten at most{' '}
-        <span className="data">{milliseconds(p90)}</span>, in the worst{' '}
+        Median <span className="data">{milliseconds(median)}</span>, p90{' '}
+        <span className="data">{milliseconds(p90)}</span>, maximum{' '}
         <span className="data">{milliseconds(most)}</span>{' '}
         <OpenButton number={example} label="Open the longest" />
       </p>

@@ -4,6 +4,7 @@
 import { ChevronRight, Ellipsis } from 'lucide-react'
 import { Button, Collection, Tree, TreeItem, TreeItemContent } from 'react-aria-components'
 import { agreementText, byDisagreement } from '../../../kit/pictures/agreement.ts'
+import type { Legend } from '../../../kit/pictures/nodeParts.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../../kit/pictures/tablePicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -51,8 +52,8 @@ export function Outline() {
   )
 }
 
-function partItems({ id, parts = [] }: NodePicture): OutlineItem[] {
-  const texts = parts.map(partAriaLabel).filter((text) => text !== '')
+function partItems({ id, parts = [] }: NodePicture, legend: Legend | null): OutlineItem[] {
+  const texts = parts.map((part) => partAriaLabel(part, legend)).filter((text) => text !== '')
   return texts.map((text, i) => ({ id: `part ${id} ${i}`, text, target: null, children: [] }))
 }
 
@@ -99,7 +100,7 @@ function flattenItems(branches: readonly OutlineItem[]): readonly OutlineItem[] 
   return branches.flatMap((branch) => [branch, ...flattenItems(branch.children)])
 }
 
-function outline({ frame }: LabState): readonly OutlineItem[] {
+function outline({ frame, sim }: LabState): readonly OutlineItem[] {
   const { nodes, links, flights, walls } = frame.cluster
   const leaf = (id: string, text: string): OutlineItem => ({ id, text, target: null, children: [] })
   return [
@@ -112,7 +113,7 @@ function outline({ frame }: LabState): readonly OutlineItem[] {
           id: stageItemKey(target),
           text: `${node.id}: ${[...new Set([node.caption, node.detail])].filter(Boolean).join(', ')}${status}`,
           target,
-          children: [...partItems(node), ...details(frame, node.id)],
+          children: [...partItems(node, sim.legend), ...details(frame, node.id)],
         }
       }),
     },

@@ -12,13 +12,15 @@ const NO_ACCOUNT: Account = { actions: [] }
 /** The placeholder until the lab's first reply, which can take a while for a long run. */
 export const PENDING_ACCOUNT: Account = { actions: [] }
 
+/** Null until the controls of the open system have arrived. */
 export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
-  const [picture, setPicture] = useState<SandboxPicture | null>(null)
+  const [loaded, setLoaded] = useState<{ system: string; picture: SandboxPicture } | null>(null)
+  const system = useLabPart(({ sim }) => sim.id)
   const key = useLabPart(({ scenario, line, frame }) => JSON.stringify([scenario.id, line, frame.settings]))
   // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings.
-  useEffect(() => void lab.sandbox().then(setPicture), [lab, key])
-  return picture
+  useEffect(() => void lab.sandbox().then((picture) => setLoaded({ system, picture })), [lab, system, key])
+  return loaded?.system === system ? loaded.picture : null
 }
 
 export function useAccount(): Account {

@@ -9,7 +9,7 @@ import { lazyView } from '../../base/lazy.ts'
 import { usePageLayout } from '../../base/usePageLayout.ts'
 import { FlowLegend } from '../../figures/flow/FlowLegend.tsx'
 import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
-import { Legend } from '../../figures/stage/Legend.tsx'
+import { Legend, LegendContext } from '../../figures/stage/Legend.tsx'
 import { findNetworkFault } from '../../figures/stage/scene.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { ClusterStage } from './ClusterStage.tsx'
@@ -37,18 +37,21 @@ interface Props {
 export const StageView = memo(function StageView({ handlers, ref, tool, children }: Props) {
   const selecting = useSelectingHandlers()
   const selected = useViewPart((view) => view.selection)
+  const legend = useLabPart(({ sim }) => sim.legend)
   return (
     <section className="area-stage" aria-label="Stage">
       <div className="stage-figure" ref={ref} data-tool={tool}>
-        <SideBySide>
-          {(frame, isOther) => (
-            <Figure
-              frame={frame}
-              handlers={isOther ? WATCH_ONLY : (handlers ?? selecting)}
-              selected={isOther ? null : selected}
-            />
-          )}
-        </SideBySide>
+        <LegendContext value={legend}>
+          <SideBySide>
+            {(frame, isOther) => (
+              <Figure
+                frame={frame}
+                handlers={isOther ? WATCH_ONLY : (handlers ?? selecting)}
+                selected={isOther ? null : selected}
+              />
+            )}
+          </SideBySide>
+        </LegendContext>
         {children}
       </div>
       <Footnotes />

@@ -25,6 +25,7 @@ export const FlowLegend = memo(function FlowLegend({ hasCache }: { readonly hasC
           <i className="card-value" data-state="stale" /> stale entry
         </li>
       )}
+      <li>rates and % busy: last second</li>
     </ul>
   )
 })

@@ -2,7 +2,7 @@
 
 import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
+import type { BoxPicture, ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
 import { describeRegion } from '../../base/format.ts'
 import { stageItemKey } from '../../base/selectable.ts'
 import { angleDeg, centre, direction, lerpPoint, pathOf, translatePoint } from '../shared/geometry.ts'
@@ -82,6 +82,11 @@ export function Replicas({ component, children }: Props & { readonly children: R
   )
 }
 
+/** A burst can fill the queue before the average load shows it. */
+function hasBacklog({ isOverloaded, waiting }: BoxPicture): boolean {
+  return isOverloaded === true || (!!waiting?.of && waiting.count >= waiting.of / 2)
+}
+
 function Replica({ component, replica, region }: Props & { replica: ReplicaPicture; region: string | null }) {
   const { node, role, kind, lag, isStale } = replica
   const { components, servers, editing } = useScene()
@@ -90,7 +95,7 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
   const name = editing ? '' : `${node} `
   const duty = isStale ? 'stale' : role
   const state = box === undefined || box.status === 'up' ? duty : box.status
-  const queue = box?.isOverloaded ? [`${box.waiting!.count} waiting`] : []
+  const queue = box !== undefined && hasBacklog(box) ? [`${box.waiting!.count} waiting`] : []
   const load =
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
   const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))

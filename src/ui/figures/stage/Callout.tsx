@@ -3,7 +3,7 @@
 
 import { type CSSProperties, use } from 'react'
 import { type Box, direction, normal, pathOf, translatePoint } from '../shared/geometry.ts'
-import { type Callout as CalloutView, inThePast, TITLE_OVERHANG_PX } from './callouts.ts'
+import { type Callout as CalloutView, inThePast, splitWords, TITLE_OVERHANG_PX } from './callouts.ts'
 import type { LossList } from './lossList.ts'
 import { MomentContext } from './moment.ts'
 
@@ -59,7 +59,8 @@ function describeAge(ageUs: number): string {
   return ageUs < 50_000 ? 'Just now:' : `${(ageUs / 1e6).toFixed(1)} s ago:`
 }
 
-/** A word joiner stops a line from breaking inside "db-2" or "−$500". */
+/** A word joiner stops a line from breaking inside "db-2" or "−$500", and a no-break space inside "3.5 s". */
 function keepWordsWhole(text: string): string {
-  return text.replace(/[-−+](?=[\d$])/g, '$&\u2060')
+  const words = splitWords(text).map((word) => word.replaceAll(' ', '\u00a0'))
+  return words.join(' ').replace(/[-−+](?=[\d$])/g, '$&\u2060')
 }

@@ -1,9 +1,12 @@
 // The stage's legend, with the system's own label for each mark.
 
-import { memo } from 'react'
+import { createContext, memo } from 'react'
 import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../../kit/pictures/nodeParts.ts'
 import { usePageLayout } from '../../base/usePageLayout.ts'
 import { marksOf } from './Parts.tsx'
+
+/** The open system's legend, whose words the cards' accessible names use. */
+export const LegendContext = createContext<LegendTexts | null>(null)
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [
   ['committed', { state: 'committed' }],

@@ -1,7 +1,7 @@
 // The stage: renders a cluster at one moment and reports clicks. It is protocol-independent and holds no state except
 // the focus.
 
-import { memo, type RefObject, useMemo, useRef } from 'react'
+import { memo, type RefObject, use, useMemo, useRef } from 'react'
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 import { isSameStageItem, type StageItem, stageItemKey } from '../../base/selectable.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
@@ -11,6 +11,7 @@ import { clusterAriaLabel, nodeAriaLabel } from './ariaLabels.ts'
 import { Callout, LostMessages } from './Callout.tsx'
 import { CardContents } from './Card.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
+import { LegendContext } from './Legend.tsx'
 import { MomentContext } from './moment.ts'
 import { expandCard, planStage, type StagePlan } from './plan.ts'
 import { stopsOf } from './roving.ts'
@@ -110,6 +111,7 @@ interface CardProps {
 
 /** The selected card expands over its neighbors. */
 function Card({ node, plan, isSelected, handlers }: CardProps) {
+  const legend = use(LegendContext)
   const density = isSelected ? 'full' : plan.density
   const { width, height } = cardSize(node, density)
   const { x, y, w } = density === plan.density ? plan.boxes.get(node.id)! : expandCard(node, plan)
@@ -126,7 +128,7 @@ function Card({ node, plan, isSelected, handlers }: CardProps) {
       data-hue={node.hue ?? undefined}
       data-outside={node.isOutside ?? node.isHearsay}
       data-doubt={node.isInDoubt}
-      aria-label={nodeAriaLabel(node)}
+      aria-label={nodeAriaLabel(node, legend)}
       {...(handlers ? { ...handlers, role: 'button', 'aria-pressed': isSelected } : { role: 'img' })}
     >
       <CardContents node={node} density={density} />

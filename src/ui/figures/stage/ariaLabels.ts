@@ -1,7 +1,7 @@
 // Text descriptions of the stage, for screen readers and the cluster outline.
 
 import type { LossPicture } from '../../../kit/pictures/losses.ts'
-import type { NodePart, PartValue } from '../../../kit/pictures/nodeParts.ts'
+import type { Legend, NodePart, PartValue } from '../../../kit/pictures/nodeParts.ts'
 import type {
   ArrowPicture,
   ClusterPicture,
@@ -9,27 +9,35 @@ import type {
   LinkPicture,
   NodePicture,
 } from '../../../kit/pictures/picture.ts'
+import { formatSeconds } from '../../base/format.ts'
 
 export function nameIn({ nodes }: Pick<ClusterPicture, 'nodes'>, id: string): string {
   return nodes.find((node) => node.id === id)?.label ?? id
 }
 
 /** Describes a node, e.g. "n2, candidate, term 4, has 1 vote, needs 3". */
-export function nodeAriaLabel(node: NodePicture): string {
+export function nodeAriaLabel(node: NodePicture, legend: Legend | null = null): string {
   const words = [node.id, node.label, node.caption]
   if (node.status !== 'up' && !node.caption.includes(node.status)) words.push(node.status)
   words.push(node.detail ?? '', node.isInDoubt ? 'in doubt' : '', node.isHearsay ? 'as last heard' : '')
   const reasons = [...(node.decisions ?? []).map(({ text }) => text), node.reason]
-  return [...words, ...node.badges, ...(node.parts ?? []).map(partAriaLabel), ...reasons]
+  return [
+    ...words,
+    ...node.badges,
+    ...(node.parts ?? []).map((part) => partAriaLabel(part, legend)),
+    ...reasons,
+  ]
     .filter(Boolean)
     .join(', ')
 }
 
 /**
- * Describes a card part, e.g. "log: 4 x=2 (committed), 5 x=3 (pending)". Timers are omitted, because they change too
- * often.
+ * Describes a card part, e.g. "log: 4 x=2 (committed), 5 x=3 (not committed)", in the words of the system's legend.
+ * Timers are omitted, because they change too often.
  */
-export function partAriaLabel(part: NodePart): string {
+export function partAriaLabel(part: NodePart, legend: Legend | null): string {
+  const valueAriaLabel = ({ text, state }: PartValue) =>
+    state === undefined ? text : `${text} (${legend?.[state] ?? state})`
   const list = (values: readonly string[]) => `${part.title}: ${values.join(', ') || 'empty'}`
   switch (part.kind) {
     case 'log':
@@ -45,10 +53,6 @@ export function partAriaLabel(part: NodePart): string {
   }
 }
 
-function valueAriaLabel({ text, state }: PartValue): string {
-  return state === undefined ? text : `${text} (${state})`
-}
-
 export function arrowText({ caption, flaw, ageUs, isQueued }: ArrowPicture): string {
   const text = flaw === null ? caption : `${caption}, ${flaw}`
   const sent = ageUs === undefined ? [] : [`sent ${(ageUs / 1e6).toFixed(1)} s ago`]
@@ -59,7 +63,7 @@ export function arrowText({ caption, flaw, ageUs, isQueued }: ArrowPicture): str
 /** "At 2.1 s, k1 → BankA: “prepare c1.2” (receiver was down)" */
 export function lossWords({ from, to, caption, atUs, reason }: LossPicture, cluster: ClusterPicture): string {
   const receivers = to.map((id) => nameIn(cluster, id)).join(', ')
-  return `At ${(atUs / 1e6).toFixed(1)} s, ${nameIn(cluster, from)} → ${receivers}: “${caption}” (${reason})`
+  return `At ${formatSeconds(atUs)}, ${nameIn(cluster, from)} → ${receivers}: “${caption}” (${reason})`
 }
 
 export function flightAriaLabel(flight: FlightPicture): string {

@@ -223,11 +223,16 @@ function spotCost(card: Box, box: Box, widthRank: number): number {
 export function heightOf(lines: Callout['lines'], widthPx: number): number {
   const rows = sum(lines, ({ text, atUs }) =>
     countRows(
-      atUs === null ? text.split(' ') : [AGE, ...inThePast(text).split(' ')],
+      atUs === null ? splitWords(text) : [AGE, ...splitWords(inThePast(text))],
       widthPx - 2 * TEXT.paddingXPx,
     ),
   )
   return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx + TEXT.titlePx
+}
+
+/** Splits a text where a line may break. A number stays with its unit. */
+export function splitWords(text: string): string[] {
+  return text.split(/ (?!(?:ms|s|req\/s)(?![\w’]))/)
 }
 
 /** A decision is shown with its age, so a time in its sentence counts back from then and not from now. */

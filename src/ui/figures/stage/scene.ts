@@ -119,8 +119,9 @@ function annotate(
   const callouts = calloutsOf(cluster, plan, cards, reserved, avoided)
   const taken = [...cards.values(), ...reserved, ...callouts.map(({ box }) => box)]
   const linkRoutes = links.map(({ route }) => route)
-  const losses = lossListOf(cluster, plan, taken, linkRoutes, avoided)
   const ends = arrows.map(({ route }) => boxAt(route.at(-1)!, 14, 14))
+  const crosses = isPlaying ? [] : ends.filter((_, i) => arrows[i]!.isDropped)
+  const losses = lossListOf(cluster, plan, [...taken, ...crosses], linkRoutes, avoided)
   const place = createLabeler(
     [...taken, ...ends, ...(losses ? [losses.box] : [])],
     plan.stage,

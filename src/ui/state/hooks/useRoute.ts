@@ -5,7 +5,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
 import { type StoredSession, toStoredSession } from '../../../lab/session/storedSession.ts'
-import { homePage, linkHere, openHome, openLink } from '../openLink.ts'
+import { homePage, linkHere, opened, openHome, openLink } from '../openLink.ts'
 import { usePlaying } from '../player.ts'
 import { writeView } from '../viewParts.ts'
 import { useLab, useView, type Workspace } from '../workspace.ts'
@@ -172,6 +172,36 @@ const URL_DEBOUNCE_MS = 1000
 /** On a reload `pagehide` fires too late, but it is the only one of the two that phones fire. */
 const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
+function writeLink(lab: Lab, link: string): void {
+  const at = link.indexOf('#')
+  // If the URL changed in the meantime, a navigation is in progress and must not be overwritten.
+  if (at >= 0 && location.hash === lastHandledHash) writeAddress(lab, link.slice(at))
+}
+
+/**
+ * Writes the URL as soon as the open run is edited. It asks for the link before the lab starts on slower work, such as
+ * simulating the rest of the run. Returns an unsubscribe function.
+ */
+function followEdits(workspace: Workspace, linkOf: typeof linkHere): () => void {
+  const { lab } = workspace
+  let before = lab.getState()
+  let askedMs = Number.NEGATIVE_INFINITY
+  let isStopped = false
+  const stop = lab.subscribe(() => {
+    const now = lab.getState()
+    const isEdit = now.tree !== before.tree && now.scenario.id === before.scenario.id && now.trouble === null
+    const isOpen = () => !isStopped && opened.get().state !== null
+    before = now
+    if (!isEdit || !isOpen() || performance.now() - askedMs < MIN_WRITE_INTERVAL_MS) return
+    askedMs = performance.now()
+    void linkOf(workspace).then((link) => isOpen() && writeLink(lab, link))
+  })
+  return () => {
+    isStopped = true
+    stop()
+  }
+}
+
 /** Keeps the URL in sync with the run, so that a copied URL reproduces what is on screen. */
 export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHere): void {
   const state = useLab()
@@ -191,6 +221,7 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   const moment = isPlaying ? tree : run
   const restingUs = isPlaying ? null : frame.atUs
   const restingRow = isPlaying ? null : frame.row
+  useEffect(() => (isLab ? followEdits(workspace, linkOf) : undefined), [workspace, isLab, linkOf])
   // Deliberate extra dependency. Store the session right away, because generating the link takes a while, and at the
   // latest when the page unloads.
   useEffect(() => {
@@ -211,12 +242,7 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
     let isStale = false
     const timer = setTimeout(
       () => {
-        void linkOf(workspace).then((link) => {
-          const at = link.indexOf('#')
-          // If the URL changed in the meantime, a navigation is in progress and must not be overwritten.
-          if (isStale || at < 0 || location.hash !== lastHandledHash) return
-          writeAddress(workspace.lab, link.slice(at))
-        })
+        void linkOf(workspace).then((link) => isStale || writeLink(workspace.lab, link))
       },
       isPlaying ? writtenMs + MIN_WRITE_INTERVAL_MS - performance.now() : URL_DEBOUNCE_MS,
     )

@@ -185,7 +185,7 @@ test('records the run further, says where it looked when nothing comes, and leav
   expect(await search(session, 'n1 status = crashed', 1)).toEqual({
     kind: 'nothing',
     says: expect.stringMatching(
-      /^“n1 status = crashed” did not come within [\d,]+ events, up to 6[\d,]+ ms$/,
+      /^“n1 status = crashed” did not occur within [\d,]+ events, up to 6[\d,]+ ms$/,
     ),
   })
   expect(session.state.run.endUs).toBe(END_US)

@@ -1,0 +1,28 @@
+// Records why a caller sent a request again, so that the observer can name the cause of a duplicate write.
+
+import type { Ctx } from '../system.ts'
+import type { Job } from './jobs.ts'
+import { addReceipt, type Receipts, type RequestId } from './receipts.ts'
+import { isWrite } from './requestMetadata.ts'
+
+/** `timeout` and `error` are retries. A `fallback` bypasses an inline cache, and a `redirect` follows a new leader. */
+export type ResendCause = 'timeout' | 'error' | 'hedge' | 'fallback' | 'redirect'
+
+export interface Resend extends RequestId {
+  readonly kind: 'resent'
+  readonly callee: string
+  readonly cause: ResendCause
+  readonly isWrite: boolean
+}
+
+/** Cache flushes and queue jobs are skipped, because the audit explains their duplicates by redelivery. */
+export function recordResend(
+  resends: Receipts<Resend>,
+  { n, size, about }: Job,
+  callee: string,
+  cause: ResendCause,
+  ctx: Pick<Ctx<object>, 'now'>,
+): void {
+  if (n === 0 || about?.job !== undefined) return
+  addReceipt(resends, { kind: 'resent', n, size, callee, cause, isWrite: isWrite(about) }, ctx)
+}
