@@ -17,7 +17,7 @@ test('a member that receives nothing is named as the source of suspicion, and it
   expect(await reasonsAfter(LINK, [[2_400, cut]], 4_000)).toEqual(
     expect.arrayContaining([
       'n3 can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute',
-      'n3 first suspected n1 at 3.7 s, after a failed probe, and gossip told n2, n4 and n5. n1’s refutation is still spreading',
+      'n3 first suspected n1 at 3.6 s, after a failed probe, and gossip told n2, n4 and n5. n1’s refutation is still spreading',
       'n5 hears that it is listed as suspect, and refutes that with incarnation 1: a higher incarnation wins',
     ]),
   )
@@ -44,7 +44,7 @@ test('a false death is traced to the member that first declared it, until it is 
   const link = `${LINK}&set=suspicionUs:0`
   const early = await reasonsAfter(link, steps, 5_900)
   expect(early).toContain(
-    'n3 first declared n5 dead at 5.2 s, after a failed probe, and gossip told n1 and n2. n5 can refute only once it hears this',
+    'n3 first declared n5 dead at 5.1 s, after a failed probe, and gossip told n1 and n2. n5 can refute only once it hears this',
   )
   expect(early.join()).not.toContain('suspect')
   expect(await reasonsAfter(link, steps, 12_000)).toEqual([

@@ -91,3 +91,12 @@ test('an isolated candidate never has the hue of the leader’s term', async () 
   }
   expect(terms).toContain('5')
 })
+
+test('a retry in a Raft log is marked as skipped once it is committed', async () => {
+  const down: Step[] = ['n3', 'n4', 'n5'].map((id) => [2_400, crash(id)])
+  const retryStates = (frame: Frame) =>
+    logOf(frame, 'n1').entries.flatMap(({ note, state }) => (note ? [state] : []))
+  expect(retryStates(await frameAfter(RAFT, down, 7_000))).toContain('pending')
+  const repaired = await frameAfter(RAFT, [...down, [7_000, restart('n4')]], 7_600)
+  expect(new Set(retryStates(repaired))).toEqual(new Set(['stale']))
+})

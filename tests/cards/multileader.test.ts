@@ -61,6 +61,13 @@ const oracle: Oracle = (node, world) => {
     .slice(-32)
     .filter((write) => write.key === key && !versions.some((each) => isSame(each, write)))
     .reverse()
+  if (memory !== null && (resolution === 'wallClock' || resolution === 'lamport')) {
+    const isConcurrent = ({ actor, seq }: Write) => versions.some(({ vector }) => (vector[actor] ?? 0) < seq)
+    const discarded = others.slice(0, 2).find(isConcurrent)
+    const rank = (write: Write) =>
+      write === discarded ? Number.MAX_SAFE_INTEGER : resolution === 'lamport' ? write.lamport : write.wallUs
+    others.sort((a, b) => rank(b) - rank(a))
+  }
   const rows = [...versions, ...others]
     .slice(0, Math.max(3, versions.length))
     .map((write): [string, Value] => [

@@ -49,8 +49,13 @@ const oracle: Oracle = (node, view) => {
   const first = (disk.compacted?.index ?? 0) + 1
   const isRetry = (entry: Entry, i: number) =>
     entry.op === 'write' && disk.log.findIndex((each) => isSameRequest(each, entry)) < i
-  const stateAt = (i: number) =>
-    memory === null ? undefined : first + i <= memory.commitIndex ? 'committed' : 'pending'
+  const stateAt = (i: number) => {
+    if (memory === null) return undefined
+    if (first + i > memory.commitIndex) return 'pending'
+    return isRetry(disk.log[i]!, i) && !view.broken.noDedup && !view.broken.expiredIsNew
+      ? 'stale'
+      : 'committed'
+  }
   const x = memory?.machine.values.x
   return {
     term: disk.currentTerm,

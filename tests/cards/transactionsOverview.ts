@@ -40,7 +40,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   noVote: /: (no \w+ vote|no vote from \d|missing vote)$/,
   noStep: /: (no \w+ reply|step timed out)$/,
   lockTimeout: /: lock timeout$/,
-  tooFew: /: insufficient funds$/,
+  tooFew: /: (insufficient (funds|balance)|out of stock)$/,
 }
 
 function checkFinished({ outcome, why }: RequestRecord, text: string): void {

@@ -5,7 +5,7 @@ import { isHalfDone } from '../observer/sagas.ts'
 import { type Fate, hasSplitOutcome, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import type { PictureView } from '../system.ts'
-import { failureText, opText } from './names.ts'
+import { failureText, isInventory, opText } from './names.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /** How long damage is explained after it was done or repaired. */
@@ -149,8 +149,9 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   if (why === 'noStep' || why === 'lockTimeout')
     return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
   // On a retry, a service remembers that it refused the step, but not why.
-  const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why)}`
-  return `, because ${name(step + 1)} refused step ${step + 2} (${opText(parts[step + 1]!.ops[0]!)})${detail}`
+  const op = parts[step + 1]!.ops[0]!
+  const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why, isInventory(op.key))}`
+  return `, because ${name(step + 1)} refused step ${step + 2} (${opText(op)})${detail}`
 }
 
 /** Half-done sagas that no orchestrator knows of any more. */

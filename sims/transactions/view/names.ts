@@ -27,7 +27,7 @@ export function opText({ key, kind, add }: Op, sign: 1 | -1 = 1): string {
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  tooFew: 'insufficient funds',
+  tooFew: 'insufficient balance',
   lockTimeout: 'lock timeout',
   deadlock: 'deadlock',
   tooSlow: 'timeout',
@@ -42,6 +42,8 @@ const FAILURES: Readonly<Record<string, string>> = {
   restarted: 'restarted',
 }
 
-export function failureText(why: string): string {
+/** `isStock` says whether the row holds inventory or money. A message does not tell, so its caption omits it. */
+export function failureText(why: string, isStock?: boolean): string {
+  if (why === 'tooFew' && isStock !== undefined) return isStock ? 'out of stock' : 'insufficient funds'
   return FAILURES[why] ?? 'refused'
 }

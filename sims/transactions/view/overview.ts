@@ -100,8 +100,10 @@ function listFinished(site: Site): RowPicture[] {
 
 /** After a timeout, it names the participant that the coordinator was waiting for. */
 export function abortCause(site: Site, { tx, why }: Pick<RequestRecord, 'tx' | 'why'>): string {
+  const { workload } = site.settings
+  const isStock = workload === 'both' ? undefined : workload === 'orders'
   const silent = why === 'noStep' ? listSilentService(site, tx) : findSetback(site, tx)?.silent
-  if (!silent?.length || !['tooSlow', 'noVote', 'noStep'].includes(why)) return failureText(why)
+  if (!silent?.length || !['tooSlow', 'noVote', 'noStep'].includes(why)) return failureText(why, isStock)
   const noun = why === 'noVote' ? 'vote' : 'reply'
   return silent.length === 1 ? `no ${nodeName(site, silent[0]!)} ${noun}` : `no ${noun} from ${silent.length}`
 }

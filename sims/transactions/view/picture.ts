@@ -17,7 +17,7 @@ import { explainCompensations, explainDamage, isRecent } from './damage.ts'
 import { explainFaults } from './faults.ts'
 import { hueOfName } from './hue.ts'
 import { isRequestLost } from './lostRequests.ts'
-import { rowName } from './names.ts'
+import { failureText, rowName } from './names.ts'
 import { listPinned } from './pinned.ts'
 import { providerRow } from './providerPicture.ts'
 import { explainClientWait, explainWait } from './reasons.ts'
@@ -144,7 +144,6 @@ export function label({ f, key, value }: RequestFields): string {
 }
 
 const ABORTED: Readonly<Record<string, string>> = {
-  tooFew: 'insufficient funds',
   noStep: 'undone, step timed out',
   lockTimeout: 'lock timeout',
   deadlock: 'aborted, deadlock',
@@ -155,14 +154,17 @@ const ABORTED: Readonly<Record<string, string>> = {
 }
 
 export function resultText({
+  f,
   outcome,
   result,
 }: {
+  readonly f: string
   readonly outcome: string
   readonly result: unknown
 }): string {
   if (outcome === 'pending') return 'no answer yet'
   if (outcome === 'unknown') return 'outcome unknown'
+  if (outcome === 'fail' && result === 'tooFew') return failureText(result, f === 'order')
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'
   return result === null ? 'done' : `total $${String(result)}`
 }

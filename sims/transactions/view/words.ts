@@ -257,7 +257,7 @@ export const reasons = {
   underWay: 'it is still in progress',
   commit: 'it committed',
   abort: 'it was rolled back',
-  tooFew: 'insufficient funds',
+  tooFew: 'the balance or stock is insufficient',
   unknownHere: 'the uncommitted work was lost or already rolled back',
   changed: 'another transaction has changed a row since it was read',
   locked: 'another transaction has locked a row',

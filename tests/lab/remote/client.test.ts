@@ -198,3 +198,18 @@ test('no step waits for the systems that the gallery fetches', async () => {
   expect(await gallery).toHaveLength(1)
   expect(lab.getState().frame.row).toBe(5)
 })
+
+test('a link overtakes queued queries, but not a queued edit', async () => {
+  const host = new Host(registryWith([pingSim]))
+  const verbs: string[] = []
+  const lab = createLab((call) => {
+    verbs.push(call.verb)
+    return host.answer(call)
+  })
+  void lab.open('ping/pings')
+  void lab.inject({ kind: 'crash', node: 'n2' })
+  void lab.outcome()
+  void lab.link()
+  await lab.settled()
+  expect(verbs.slice(0, 4)).toEqual(['open', 'inject', 'link', 'outcome'])
+})
