@@ -19,11 +19,11 @@ function duplicateReason({ cluster }: Frame): string | undefined {
 test.each([
   [
     'users(20/s, 10 keys, 100% writes) -> api -[timeout 50ms, 1 retry]-> db(100ms, 20 workers)',
-    'api retried its call to db after a timeout',
+    'api retried the call to db after a timeout',
   ],
   [
     'users(20/s, 10 keys, 100% writes) -[timeout 50ms, 1 retry]-> api -> db(100ms, 20 workers)',
-    'users retried its call to api after a timeout',
+    'users retried the call to api after a timeout',
   ],
   [
     'users(20/s, 10 keys, 100% writes) -[hedge after 20ms]-> api*2 -> db(100ms, 20 workers)',
@@ -35,7 +35,7 @@ test.each([
   expect(duplicateReason(frame)).toContain(`${cause}. db did not deduplicate it.`)
 })
 
-test('a crashed cache causes a duplicate through the fallback, and one failure rate is shown', async () => {
+test('a crashed cache causes a duplicate through the fallback', async () => {
   const lab = await open('users(100/s, 100 keys, 100% writes) -> api -> cache -> db(100ms, 12 workers)')
   await lab.seek({ us: 1_000_000 })
   await lab.inject({ kind: 'crash', node: 'cache' })
@@ -43,6 +43,11 @@ test('a crashed cache causes a duplicate through the fallback, and one failure r
   expect(duplicateReason(frame)).toContain(
     'api bypassed cache and resent a write that cache had already forwarded. db did not deduplicate it.',
   )
+})
+
+test('the stage and the client status show the same failure rate', async () => {
+  const lab = await open('users(100/s) -[timeout 50ms]-> api(50ms, 20 workers)')
+  const { frame } = await lab.seek({ us: 2_130_000 })
   const [rate] = /^\d+%/.exec(frame.flow!.boxes[0]!.failing!)!
   expect(JSON.stringify(frame)).toContain(`"${rate} of requests are failing"`)
 })

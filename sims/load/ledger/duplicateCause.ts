@@ -11,8 +11,8 @@ export interface RecordedResend extends Pick<Resend, 'callee' | 'cause'> {
 
 const MAX_CAUSES = 2
 const ACTIONS: Readonly<Record<ResendCause, (callee: string) => string>> = {
-  timeout: (callee) => `retried its call to ${callee} after a timeout`,
-  error: (callee) => `retried its call to ${callee} after an error`,
+  timeout: (callee) => `retried the call to ${callee} after a timeout`,
+  error: (callee) => `retried the call to ${callee} after an error`,
   hedge: (callee) => `sent a hedged request to ${callee}`,
   fallback: (callee) => `bypassed ${callee} and resent a write that ${callee} had already forwarded`,
   redirect: (callee) => `resent the write to the new leader of ${callee}`,

@@ -270,7 +270,7 @@ describe('the lab', () => {
     expect(kind).toBe('found')
     const events = state.frame.row - before.row
     expect(says).toBe(
-      `${state.frame.now?.text}, at ${state.frame.atUs / 1000 >= 1000 ? '1,' : ''}${Math.round((state.frame.atUs / 1000) % 1000)} ms, ${events} events on`,
+      `${state.frame.now?.text}, at ${state.frame.atUs / 1000 >= 1000 ? '1,' : ''}${Math.round((state.frame.atUs / 1000) % 1000)} ms, ${events} events later`,
     )
     expect(mine.getState()).toBe(state)
   })
