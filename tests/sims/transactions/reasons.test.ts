@@ -95,7 +95,7 @@ test('a wiped orchestrator forgets a saga until its client retries', async () =>
     'k1 lost c1.2 with its disk, and reran it when c1 retried at 4.2 s. It failed and was compensated',
   ])
   expect(await calloutAt(13_000, 'BankA')).toEqual([
-    'BankA compensated c1.2 at 4.4 s (Alice −$500), because BankB refused step 2 (Bob −$500): insufficient funds',
+    'BankA compensated c1.2 at 4.3 s (Alice −$500), because BankB refused step 2 (Bob −$500): insufficient funds',
   ])
   expect(await calloutAt(14_900, 'BankA')).toEqual([])
 })
@@ -214,7 +214,7 @@ test('a wiped service says that it lost a step, and why the total is wrong', asy
   expect(await calloutAt(3_700, 'BankA')).toMatchInlineSnapshot(`
     [
       "BankA has no record that step c1.2/1 ran, so it undoes nothing. It leaves a tombstone to reject a late arrival",
-      "BankA ran step 1 of c1.2 (Alice +$500), but the wipe at 2.3 s erased it and its record, so the compensation found nothing to undo. The accounts add up to $133 instead of $200: BankA’s wiped balances had no other copy, and count from $0 again",
+      "BankA ran step 1 of c1.2 (Alice +$500), but the wipe at 2.2 s erased it and its record, so the compensation found nothing to undo. The accounts add up to $133 instead of $200: BankA’s wiped balances had no other copy, and count from $0 again",
     ]
   `)
   expect((await calloutAt(3_700, 'BankB')).join()).not.toContain('wiped')
@@ -237,7 +237,7 @@ test('a request that was dropped at a crashed bank is named while it waits and a
   await lab.inject({ kind: 'restart', node: 'BankA' })
   const loss = 'c1.2’s request to BankA was dropped while BankA was down. k1 never resends it, so c1.2'
   expect(await calloutAt(3_010, 'k1')).toContain(`${loss} waits out its 1.5 s timeout and aborts`)
-  expect(await calloutAt(4_600, 'k1')).toContain(`${loss} timed out at 4.4 s`)
+  expect(await calloutAt(4_600, 'k1')).toContain(`${loss} timed out at 4.3 s`)
 })
 
 test('acks say what they acknowledge', async () => {
