@@ -50,9 +50,9 @@ test('a broadcast takes one line, and resends do not crowd out other messages', 
   await run('raft/sandbox-2', [2_300, partition(['n1', 'n2'], ['n3', 'n4', 'n5'])])
   expect(await linesAt(4_500)).toMatchInlineSnapshot(`
     [
-      "At 3.0 s, n3 → n1, n2: “vote for me, t2” (partition)",
-      "At 3.0 s, n1 → n3, n4, n5: “append x=1” (partition)",
-      "At 3.0 s, n4 → n1, n2: “vote for me, t2” (partition)",
+      "At 2.9 s, n3 → n1, n2: “vote for me, t2” (partition)",
+      "At 2.9 s, n1 → n3, n4, n5: “append x=1” (partition)",
+      "At 2.9 s, n4 → n1, n2: “vote for me, t2” (partition)",
       "At 3.7 s, n4 → n1, n2: “append no-op” (partition)",
     ]
   `)
@@ -62,7 +62,7 @@ test('a reply that a one-way cut dropped is not blamed on a partition', async ()
   await run('replication/sandbox-2', [2_300, { kind: 'cut', name: 'test', links: [['n1', 'Alice']] }])
   expect(await linesAt(3_300)).toMatchInlineSnapshot(`
     [
-      "At 3.0 s, n1 → Alice: “OK” (link was cut)",
+      "At 2.9 s, n1 → Alice: “OK” (link was cut)",
     ]
   `)
 })
