@@ -44,7 +44,7 @@ test.each([
   const slow: Step = [2_400, { kind: 'slowDisk', node: 'n1', syncUs: 400_000 }]
   const crashed = await frameAfter(link, [slow, [3_050, crash('n1')]], 3_300)
   expect(logOf(crashed, 'n1').unsynced).toBe('x=1')
-  expect(cardOf(crashed, 'n1').detail).toBe(`crash lost unsynced #${index}`)
+  expect(cardOf(crashed, 'n1').detail).toBe(`lost before fsync: #${index}`)
   expect(logOf(await frameAfter(link, [slow, [3_050, wipe('n1')]], 3_300), 'n1').unsynced).toBeUndefined()
 })
 
@@ -68,7 +68,7 @@ test('a restarted replica compares its saved commit index with what it had appli
     [2_400, crash('n2')],
     [2_400, crash('n3')],
   ]
-  expect(cardOf(await frameAfter(link, down, 3_000), 'n2').detail).toBe('had applied #2; saved commit #1')
+  expect(cardOf(await frameAfter(link, down, 3_000), 'n2').detail).toBe('had applied #2; disk has commit #1')
   const frame = await frameAfter(link, [...down, [4_000, crash('n1')], [4_300, restart('n2')]], 7_000)
   expect(cardOf(frame, 'n2').detail).toBe('restart reset commit #2 to #1')
 })
@@ -90,4 +90,13 @@ test('an isolated candidate never has the hue of the leader’s term', async () 
     expect(cardOf(frame, 'n4').hue).not.toBe(cardOf(frame, 'n1').hue)
   }
   expect(terms).toContain('5')
+})
+
+test('a retry in a Raft log is marked as skipped once it is committed', async () => {
+  const down: Step[] = ['n3', 'n4', 'n5'].map((id) => [2_400, crash(id)])
+  const retryStates = (frame: Frame) =>
+    logOf(frame, 'n1').entries.flatMap(({ note, state }) => (note ? [state] : []))
+  expect(retryStates(await frameAfter(RAFT, down, 7_000))).toContain('pending')
+  const repaired = await frameAfter(RAFT, [...down, [7_000, restart('n4')]], 7_600)
+  expect(new Set(retryStates(repaired))).toEqual(new Set(['stale']))
 })

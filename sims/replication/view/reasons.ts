@@ -199,8 +199,7 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
   const members = configurationOf(node)?.members
-  // Omit the callout: the replica's status line already says that no client can reach it, and the stage has room for
-  // only a few callouts.
+  // Its status line already says that clients cannot reach it, and the stage has room for few callouts.
   if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
   if (slowness === null && members?.includes(id) === false)

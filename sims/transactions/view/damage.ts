@@ -1,12 +1,12 @@
 // Explains lasting inconsistencies and their causes. No node knows about them, so the explanations come from the
 // observer.
 
-import { listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { formatSeconds, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
 import { type Fate, hasSplitOutcome, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../protocol/requests.ts'
 import type { PictureView } from '../system.ts'
-import { failureText, opText } from './names.ts'
+import { failureText, isInventory, opText } from './names.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /** How long the explanation of an inconsistency is shown after it occurs or is repaired. */
@@ -16,10 +16,6 @@ const RECENT_CHANGES = 120
 
 export function isRecent(atUs: number, nowUs: number): boolean {
   return nowUs - atUs < SHOWN_US
-}
-
-export function formatTime(us: number): string {
-  return `${(us / 1_000_000).toFixed(1)} s`
 }
 
 export function explainDamage(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
@@ -100,7 +96,7 @@ function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | 
     const step = Number(name.split('/')[1])
     const op = truth.sagas[tx]?.parts[step - 1]?.ops[0]
     const cause = isWiped(site) && loss.length === 0 ? 'wipe' : 'crash'
-    return `${nodeName(site, site.node.id)} ran step ${step} of ${tx}${op ? ` (${opText(op)})` : ''}, but the ${cause} at ${formatTime(loss.atUs)} erased it and its record, so the compensation found nothing to undo`
+    return `${nodeName(site, site.node.id)} ran step ${step} of ${tx}${op ? ` (${opText(op)})` : ''}, but the ${cause} at ${formatSeconds(loss.atUs)} erased it and its record, so the compensation found nothing to undo`
   }
   return undefined
 }
@@ -119,7 +115,7 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
     outcome === 'abort'
       ? `It failed${truth.sagas[tx]?.undone.s1 ? ' and was compensated' : ''}`
       : `${outcome === 'commit' ? 'It completed, and no step ran' : 'No step runs'} twice`
-  return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatTime(atUs)}. ${ending}`
+  return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatSeconds(atUs)}. ${ending}`
 }
 
 /** Describes each service's latest compensation, because newer steps soon push it off the service's card. */
@@ -137,7 +133,7 @@ export function explainCompensations(
     const cause = describeFailure(sites, truth.sagas[tx]!)
     reasons.set(
       id,
-      `${nodeName(site, id)} compensated ${tx} at ${formatTime(atUs)} (${opText(op, -1)})${cause}`,
+      `${nodeName(site, id)} compensated ${tx} at ${formatSeconds(atUs)} (${opText(op, -1)})${cause}`,
     )
   }
   return reasons
@@ -154,8 +150,9 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   if (why === 'noStep' || why === 'lockTimeout')
     return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
   // On a retry, a service remembers that it refused the step, but not why.
-  const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why)}`
-  return `, because ${name(step + 1)} refused step ${step + 2} (${opText(parts[step + 1]!.ops[0]!)})${detail}`
+  const op = parts[step + 1]!.ops[0]!
+  const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why, isInventory(op.key))}`
+  return `, because ${name(step + 1)} refused step ${step + 2} (${opText(op)})${detail}`
 }
 
 /** Lists the partially applied sagas that no orchestrator has a record of any more. */

@@ -30,7 +30,7 @@ export function opText({ key, kind, add }: Op, sign: 1 | -1 = 1): string {
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  tooFew: 'not enough left',
+  tooFew: 'insufficient balance',
   lockTimeout: 'lock timeout',
   deadlock: 'deadlock',
   tooSlow: 'timeout',
@@ -45,6 +45,8 @@ const FAILURES: Readonly<Record<string, string>> = {
   restarted: 'restarted',
 }
 
-export function failureText(why: string): string {
+/** `isStock` says whether the row holds inventory or money. A message does not tell, so its caption omits it. */
+export function failureText(why: string, isStock?: boolean): string {
+  if (why === 'tooFew' && isStock !== undefined) return isStock ? 'out of stock' : 'insufficient funds'
   return FAILURES[why] ?? 'refused'
 }

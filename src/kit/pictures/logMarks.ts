@@ -41,7 +41,7 @@ export interface CrashRecord<Entry> {
 /** Returns a status line about the unsynced entries that a crash lost, or null if it lost none. */
 export function describeCrashLoss(crash: CrashRecord<unknown> | null, lastIndex: number): string | null {
   if (crash === null || crash.lastIndex <= lastIndex) return null
-  return `crash lost unsynced #${lastIndex + 1}${crash.lastIndex > lastIndex + 1 ? ` to #${crash.lastIndex}` : ''}`
+  return `lost before fsync: #${lastIndex + 1}${crash.lastIndex > lastIndex + 1 ? ` to #${crash.lastIndex}` : ''}`
 }
 
 /**
