@@ -1,4 +1,5 @@
-// Loads all systems eagerly, for the command line and the tests, where download time does not matter.
+// Loads all systems eagerly, for the package's API and the tests. This takes several times as long as a short run, so
+// code that needs only one system uses `SYSTEMS.of`.
 
 import { SYSTEMS } from './systems.ts'
 

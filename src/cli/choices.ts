@@ -1,6 +1,6 @@
 // Parses common command-line arguments: scenario, seed, duration, settings and rules.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { findPlace, type Place, unknownScenario } from '../document/document.ts'
 import { checkRule, readSetting, type SettingValue } from '../kit/system/worldSpec.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../kit/topology/grammar.ts'
@@ -18,9 +18,11 @@ export interface Changes {
   readonly broken: readonly string[]
 }
 
+/** Finds a scenario among the systems that are already loaded. */
 export function placeNamed(name: string): Place {
-  const place = findPlace(SIMS, name)
-  if (place === null) throw new BadInput(unknownScenario(SIMS, name))
+  const sims = SYSTEMS.loaded()
+  const place = findPlace(sims, name)
+  if (place === null) throw new BadInput(unknownScenario(sims, name))
   return place
 }
 

@@ -1,7 +1,7 @@
 // The `export` command: writes a whole run in another tool's format, to standard output or to a file.
 
 import { writeFileSync } from 'node:fs'
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { interventionsOf, type RunDocument, scenarioOf } from '../document/document.ts'
 import { MAX_RUN_TIME_US } from '../document/schema.ts'
 import { Trace } from '../engine/trace.ts'
@@ -48,7 +48,7 @@ function applyExportOptions(given: RunDocument, options: ExportOptions): RunDocu
 
 /** The end time of the export: `--until` if given, and otherwise the later of the scenario's end and the playhead. */
 function endUsOf(document: RunDocument, until: string | undefined): number {
-  const { durationUs } = scenarioOf(SIMS, document).scenario
+  const { durationUs } = scenarioOf(SYSTEMS.loaded(), document).scenario
   const endUs = untilUs(until, Math.max(durationUs, document.at?.us ?? 0))
   if (endUs > MAX_RUN_TIME_US) throw new BadInput(`--until ${quoted(until)}: it must be at most 600s`)
   return endUs
@@ -63,7 +63,7 @@ function withRecomputedFingerprint(document: RunDocument): RunDocument {
 }
 
 function recordForExport(document: RunDocument, { until }: ExportOptions): ExportSource {
-  const { sim, scenario } = scenarioOf(SIMS, document)
+  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const interventions = interventionsOf(document, scenario)
   const endUs = endUsOf(document, until)
   const trace = new Trace(scenario.topology.map(({ id }) => id))

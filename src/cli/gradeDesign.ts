@@ -1,6 +1,6 @@
 // Grades a design on all cores, for the command line and for programs.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
 import { requestGrade } from '../lab/tools/pool/requestGrade.ts'
@@ -16,7 +16,7 @@ export interface GradeQuestion extends GradeControl {
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
   const { cluster, ...control } = question
   const document = await loadRunDocument(source, cluster === undefined ? {} : { cluster })
-  const { id, line = '', grammar } = scenarioOf(SIMS, document).scenario
+  const { id, line = '', grammar } = scenarioOf(SYSTEMS.loaded(), document).scenario
   const scorecard = await withRunners((runners) => requestGrade(runners, { challenge: id, line }, control))
   const { settings, broken, added } = document
   const notes = [

@@ -1,6 +1,6 @@
 // The knee command: a design's capacity limit and its bottleneck.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import type { Settings } from '../engine/process.ts'
 import type { Knee } from '../kit/metrics/knee.ts'
 import {
@@ -21,7 +21,7 @@ export interface KneeOptions extends ChangeOptions {
 
 export async function knee(name: string, options: KneeOptions): Promise<number> {
   const document = await loadRunDocument(name, options)
-  const found = findKnee(SIMS, document)
+  const found = findKnee(SYSTEMS.loaded(), document)
   if (found === null)
     throw new BadInput(`${quoted(name)} has no request rate to vary. ${NO_FIXED_RATE} Try load/own.`)
   if (options.json) console.log(JSON.stringify(found))

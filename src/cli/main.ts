@@ -1,5 +1,5 @@
 // The command line, which computes the same runs as the page. Exit codes: 0 success, 1 a guarantee was violated or two
-// runs differed, 2 bad input, 3 undecided, 70 internal error.
+// runs differed, 2 bad input, 3 undecided, 70 internal error. Each command's code is imported only when it runs.
 
 import { Command, CommanderError } from 'commander'
 import about from '../../package.json' with { type: 'json' }
@@ -9,21 +9,9 @@ import { isRunTooLarge } from '../engine/stateSize.ts'
 import { FORMATS } from '../lab/explain/export/format.ts'
 import { FAULT_TITLES, TARGET_TITLES } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
-import { runBreakCommand } from './break.ts'
-import { check } from './check.ts'
 import { CHECK_HELP } from './checkOptions.ts'
 import { COMMAND } from './command.ts'
-import { exportTo } from './export.ts'
-import { grade } from './grade.ts'
 import { allowLongRuns } from './heap.ts'
-import { knee } from './knee.ts'
-import { list } from './list.ts'
-import { open } from './open.ts'
-import { replay } from './replay.ts'
-import { run } from './run.ts'
-import { merge, sweep } from './sweep.ts'
-import { table } from './table.ts'
-import { verify } from './verify.ts'
 
 export async function main(args: readonly string[]): Promise<void> {
   allowLongRuns()
@@ -78,13 +66,15 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--port <number>', 'port to listen on (default: any free port)')
     .option('--no-browser', 'only print the address')
     .action(async (source, options) => {
+      const { open } = await import('./open.ts')
       status = await open(source, options)
     })
   program
     .command('list')
     .description('the systems, their scenarios, settings and rule switches')
     .option('--json', 'print the result as JSON')
-    .action((options) => {
+    .action(async (options) => {
+      const { list } = await import('./list.ts')
       status = list(options)
     })
   program
@@ -99,6 +89,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--events', 'print one sentence per event; with --json, every event as `trace`')
     .option('--json', 'print the result as JSON')
     .action(async (scenario, options) => {
+      const { run } = await import('./run.ts')
       status = await run(scenario, options)
     })
   program
@@ -118,13 +109,15 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--switch <rule>', 'disable a protocol rule (repeatable)', collect, [])
     .option('--json', 'print the result as JSON')
     .action(async (target, options) => {
+      const { sweep } = await import('./sweep.ts')
       status = await sweep(target, options)
     })
   program
     .command('merge <files...>')
     .description('combine the --json results of `sweep --shard` into the result of the whole sweep')
     .option('--json', 'print the result as JSON')
-    .action((files, options) => {
+    .action(async (files, options) => {
+      const { merge } = await import('./sweep.ts')
       status = merge(files, options)
     })
   program
@@ -143,6 +136,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--budget <events>', 'events to search, e.g. 500k (default: 2M, or 20M when the cluster varies)')
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
+      const { runBreakCommand } = await import('./break.ts')
       status = await runBreakCommand(source, options)
     })
   program
@@ -154,6 +148,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     )
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
+      const { grade } = await import('./grade.ts')
       status = await grade(source, options)
     })
   program
@@ -166,6 +161,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--switch <rule>', 'disable a protocol rule (repeatable)', collect, [])
     .option('--json', 'print the result as JSON')
     .action(async (name, options) => {
+      const { knee } = await import('./knee.ts')
       status = await knee(name, options)
     })
   program
@@ -176,6 +172,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--seed <seed>', "random seed (default: the scenario's)")
     .option('--json', 'print the result as JSON')
     .action(async (scenario, options) => {
+      const { verify } = await import('./verify.ts')
       status = await verify(scenario, options)
     })
   program
@@ -185,6 +182,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option(...GRAMMAR)
     .option('--json', 'print the result as JSON')
     .action(async (source, options) => {
+      const { replay } = await import('./replay.ts')
       status = await replay(source, options)
     })
 
@@ -200,6 +198,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--switch <rule>', 'disable a protocol rule (repeatable)', collect, [])
     .option('--out <file>', 'write to a file')
     .action(async (source, options) => {
+      const { exportTo } = await import('./export.ts')
       status = await exportTo(source, options)
     })
 
@@ -223,7 +222,8 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--steps <n>', 'search step limit (default: 5 million)')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', CHECK_HELP)
-    .action((file, options) => {
+    .action(async (file, options) => {
+      const { check } = await import('./check.ts')
       status = check(file, options)
     })
   program
@@ -232,6 +232,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .option('--short', 'the short form that the tests run')
     .option('--json', 'print the result as JSON')
     .action(async (id, options) => {
+      const { table } = await import('./table.ts')
       status = await table(id, options)
     })
 

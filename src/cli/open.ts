@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { dirname, extname, join, normalize, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { writeLink } from '../document/links/link.ts'
 import { quoted } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
@@ -47,7 +47,7 @@ export async function open(source: string | undefined, options: OpenOptions): Pr
 
 async function fragmentOf(source: string): Promise<string> {
   const document = await documentFrom(source)
-  const link = await writeLink(document, SIMS)
+  const link = await writeLink(document, SYSTEMS.loaded())
   return link.slice(link.indexOf('#'))
 }
 

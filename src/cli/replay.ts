@@ -1,7 +1,7 @@
 // The `replay` command: runs a link or a saved file up to its playhead and compares the fingerprint with the recorded
 // one. If they differ, the marks locate the divergence.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import { divergenceText } from '../document/links/marks.ts'
 import { createWorld } from '../engine/world.ts'
@@ -14,7 +14,7 @@ export async function replay(
   options: { readonly cluster?: string; readonly json?: boolean },
 ): Promise<number> {
   const document = withChanges(await documentFrom(nameFor(source, options)), options)
-  const { sim, scenario } = scenarioOf(SIMS, document)
+  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const world = createWorld(specOf(document))
   const marks = runToPlayhead(world, document)
 

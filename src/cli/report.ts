@@ -9,10 +9,8 @@ import { describeHarm, describeRequests, describeService, detailMetrics } from '
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { fill, milliseconds } from '../kit/system/words.ts'
-import { AccountBuilder, loadSystem, lookAheadOf } from '../lab/explain/account/account.ts'
 import { type Account, withoutFuture } from '../lab/explain/account/picture.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
-import { Timeline } from '../lab/run/timeline/timeline.ts'
 
 export interface Report {
   readonly scenario: string
@@ -68,6 +66,8 @@ export function reportOf(sim: Sim, scenario: Scenario, seed: string, world: Worl
 export async function accountOf(sim: Sim, scenario: Scenario, world: World): Promise<Account> {
   const { spec, row, nowUs } = world
   if (spec.interventions.length === 0) return { actions: [] }
+  const { AccountBuilder, loadSystem, lookAheadOf } = await import('../lab/explain/account/account.ts')
+  const { Timeline } = await import('../lab/run/timeline/timeline.ts')
   // The timeline's checkpoints keep the builder's reruns short.
   const timeline = new Timeline(spec)
   timeline.extendTo(nowUs)

@@ -1,6 +1,6 @@
 // The `run` command: runs a scenario and prints its story, metrics and fingerprint.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { designsOf } from '../design/support.ts'
 import { interventionsOf, scenarioOf } from '../document/document.ts'
 import { Trace } from '../engine/trace.ts'
@@ -28,7 +28,7 @@ export interface RunOptions {
 /** Runs to the end and returns the exit code. Unlike `replay`, it does not stop at a link's playhead. */
 export async function run(name: string, options: RunOptions): Promise<number> {
   const document = await loadRunDocument(name, options)
-  const { sim, scenario } = scenarioOf(SIMS, document)
+  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const endUs = untilUs(options.until, Math.max(scenario.durationUs, document.at?.us ?? 0))
   const trace = new Trace(scenario.topology.map(({ id }) => id))
   const world = createWorld(specOf(document), { trace })

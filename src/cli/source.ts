@@ -1,15 +1,18 @@
-// Resolves a command-line argument (a scenario, a link or a saved file) to a run document.
+// Resolves a command-line argument (a scenario, a link or a saved file) to a run document. Loading a document also
+// loads its system, and no other, so the functions that take a document find the system in `SYSTEMS.loaded()`.
 
 import { statSync } from 'node:fs'
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import {
   findPlace,
+  type Place,
   placeOf,
   type RunDocument,
   scenarioOf,
   specOfRun,
   stockDocument,
   stockPlaceOf,
+  unknownScenario,
 } from '../document/document.ts'
 import { findRefusal, lineProblem } from '../document/line.ts'
 import { readRun } from '../document/links/link.ts'
@@ -20,7 +23,7 @@ import { quoted } from '../kit/util/result.ts'
 import { applyRecipe, lineRecipe } from '../lab/run/document/recipes.ts'
 import { BadInput } from './badInput.ts'
 import { describeCappedSettings } from './cappedSettings.ts'
-import { changesFrom, grammarFrom, placeNamed, seedFrom } from './choices.ts'
+import { changesFrom, grammarFrom, seedFrom } from './choices.ts'
 import { textFrom } from './files.ts'
 
 export interface ChangeOptions {
@@ -36,14 +39,22 @@ const FILE_NAME = /^[^#?]*\.\w+$/
 
 /** Loads a scenario, a link or a file, and applies the command-line options. */
 export async function loadRunDocument(name: string, options: ChangeOptions): Promise<RunDocument> {
-  const isSaved =
-    findPlace(SIMS, name) === null && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
-  const given = isSaved ? await documentFrom(name) : stockDocument(placeNamed(nameFor(name, options)))
-  return withChanges(given, options)
+  const scenarioId = nameFor(name, options)
+  const place = await loadPlace(scenarioId)
+  if (place !== null) return withChanges(stockDocument(place), options)
+  const isSaved = !isSystem(name) && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
+  if (isSaved) return withChanges(await documentFrom(name), options)
+  throw new BadInput(unknownScenario(await SYSTEMS.all(), scenarioId))
+}
+
+/** Loads the system of a scenario. Returns null if there is no such scenario. */
+async function loadPlace(name: string): Promise<Place | null> {
+  const [system = ''] = name.toLowerCase().split('/')
+  return isSystem(system) ? findPlace(await SYSTEMS.of(name), name) : null
 }
 
 export function isSystem(name: string): boolean {
-  return SIMS.some(({ id }) => id === name)
+  return SYSTEMS.ids.includes(name)
 }
 
 /** With `--cluster`, a system name such as "raft" resolves to "raft/own". */
@@ -56,7 +67,9 @@ export async function documentFrom(source: string): Promise<RunDocument> {
   if (!isFromFile && FILE_NAME.test(source)) throw new BadInput(`${source}: there is no such file`)
   const text = isFromFile ? textFrom(source) : source
   if (text.trim() === '') throw new BadInput(`${quoted(source) || 'the link'} is empty`)
-  const { document, problem } = await readRun(text, SIMS)
+  const read = await readRun(text, await SYSTEMS.of(text))
+  // The message for an unknown scenario suggests those of every system.
+  const { document, problem } = read.problem === null ? read : await readRun(text, await SYSTEMS.all())
   if (problem !== null) throw new BadInput(isFromFile ? `${source}: ${problem}` : problem)
   return document
 }
@@ -75,7 +88,7 @@ export function withChanges(
   document: RunDocument,
   { cluster, grammar, seed, set = [], switch: rules = [] }: ChangeOptions,
 ): RunDocument {
-  const place = scenarioOf(SIMS, document)
+  const place = scenarioOf(SYSTEMS.loaded(), document)
   const { settings, broken } = changesFrom(place, set, rules)
   const given = withText(document, cluster, grammar)
   const changed = {
@@ -84,7 +97,7 @@ export function withChanges(
     settings: { ...given.settings, ...settings },
     broken: [...new Set([...document.broken, ...broken])],
   }
-  for (const warning of describeCappedSettings(scenarioOf(SIMS, changed), changed))
+  for (const warning of describeCappedSettings(scenarioOf(SYSTEMS.loaded(), changed), changed))
     console.error(`warning: ${warning}`)
   for (const { severity, text } of noticesOf(changed)) console.error(`${severity}: ${text}`)
   return changed
@@ -95,7 +108,7 @@ export function noticesOf(document: RunDocument): readonly Notice[] {
   const nodes =
     document.line === undefined
       ? undefined
-      : scenarioOf(SIMS, document).sim.nodesOf?.(document.line, document.grammar)
+      : scenarioOf(SYSTEMS.loaded(), document).sim.nodesOf?.(document.line, document.grammar)
   return (nodes?.ok && nodes.notices) || []
 }
 
@@ -111,13 +124,16 @@ function withText(
   const grammar = grammarFrom(typed)
   if (cluster !== undefined) return withLine(document, cluster, grammar)
   if (typed === undefined || grammar === (document.grammar ?? 1)) return document
-  const { isOwn, line } = placeOf(stockPlaceOf(SIMS, document), grammar === 2 ? { grammar } : {}).scenario
+  const { isOwn, line } = placeOf(
+    stockPlaceOf(SYSTEMS.loaded(), document),
+    grammar === 2 ? { grammar } : {},
+  ).scenario
   return isOwn ? withLine(document, document.line ?? line!, grammar) : document
 }
 
 /** Replaces the topology with `line`. Interventions on nodes that no longer exist are dropped. */
 function withLine(document: RunDocument, line: string, grammar: Grammar): RunDocument {
-  const place = stockPlaceOf(SIMS, document)
+  const place = stockPlaceOf(SYSTEMS.loaded(), document)
   const problem = lineProblem(place, line, grammar)
   const suggestion = problem === null ? undefined : findRefusal(place.sim, line, grammar)?.suggestion
   const hint = !place.scenario.isOwn
@@ -132,7 +148,7 @@ function withLine(document: RunDocument, line: string, grammar: Grammar): RunDoc
 }
 
 export function specOf(document: RunDocument) {
-  return specOfRun(scenarioOf(SIMS, document), document)
+  return specOfRun(scenarioOf(SYSTEMS.loaded(), document), document)
 }
 
 /**
@@ -141,7 +157,7 @@ export function specOf(document: RunDocument) {
  */
 export function runToPlayhead(world: World, document: RunDocument): readonly string[] {
   const row = document.at?.row ?? null
-  const untilUs = document.at?.us ?? scenarioOf(SIMS, document).scenario.durationUs
+  const untilUs = document.at?.us ?? scenarioOf(SYSTEMS.loaded(), document).scenario.durationUs
   const marks: string[] = []
   while ((row === null || world.row < row) && world.step(row === null ? untilUs : undefined))
     if (world.rows === markedAt(marks.length)) marks.push(markOf(world.fingerprint()))

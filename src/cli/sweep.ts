@@ -1,7 +1,7 @@
 // The `sweep` and `merge` commands. Each failure is printed with a link to its run and the command that repeats it.
 // Ctrl-C stops a sweep and still prints what it found.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import { pluralize } from '../kit/system/words.ts'
 import { formatThousands, quoted } from '../kit/util/result.ts'
@@ -42,9 +42,9 @@ const HARMS_WITH_LINKS: readonly string[] = ['lostWrites', 'duplicateWrites', 's
 
 export async function sweep(target: string, options: SweepOptions): Promise<number> {
   const isAnyCluster = options.anyCluster === true
-  const name = isAnyCluster ? customScenarioId(target, options) : nameFor(target, options)
+  const name = isAnyCluster ? await customScenarioId(target, options) : nameFor(target, options)
   const document = await loadRunDocument(name, options)
-  const place = scenarioOf(SIMS, document)
+  const place = scenarioOf(SYSTEMS.loaded(), document)
   const [from, to] = seedRange(options.seeds)
   const isScenario = !isSystem(name)
   const changes = changesFrom(place, options.set, options.switch)
@@ -73,12 +73,12 @@ export function merge(files: readonly string[], options: Pick<SweepOptions, 'jso
   return report(mergeSweeps(files.map((file) => parseShardResult(file, textFrom(file)))), options)
 }
 
-function customScenarioId(system: string, { cluster }: SweepOptions): string {
+async function customScenarioId(system: string, { cluster }: SweepOptions): Promise<string> {
   if (cluster !== undefined) throw new BadInput('--any-cluster draws the clusters: leave out --cluster')
-  const known = SIMS.filter(canDrawCluster).map(({ id }) => id)
-  if (!known.includes(system))
-    throw new BadInput(`--any-cluster draws no clusters of ${quoted(system)}; try ${known.join(', ')}`)
-  return `${system}/own`
+  const id = `${system}/own`
+  if (isSystem(system) && (await SYSTEMS.of(id)).some(canDrawCluster)) return id
+  const known = (await SYSTEMS.all()).filter(canDrawCluster).map((sim) => sim.id)
+  throw new BadInput(`--any-cluster draws no clusters of ${quoted(system)}; try ${known.join(', ')}`)
 }
 
 function shellQuote(word: string): string {

@@ -2,13 +2,13 @@
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import { Fingerprint } from '../engine/fingerprint.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { milliseconds } from '../kit/system/words.ts'
 import { drawCluster } from '../lab/tools/batch/anyCluster.ts'
-import { runSeed, type SweepJob, seedLink } from '../lab/tools/batch/sweepJob.ts'
+import { type SweepJob, seedLink, trialEndLink } from '../lab/tools/batch/sweepJob.ts'
 import { MAX_EVENTS, type Trial } from '../lab/tools/batch/trial.ts'
 import { describeViolation } from '../lab/tools/batch/violations.ts'
 import { combineAnswers, EMPTY_SWEEP, type Shard, type SweepAnswer } from './sweepAnswer.ts'
@@ -38,22 +38,24 @@ export async function sweepSeeds(
   range: SeedRange,
   { signal, onProgress }: SweepControl = {},
 ): Promise<SweepAnswer> {
-  const { sim } = scenarioOf(SIMS, job.document)
+  const { sim } = scenarioOf(await SYSTEMS.of(job.document.scenario), job.document)
   const work = batches(range)
-  // A worker takes about a second of CPU time to start, so none is started without a batch.
+  // A worker must load the system before it can run, so none is started without a batch.
   const workerCount = Math.min(availableParallelism(), Math.ceil(countSeeds(range) / BATCH_SIZE))
   const workers = Array.from({ length: workerCount }, () => startWorker('sweepWorker', job))
   let total = EMPTY_SWEEP
+  let failures: readonly Trial[] = []
   await Promise.all(
     workers.map(async (worker) => {
       for (let batch = work.next(); !batch.done && !signal?.aborted; batch = work.next()) {
         const trials = await runBatch(worker, batch.value)
         total = combineAnswers([total, ...trials.map((trial) => answerOf(sim, job, trial))])
+        failures = firstFailures(total, [...failures, ...trials])
         onProgress?.(total.seeds)
       }
     }),
   ).finally(() => Promise.all(workers.map((worker) => worker.terminate())))
-  const answer = { ...(await withLinks(job, combineAnswers([total]))), whole: !signal?.aborted }
+  const answer = { ...(await withLinks(job, combineAnswers([total]), failures)), whole: !signal?.aborted }
   return range.shard === null ? answer : { ...answer, shard: { ...range.shard, sweep: identify(job, range) } }
 }
 
@@ -103,18 +105,23 @@ function answerOf(sim: Sim, job: SweepJob, trial: Trial): SweepAnswer {
   }
 }
 
-async function withLinks(job: SweepJob, answer: SweepAnswer): Promise<SweepAnswer> {
-  const endLinks = new Map<string, Promise<string | null>>()
-  const linkToEnd = (seed: string) => {
-    if (!endLinks.has(seed))
-      endLinks.set(seed, seedLink(SIMS, job, seed, runSeed(SIMS, job, seed).events - 1))
-    return endLinks.get(seed)!
-  }
+/** Keeps only the trials that `withLinks` needs, so that memory does not grow with the number of seeds. */
+function firstFailures(
+  { harms, violations, stuck }: SweepAnswer,
+  trials: readonly Trial[],
+): readonly Trial[] {
+  const seeds = new Set([...harms, ...violations].map(({ firstSeed }) => firstSeed))
+  return trials.filter(({ seed }) => seeds.has(seed) || seed === stuck[0])
+}
+
+async function withLinks(job: SweepJob, answer: SweepAnswer, trials: readonly Trial[]): Promise<SweepAnswer> {
+  const sims = SYSTEMS.loaded()
+  const trialOf = (seed: string) => trials.find((trial) => trial.seed === seed)!
+  const linkToEnd = (seed: string) => trialEndLink(sims, job, trialOf(seed))
   const harmLinks = answer.harms.map(async ({ kind, firstSeed }) => [kind, await linkToEnd(firstSeed)])
   const violations = answer.violations.map(async (each) => {
-    const { violations: all } = runSeed(SIMS, job, each.firstSeed)
-    const { row } = all.find(({ invariant }) => invariant === each.invariant)!
-    return { ...each, link: await seedLink(SIMS, job, each.firstSeed, row) }
+    const { row } = trialOf(each.firstSeed).violations.find(({ invariant }) => invariant === each.invariant)!
+    return { ...each, link: await seedLink(sims, job, each.firstSeed, row) }
   })
   return {
     ...answer,

@@ -1,20 +1,21 @@
 // Worker thread entry point for sweeps: receives batches of seeds and returns their trials.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { isRunTooLarge } from '../engine/stateSize.ts'
 import { runSeed, type SweepJob, seedDocument, seedLink } from '../lab/tools/batch/sweepJob.ts'
 import type { Trial } from '../lab/tools/batch/trial.ts'
 
 const job = workerData as SweepJob
+const sims = await SYSTEMS.of(job.document.scenario)
 
 async function runOrExplain(seed: string): Promise<Trial> {
   try {
-    return runSeed(SIMS, job, seed)
+    return runSeed(sims, job, seed)
   } catch (cause) {
     if (isRunTooLarge(cause) && !job.isAnyCluster) throw cause
-    const cluster = job.isAnyCluster ? ` on ${seedDocument(SIMS, job, seed).line}` : ''
-    const link = await seedLink(SIMS, job, seed, -1)
+    const cluster = job.isAnyCluster ? ` on ${seedDocument(sims, job, seed).line}` : ''
+    const link = await seedLink(sims, job, seed, -1)
     throw new Error(`seed ${seed} failed${cluster}: ${cause}\n  ${link}`, { cause })
   }
 }

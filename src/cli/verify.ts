@@ -1,6 +1,6 @@
 // The `verify` command: checks that a run is reproducible by executing it in several ways and comparing fingerprints.
 
-import { SIMS } from '../app/registry.ts'
+import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
 import { REPLAY_CHECKS, runUninterrupted } from '../lab/tools/batch/replayChecks.ts'
 import { reportOf } from './report.ts'
@@ -14,7 +14,7 @@ export interface VerifyOptions {
 
 export async function verify(name: string, options: VerifyOptions): Promise<number> {
   const document = await loadRunDocument(name, options)
-  const { sim, scenario } = scenarioOf(SIMS, document)
+  const { sim, scenario } = scenarioOf(SYSTEMS.loaded(), document)
   const { seed, at } = document
   const spec = specOf(document)
   const endUs = Math.max(scenario.durationUs, at?.us ?? 0)

@@ -4,27 +4,37 @@ import type { Sim } from '../kit/system/sim.ts'
 import { normalizePastedText } from './links/pasted.ts'
 
 export interface Registry {
+  readonly ids: readonly string[]
   /**
    * Loads the system that a link or saved run names. If that system is unknown, loads all of them so that the error can
    * suggest alternatives.
    */
   of(text: string): Promise<readonly Sim[]>
   all(): Promise<readonly Sim[]>
+  /** The systems that `of` and `all` have returned so far, for code that cannot wait. */
+  loaded(): readonly Sim[]
 }
 
 /** Creates a registry from loaders by system id. The first system is the default. */
 export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>): Registry {
   const ids = Object.keys(loaders)
-  const all = () => Promise.all(ids.map((id) => loaders[id]!().then(complete)))
+  const loaded = new Map<string, Sim>()
+  const remember = (sim: Sim): Sim => {
+    loaded.set(sim.id, completed.get(sim) ?? sim)
+    return sim
+  }
+  const all = () => Promise.all(ids.map((id) => loaders[id]!().then(complete).then(remember)))
   return {
+    ids,
     all,
+    loaded: () => ids.flatMap((id) => loaded.get(id) ?? []),
     async of(text) {
       const named = placeNamed(text) ?? ids[0]!
       const id = named.split('/')[0]!
       if (!Object.hasOwn(loaders, id)) return all()
       const sim = await loaders[id]!()
       const isAtHand = named === id || sim.scenarios.some((scenario) => scenario.id === named)
-      return [isAtHand ? sim : await complete(sim)]
+      return [remember(isAtHand ? sim : await complete(sim))]
     },
   }
 }

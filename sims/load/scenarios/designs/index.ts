@@ -16,6 +16,7 @@ export const designs: readonly Scenario[] = [...REQUESTS, ...FLOWS].map(designOf
 
 function designOf(prompt: Prompt): Scenario {
   const { id, title, blurb, line, lineInGrammar1: released, asks } = prompt
+  let topology: Scenario['topology'] | undefined
   return {
     id: `load/${id}`,
     sim: 'load',
@@ -27,7 +28,11 @@ function designOf(prompt: Prompt): Scenario {
     seed: '1',
     line,
     grammar: 2,
-    topology: designNodes(line),
+    // Compiling every design takes longer than most runs, so each is compiled on first use.
+    get topology() {
+      topology ??= designNodes(line)
+      return topology
+    },
     ...(released !== undefined && { inGrammar1: { line: released, topology: nodesFromLine(released) } }),
     settings: {},
     rules: [],

@@ -63,9 +63,20 @@ export async function seedLink(
   row: number,
 ): Promise<string | null> {
   const run = seedDocument(sims, job, seed)
-  const document = row < 0 ? run : withPlayheadAt(scenarioOf(sims, run), run, row)
-  const limitUs = run.added.length < MAX_INTERVENTIONS ? MAX_RUN_TIME_US : run.added.at(-1)!.atUs - 1
-  return (document.at?.us ?? 0) > limitUs ? null : writeLink(document, sims)
+  return linkWithinLimits(sims, row < 0 ? run : withPlayheadAt(scenarioOf(sims, run), run, row))
+}
+
+/** Returns the `seedLink` to a trial's last event, without running the seed again. */
+export function trialEndLink(sims: readonly Sim[], job: SweepJob, trial: Trial): Promise<string | null> {
+  const { seed, events, lastEventUs, fingerprint } = trial
+  const at = { us: lastEventUs, row: events - 1 }
+  return linkWithinLimits(sims, { ...seedDocument(sims, job, seed), at, fingerprint })
+}
+
+async function linkWithinLimits(sims: readonly Sim[], document: RunDocument): Promise<string | null> {
+  const { added, at } = document
+  const limitUs = added.length < MAX_INTERVENTIONS ? MAX_RUN_TIME_US : added.at(-1)!.atUs - 1
+  return (at?.us ?? 0) > limitUs ? null : writeLink(document, sims)
 }
 
 /** The document with the line and grammar of `scenario`, which is a variant of the stock one. */

@@ -30,6 +30,7 @@ export interface TrialOptions {
 export interface Trial {
   readonly seed: string
   readonly events: number
+  readonly lastEventUs: number
   readonly fingerprint: string
   readonly violations: readonly Violation[]
   readonly answered: number
@@ -67,6 +68,7 @@ export function trial(
   return {
     seed,
     events: world.rows,
+    lastEventUs: world.nowUs,
     fingerprint: world.fingerprint(),
     violations: world.violations,
     answered: measured.outcome.succeeded,

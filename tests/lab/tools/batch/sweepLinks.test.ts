@@ -6,7 +6,13 @@ import { findPlace, scenarioOf, specOfRun, stockDocument } from '../../../../src
 import { readRun } from '../../../../src/document/links/link.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { canDrawCluster } from '../../../../src/lab/tools/batch/anyCluster.ts'
-import { runSeed, type SweepJob, seedDocument, seedLink } from '../../../../src/lab/tools/batch/sweepJob.ts'
+import {
+  runSeed,
+  type SweepJob,
+  seedDocument,
+  seedLink,
+  trialEndLink,
+} from '../../../../src/lab/tools/batch/sweepJob.ts'
 import { IS_LONG } from '../../../effort.ts'
 
 const SEEDS = IS_LONG ? 10 : 3
@@ -26,8 +32,11 @@ function jobFor(name: string, more: Partial<SweepJob> = {}): SweepJob {
 }
 
 async function expectSameRun(job: SweepJob, seed: string) {
-  const { events, fingerprint } = runSeed(SIMS, job, seed)
-  const { document, problem } = await readRun((await seedLink(SIMS, job, seed, events - 1))!, SIMS)
+  const trial = runSeed(SIMS, job, seed)
+  const { events, fingerprint } = trial
+  const link = await trialEndLink(SIMS, job, trial)
+  expect(link).toBe(await seedLink(SIMS, job, seed, events - 1))
+  const { document, problem } = await readRun(link!, SIMS)
   const world = createWorld(specOfRun(scenarioOf(SIMS, document), document))
   while (world.rows < events && world.step());
   expect([seed, problem, document.fingerprint, world.fingerprint()]).toEqual([
@@ -69,7 +78,9 @@ test('there is no link to an event after ten minutes', async () => {
     isChaotic: false,
     settings: { workloadEveryUs: 60_000_000 },
   })
-  expect(await seedLink(SIMS, job, '1', runSeed(SIMS, job, '1').events - 1)).toBeNull()
+  const trial = runSeed(SIMS, job, '1')
+  expect(await seedLink(SIMS, job, '1', trial.events - 1)).toBeNull()
+  expect(await trialEndLink(SIMS, job, trial)).toBeNull()
   expect(seedDocument(SIMS, job, '1').settings).toEqual({ workloadEveryUs: 60_000_000 })
 })
 
