@@ -1,12 +1,14 @@
 // Runs the benchmarks, each in a process of its own, and prints each figure with its goal and whether it is met. It
 // judges nothing: how fast a machine is must never decide whether a change may go in. `npm run bench -- raft` runs
 // those whose name has "raft"; `TABLE=rows.md npm run bench` also writes Markdown table rows to that file.
+// Further arguments go to the benchmark: `npm run bench -- commands f204fe9`.
 
 import { spawnSync } from 'node:child_process'
 import { appendFileSync } from 'node:fs'
 import * as branches from './branches.bench.ts'
 import * as bundle from './bundle.bench.ts'
 import * as check from './check.bench.ts'
+import * as commands from './commands.bench.ts'
 import * as databases from './databases.bench.ts'
 import * as diagram from './diagram.bench.ts'
 import * as engine from './engine.bench.ts'
@@ -29,7 +31,7 @@ import * as transactions from './transactions.bench.ts'
 
 type Measured = readonly Figure[] | Promise<readonly Figure[]>
 
-const BENCHES: Readonly<Record<string, { readonly measure: () => Measured }>> = {
+const BENCHES: Readonly<Record<string, { readonly measure: (args: readonly string[]) => Measured }>> = {
   engine,
   'raft-headless': raft.headless,
   'raft-recorded': raft.recorded,
@@ -54,17 +56,20 @@ const BENCHES: Readonly<Record<string, { readonly measure: () => Measured }>> = 
   sandbox,
   bundle,
   opening,
+  commands,
 }
 const ALONE = '--alone'
 
-const [wanted = '', mode] = process.argv.slice(2)
-const names = Object.keys(BENCHES).filter((name) =>
-  mode === ALONE ? name === wanted : name.includes(wanted),
-)
+const [wanted = '', ...args] = process.argv.slice(2)
+const isAlone = args[0] === ALONE
+const names = Object.keys(BENCHES).filter((name) => (isAlone ? name === wanted : name.includes(wanted)))
 if (names.length === 0) console.log(`no benchmark of that name; try ${Object.keys(BENCHES).join(', ')}`)
 for (const name of names) {
-  if (mode === ALONE) print(await BENCHES[name]!.measure())
-  else spawnSync(process.execPath, [...process.execArgv, process.argv[1]!, name, ALONE], { stdio: 'inherit' })
+  if (isAlone) print(await BENCHES[name]!.measure(args.slice(1)))
+  else
+    spawnSync(process.execPath, [...process.execArgv, process.argv[1]!, name, ALONE, ...args], {
+      stdio: 'inherit',
+    })
 }
 
 function print(figures: readonly Figure[]): void {
