@@ -52,6 +52,22 @@ test.each([
   expect(sim?.scenarios.map(({ id }) => id)).toEqual(ids)
 })
 
+test('only the systems that were asked for are loaded, and they are listed in a fixed order', async () => {
+  const { registry: here } = registry()
+  const loadedIds = () => here.loaded().map(({ id }) => id)
+  expect(loadedIds()).toEqual([])
+  await here.of('quorum')
+  expect(loadedIds()).toEqual(['quorum'])
+  await here.of('raft')
+  expect(loadedIds()).toEqual(['raft', 'quorum'])
+})
+
+test('a loaded system keeps the stories that were loaded later', async () => {
+  await inTwoParts.of('raft/later')
+  await inTwoParts.of('raft/first')
+  expect(inTwoParts.loaded()[0]?.scenarios.map(({ id }) => id)).toEqual(ALL)
+})
+
 test('all systems come with all their stories, as the same object each time', async () => {
   expect((await inTwoParts.all())[0]).toBe((await inTwoParts.of('raft/later'))[0])
 })

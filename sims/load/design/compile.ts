@@ -14,6 +14,7 @@ import {
   type TextReading,
 } from '../../../src/design/index.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
+import { once } from '../../../src/kit/util/once.ts'
 import type { Wired } from './defaults.ts'
 import { Estimates } from './demand.ts'
 import { buildNodes } from './nodes.ts'
@@ -84,6 +85,14 @@ export function designNodes(text: string): readonly ScenarioNode[] {
   const nodes = compileNodes(text)
   if (!nodes.ok) throw new Error(`assertion failed: ${text}: ${nodes.error}`)
   return nodes.value
+}
+
+/**
+ * Defers `designNodes` until a scenario's topology is first read. Compiling even one design is slow the first time,
+ * because of the parser's regular expressions, so none is compiled while the system loads.
+ */
+export function lazyDesignNodes(text: string): () => readonly ScenarioNode[] {
+  return once(() => designNodes(text))
 }
 
 function findProblem(wired: Wired, estimates: Estimates): Problem | null {

@@ -1,17 +1,21 @@
 // The sandbox starts with a typical web service, in which every component is worth breaking.
 
-import { designNodes } from '../design/compile.ts'
+import { lazyDesignNodes } from '../design/compile.ts'
 import type { Scenario } from '../system.ts'
 import { own } from './own.ts'
 
 const LINE =
   'users(300/s, 100 keys, 10% writes) -> lb(checks every 500ms) -> api*3 -> cache -> db(primary + 2 replicas, async, 2 workers)'
 
+const topology = lazyDesignNodes(LINE)
+
 export const sandbox: Scenario = {
   ...own,
   id: 'load/sandbox',
   line: LINE,
   grammar: 2,
-  topology: designNodes(LINE),
+  get topology() {
+    return topology()
+  },
   durationUs: 8_000_000,
 }

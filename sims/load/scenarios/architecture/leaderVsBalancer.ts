@@ -4,8 +4,9 @@
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
+import { once } from '../../../../src/kit/util/once.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { designNodes } from '../../design/compile.ts'
+import { designNodes, lazyDesignNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { mostSucceed, plan, requestStatsOf, serverStatsOf } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
@@ -24,6 +25,10 @@ function enableElection(name: string, ids: readonly string[]) {
   const node = designNodes(design(', leader election, lease 3s')).find(({ id }) => id === ids[0])!
   return plan(name, 0, name, ids, node.plan!)
 }
+
+const electionChange = once(() => ({
+  add: [enableElection('api to leader election', SERVERS), enableElection('lb to follow the leader', ['lb'])],
+}))
 
 /** The utilization of each server that did any work in the seconds before the crash. */
 function utilizations(story: Story): number[] {
@@ -56,6 +61,8 @@ function recovery(story: Story) {
     : null
 }
 
+const topology = lazyDesignNodes(LINE)
+
 export const leaderVsBalancer: Scenario = {
   id: 'load/leader-vs-balancer',
   sim: 'load',
@@ -68,7 +75,9 @@ export const leaderVsBalancer: Scenario = {
   seed: '1',
   line: LINE,
   grammar: 2,
-  topology: designNodes(LINE),
+  get topology() {
+    return topology()
+  },
   settings: {},
   rules: [],
   interventions: [crash('crash', (CRASH * S) / MS, 'api1')],
@@ -132,11 +141,8 @@ export const leaderVsBalancer: Scenario = {
   },
   contrast: {
     say: 'This time, the servers elect a leader, and the other two stand by',
-    change: {
-      add: [
-        enableElection('api to leader election', SERVERS),
-        enableElection('lb to follow the leader', ['lb']),
-      ],
+    get change() {
+      return electionChange()
     },
     claims: [
       {

@@ -4,7 +4,7 @@
 
 import { type Intervention, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { designNodes } from '../../design/compile.ts'
+import { lazyDesignNodes } from '../../design/compile.ts'
 import { summarizeTraffic } from '../../ledger/traffic.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { plan, requestStatsOf, serverStatsOf } from '../measure.ts'
@@ -61,6 +61,8 @@ function latencies(story: Story) {
 
 const isAvailable = (story: Story, expected: number) => percent(availability(story) ?? 0) === expected
 
+const topology = lazyDesignNodes(LINE)
+
 export const monolithVsServices: Scenario = {
   id: 'load/monolith-vs-services',
   sim: 'load',
@@ -73,7 +75,9 @@ export const monolithVsServices: Scenario = {
   seed: '1',
   line: LINE,
   grammar: 2,
-  topology: designNodes(LINE),
+  get topology() {
+    return topology()
+  },
   settings: {},
   rules: [],
   interventions: [...SERVICES.flatMap(faultsOf), ...faultsOf('monolith', SERVICES.length)],

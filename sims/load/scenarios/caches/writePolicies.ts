@@ -4,7 +4,7 @@
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { count, crash, duration, MS, restart, tell, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { designNodes } from '../../design/compile.ts'
+import { lazyDesignNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt, plan } from '../measure.ts'
 
@@ -63,6 +63,8 @@ function readAfterCrash(story: Story, round: Round, storedWrites: number) {
 
 const lostWrite = (story: Story) => acknowledged(story, 2, 'back') && readAfterCrash(story, 2, 1)
 
+const topology = lazyDesignNodes(LINE)
+
 export const writePolicies: Scenario = {
   id: 'load/write-policies',
   sim: 'load',
@@ -76,7 +78,9 @@ export const writePolicies: Scenario = {
   seed: '1',
   line: LINE,
   grammar: 2,
-  topology: designNodes(LINE),
+  get topology() {
+    return topology()
+  },
   settings: {},
   rules: [],
   interventions: [

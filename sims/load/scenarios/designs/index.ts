@@ -2,8 +2,9 @@
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { type NarratedMoment, nodesRunning, withFields } from '../../../../src/kit/index.ts'
+import { once } from '../../../../src/kit/util/once.ts'
 import { S } from '../../../../src/kit/util/time.ts'
-import { designNodes } from '../../design/compile.ts'
+import { lazyDesignNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'
 import { FLOWS } from './flows.ts'
@@ -16,7 +17,7 @@ export const designs: readonly Scenario[] = [...REQUESTS, ...FLOWS].map(designOf
 
 function designOf(prompt: Prompt): Scenario {
   const { id, title, blurb, line, lineInGrammar1: released, asks } = prompt
-  let topology: Scenario['topology'] | undefined
+  const topology = lazyDesignNodes(line)
   return {
     id: `load/${id}`,
     sim: 'load',
@@ -28,12 +29,10 @@ function designOf(prompt: Prompt): Scenario {
     seed: '1',
     line,
     grammar: 2,
-    // Compiling every design takes longer than most runs, so each is compiled on first use.
     get topology() {
-      topology ??= designNodes(line)
-      return topology
+      return topology()
     },
-    ...(released !== undefined && { inGrammar1: { line: released, topology: nodesFromLine(released) } }),
+    ...(released !== undefined && { inGrammar1: lazyGrammar1Variant(released) }),
     settings: {},
     rules: [],
     interventions: [],
@@ -53,6 +52,16 @@ function designOf(prompt: Prompt): Scenario {
     ],
     design: { asks },
     claims: [{ text: 'Nearly all requests succeed', holds: isHealthy }],
+  }
+}
+
+function lazyGrammar1Variant(line: string): Pick<Scenario, 'line' | 'topology'> {
+  const topology = once(() => nodesFromLine(line))
+  return {
+    line,
+    get topology() {
+      return topology()
+    },
   }
 }
 

@@ -6,7 +6,7 @@ import { nodesOf, placeOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Violation } from '../../../engine/observer.ts'
 import type { Settings } from '../../../engine/process.ts'
-import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import { chaos, drawPlan, drawSettings } from '../../../kit/chaos/chaos.ts'
 import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
 import { drawOne } from '../../../kit/chaos/random.ts'
@@ -59,7 +59,7 @@ export function trial(
   const { isChaotic, endUs } = options
   const healUs = healUsOf(endUs)
   const world = createWorld(trialSpec(sim, scenario, seed, isScenario, options))
-  while (world.rows < MAX_EVENTS && world.step(endUs));
+  runWithinEventLimit(world, endUs)
   const answeredAfterHeal = world.history.some(
     ({ outcome, invokedUs }) => outcome === 'ok' && invokedUs > healUs,
   )
@@ -75,6 +75,11 @@ export function trial(
     harms: measured.outcome.harms.map(({ kind }) => ({ kind, title: harmTitle(measured, kind) })),
     isStuck: isChaotic && ((hasClients && !answeredAfterHeal) || world.rows >= MAX_EVENTS),
   }
+}
+
+/** The loop has its own function so that V8 does not recompile it whenever the code after it is deoptimized. */
+function runWithinEventLimit(world: World, endUs: number): void {
+  while (world.rows < MAX_EVENTS && world.step(endUs));
 }
 
 /** Builds the `WorldSpec` for one seed, including its random faults. */
