@@ -188,7 +188,7 @@ test('no step waits for the systems that the gallery fetches', async () => {
   const arrived = new Promise<void>((done) => {
     arrive = done
   })
-  const host = new Host({ of: async () => [pingSim], all: () => arrived.then(() => [pingSim]) })
+  const host = new Host({ ...registryWith([pingSim]), all: () => arrived.then(() => [pingSim]) })
   const lab = createLab((call) => host.answer(call))
   await lab.open('ping/pings')
   const gallery = lab.gallery()
