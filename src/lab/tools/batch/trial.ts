@@ -6,7 +6,7 @@ import { nodesOf, placeOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Violation } from '../../../engine/observer.ts'
 import type { Settings } from '../../../engine/process.ts'
-import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import { chaos, drawPlan, drawSettings } from '../../../kit/chaos/chaos.ts'
 import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
 import { drawOne } from '../../../kit/chaos/random.ts'
@@ -33,6 +33,7 @@ export interface TrialOptions {
 export interface Trial {
   readonly seed: string
   readonly events: number
+  readonly lastEventUs: number
   readonly fingerprint: string
   readonly violations: readonly Violation[]
   readonly answered: number
@@ -63,7 +64,7 @@ export function trial(
   const { isChaotic, endUs } = options
   const healUs = healUsOf(endUs)
   const world = createWorld(trialSpec(sim, scenario, seed, isScenario, options))
-  while (world.rows < MAX_EVENTS && world.step(endUs));
+  runWithinEventLimit(world, endUs)
   const answeredAfterHeal = world.history.some(
     ({ outcome, invokedUs }) => outcome === 'ok' && invokedUs > healUs,
   )
@@ -72,12 +73,18 @@ export function trial(
   return {
     seed,
     events: world.rows,
+    lastEventUs: world.nowUs,
     fingerprint: world.fingerprint(),
     violations: world.violations,
     answered: measured.outcome.succeeded,
     harms: measured.outcome.harms.map(({ kind }) => ({ kind, title: harmTitle(measured, kind) })),
     isStuck: isChaotic && ((hasClients && !answeredAfterHeal) || world.rows >= MAX_EVENTS),
   }
+}
+
+/** The loop has its own function so that V8 does not recompile it whenever the code after it is deoptimized. */
+function runWithinEventLimit(world: World, endUs: number): void {
+  while (world.rows < MAX_EVENTS && world.step(endUs));
 }
 
 /** Builds the `WorldSpec` for one seed, including its random faults. */
