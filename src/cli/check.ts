@@ -9,6 +9,7 @@ import { buildReport, type Report } from '../check/report.ts'
 import type { Verdict } from '../check/verdict.ts'
 import { formatThousands } from '../kit/util/result.ts'
 import { BadInput } from './badInput.ts'
+import { HeapBudget } from './checkMemory.ts'
 import { type CheckOptions, firstTimedOption, judgeOptions } from './checkOptions.ts'
 import { textFrom } from './files.ts'
 import { operationNames, printVerdict } from './printVerdict.ts'
@@ -20,12 +21,14 @@ const STATUS = { holds: 0, broken: 1, undecided: 3 } as const
 export function check(file: string, options: CheckOptions): number {
   const asked = judgeOptions(options)
   const progress = progressLine()
-  const read = historyFrom(file, asked.model, options.keyed, progress)
+  const heap = new HeapBudget(file)
+  const read = historyFrom(file, asked.model, options.keyed, progress, heap)
   const consistency = options.consistency === undefined ? defaultConsistency(read) : asked.consistency
   const problem = firstProblem(read.history, MODELS[asked.model], consistency)
   if (problem !== null) throw new BadInput(`${file}: line ${read.lines[problem.id]}: ${problem.sentence}`)
   checkOrderIsKnown(file, consistency, read)
   checkTimes(file, options, read)
+  heap.checkHistory(read.history, consistency)
   const onStep = (steps: number) => progress.say(`checking: ${formatThousands(steps)} steps`)
   const report = buildReport(read, { ...asked, consistency, onStep })
   progress.end()
@@ -63,11 +66,14 @@ function historyFrom(
   model: ModelName,
   isKeyed: boolean | undefined,
   progress: ProgressLine,
+  heap: HeapBudget,
 ): ReadHistory {
-  const text = textFrom(file)
+  const text = textFrom(file, (bytes) => heap.reserveText(bytes))
   const onOps = (read: number) => progress.say(`reading: ${formatThousands(read)} lines`)
   try {
-    return readHistory(text, isKeyed ?? (model === 'kv' ? true : null), onOps)
+    return readHistory(text, isKeyed ?? (model === 'kv' ? true : null), onOps, (count) =>
+      heap.checkOperations(count),
+    )
   } catch (error) {
     if (error instanceof BadHistory) throw new BadInput(`${file}: ${error.message}`)
     throw error

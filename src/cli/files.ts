@@ -7,9 +7,11 @@ import { BadInput } from './badInput.ts'
 const MEGABYTE = 1_000_000
 const MAX_MEGABYTES = 200
 
-/** Reads a file, or standard input for `-`. Throws `BadInput`. */
-export function textFrom(file: string): string {
-  const { text, guessed } = fileText(bytesFrom(file))
+/** Reads a file, or standard input for `-`. `checkSize` may refuse it before it is decoded. Throws `BadInput`. */
+export function textFrom(file: string, checkSize?: (bytes: number) => void): string {
+  const bytes = bytesFrom(file)
+  checkSize?.(bytes.length)
+  const { text, guessed } = fileText(bytes)
   if (guessed !== null) process.stderr.write(`${file}: it is not in UTF-8, and was read as ${guessed}\n`)
   return text
 }

@@ -1,13 +1,13 @@
 // The command line as a real process: the build, exit codes, worker threads, signals and pipes.
 
 import { spawn } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { randomDesigns } from '../../sims/load/randomDesigns.ts'
 import { netsplit } from './netsplit.ts'
-import { spawnBuilt, spawnFromSources } from './spawn.ts'
+import { spawnBuilt, spawnFromSources, spawnWithHeap } from './spawn.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))
 const HISTORY = join(folder, 'history.edn')
@@ -91,3 +91,21 @@ test('a closed pipe is not an error', async () => {
   await new Promise((closed) => child.on('close', closed))
   expect(err).toBe('')
 })
+
+test.each([
+  [10_000, 'linearizable', ['invoke', 'ok'], 0],
+  [80_000, 'linearizable', ['invoke', 'ok'], 2],
+  [80_000, 'serializable', ['ok'], 2],
+  [18_000, 'serializable', ['invoke', 'ok'], 2],
+])(
+  '%i operations, %s, as %j lines under a 64 MB heap exit with %i',
+  async (count, consistency, types, status) => {
+    const file = join(folder, 'large.jsonl')
+    const lines = Array.from({ length: count }, (_, i) =>
+      types.map((type) => JSON.stringify({ type, f: 'write', value: [i % 100, i], process: 0 })),
+    )
+    writeFileSync(file, lines.flat().join('\n'))
+    const result = await spawnWithHeap(64, ['check', file, '--model', 'kv', '--consistency', consistency])
+    expect([result.status, result.err.includes("Node's heap limit is 64 MB")]).toEqual([status, status === 2])
+  },
+)

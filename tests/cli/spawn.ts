@@ -9,24 +9,28 @@ import type { CommandResult } from './netsplit.ts'
 const FOLDER = `dist/under-test-${process.env.VITEST_POOL_ID}`
 let built: Promise<unknown> | null = null
 
-export async function spawnBuilt(args: readonly string[], interruptAfterMs?: number): Promise<CommandResult> {
+async function buildProgram(): Promise<string> {
   built ??= build({ configFile: 'dev/vite.node.config.ts', logLevel: 'error', build: { outDir: FOLDER } })
   await built
-  return spawnNode(`${FOLDER}/netsplit.js`, args, interruptAfterMs)
+  return `${FOLDER}/netsplit.js`
+}
+
+export async function spawnBuilt(args: readonly string[], interruptAfterMs?: number): Promise<CommandResult> {
+  return spawnNode([await buildProgram(), ...args], interruptAfterMs)
+}
+
+export async function spawnWithHeap(megabytes: number, args: readonly string[]): Promise<CommandResult> {
+  return spawnNode([`--max-old-space-size=${megabytes}`, await buildProgram(), ...args])
 }
 
 /** Runs the launcher of a checkout, which compiles the sources as it loads them. */
 export function spawnFromSources(args: readonly string[]): Promise<CommandResult> {
-  return spawnNode('bin/netsplit.js', args)
+  return spawnNode(['bin/netsplit.js', ...args])
 }
 
-function spawnNode(
-  program: string,
-  args: readonly string[],
-  interruptAfterMs?: number,
-): Promise<CommandResult> {
+function spawnNode(args: readonly string[], interruptAfterMs?: number): Promise<CommandResult> {
   return new Promise((resolve) => {
-    const child = spawn('node', [program, ...args], { env: { ...process.env, NO_COLOR: '1' } })
+    const child = spawn('node', args, { env: { ...process.env, NO_COLOR: '1' } })
     let [out, err] = ['', '']
     child.stdout.on('data', (text) => {
       out += text

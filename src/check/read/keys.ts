@@ -40,6 +40,6 @@ export function looksKeyed(ops: readonly ParsedOp[]): boolean {
   throw new BadHistory(line, `${both} may be a key with its value, or one value: pass --keyed or --no-keyed`)
 }
 
-function isPair(value: Value): value is readonly [Value, Value] {
+export function isPair(value: Value): value is readonly [Value, Value] {
   return isList(value) && value.length === 2
 }

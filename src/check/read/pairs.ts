@@ -1,6 +1,7 @@
 // Pairs each invocation with its completion by process, since a process runs one operation at a time.
 
 import { BadHistory } from './badHistory.ts'
+import { checkCompletion } from './contradictions.ts'
 import type { ParsedOp } from './parseOps.ts'
 
 export interface Pair {
@@ -16,7 +17,7 @@ export interface Pair {
  * Pairs invocations with completions. After an `info` completion, a process may either invoke another operation or
  * report the final outcome. Throws `BadHistory`.
  */
-export function pairInvocations(ops: Iterable<ParsedOp>): readonly Pair[] {
+export function pairInvocations(ops: Iterable<ParsedOp>, arePairs: boolean): readonly Pair[] {
   const pairs: Pair[] = []
   const latest = new Map<string, number>()
   let position = 0
@@ -30,6 +31,7 @@ export function pairInvocations(ops: Iterable<ParsedOp>): readonly Pair[] {
     } else {
       if (pair === undefined || isOver(pair)) throw neverInvokedError(op)
       if (pair.begin.f !== op.f && !isBareFailure(op)) throw mismatchedCompletionError(op, pair)
+      checkCompletion(pair.begin, op, arePairs)
       pairs[place!] = { ...pair, end: op, endedAt: position }
     }
     position++

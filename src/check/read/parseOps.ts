@@ -87,8 +87,7 @@ function parseFunctionAndValue(
 ): Pick<ParsedOp, 'f' | 'value'> {
   if (f === null && isTransaction(value)) return { f: 'txn', value }
   if (typeof f !== 'string') throw new BadHistory(line, `f is ${inputExcerpt(textOf(f))}: it must be a name`)
-  const name = normalizeOpName(f)
-  return { f: NAMES[name] ?? name, value }
+  return { f: functionNameOf(f), value }
 }
 
 /**
@@ -120,8 +119,7 @@ function isFullStep(step: Value): boolean {
 function unwrap(op: ParsedOp): ParsedOp {
   if (op.f !== 'txn' || !isList(op.value)) return op
   const [f, key, value = null] = op.value[0] as readonly [string, Value, Value?]
-  const name = normalizeOpName(f)
-  return { ...op, f: NAMES[name] ?? name, key: nameOf(key), value }
+  return { ...op, f: functionNameOf(f), key: nameOf(key), value }
 }
 
 /** True for a list of steps, such as `[[:append :x 1] [:r :y nil]]`. */
@@ -141,6 +139,12 @@ function timeOf({ time = null }: Fields, line: number): ParsedOp['time'] {
 /** Normalizes the spelling of a name, so that ":Write" becomes "write". */
 function normalizeOpName(name: string): string {
   return name.trim().replace(/^:/, '').toLowerCase()
+}
+
+/** Normalizes the name of a function and resolves its alias, so that ":w" becomes "write". */
+export function functionNameOf(spelling: string): string {
+  const name = normalizeOpName(spelling)
+  return NAMES[name] ?? name
 }
 
 /** Converts a string, number or keyword to a name. 7 and "7" give the same name. */

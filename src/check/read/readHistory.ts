@@ -33,23 +33,29 @@ export interface ReadHistory extends Omit<Expanded, 'ops'> {
 const MAX_LINES = 2_000_000
 const TOO_LONG = 'a history of more than 1,000,000 operations; split it by key'
 const PROGRESS_INTERVAL = 50_000
+const SIZE_CHECK_INTERVAL = 100
 
 /**
  * Parses a history. `isKeyed` says whether values are `[key value]` pairs; pass null to detect it. Throws `BadHistory`.
+ * `checkSize` receives the number of operations as it becomes known, starting before the parse, and may throw.
  */
 export function readHistory(
   given: string,
   isKeyed: boolean | null,
   onOps: (read: number) => void = () => {},
+  checkSize: (operations: number) => void = () => {},
 ): ReadHistory {
   // Convert CR-only line endings. Otherwise a comment would never end, and everything would be reported on line 1.
   const text = given.includes('\n') ? given : given.replaceAll('\r', '\n')
-  if (hasTooMany(text)) throw new BadHistory(null, TOO_LONG)
+  const invocations = countInvocations(text)
+  if (invocations > MAX_LINES / 2) throw new BadHistory(null, TOO_LONG)
+  checkSize(invocations)
   let leftOut = 0
   const all: ParsedOp[] = []
   const forms = isTable(text) ? readTable(text) : readForms(text, notationOf(text))
   for (const op of parseOps(forms, () => leftOut++)) {
     if (all.push(op) % PROGRESS_INTERVAL === 0) onOps(all.length)
+    if (all.length % SIZE_CHECK_INTERVAL === 0) checkSize(all.length / 2)
     if (all.length > MAX_LINES) throw new BadHistory(op.line, TOO_LONG)
   }
   const asWritten = unwrapSingleSteps(all)
@@ -57,8 +63,9 @@ export function readHistory(
   const sorted = sortLines(asWritten)
   const { ops, hasProcesses, realTimeGap } = expand(sorted)
   if (ops.length > MAX_LINES) throw new BadHistory(null, TOO_LONG)
+  checkSize(ops.length / 2)
   const arePairs = isKeyed ?? looksKeyed(ops)
-  const pairs = pairInvocations(ops)
+  const pairs = pairInvocations(ops, arePairs)
   const toUs = microsecondsIn(ops.map(({ time }) => time))
   return {
     history: pairs.map((pair, id) => ({ id, ...operationOf(pair, arePairs), ...timesOf(pair, toUs) })),
@@ -74,11 +81,11 @@ export function readHistory(
 }
 
 /** A quick size check before parsing, which would take a minute on an oversized history. */
-function hasTooMany(text: string): boolean {
+function countInvocations(text: string): number {
   let count = 0
   for (let at = text.indexOf('invoke'); at >= 0 && count <= MAX_LINES / 2; count++)
     at = text.indexOf('invoke', at + 1)
-  return count > MAX_LINES / 2
+  return count
 }
 
 function initialIn(op: ParsedOp, arePairs: boolean): (readonly [string, Value])[] {

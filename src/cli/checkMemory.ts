@@ -1,0 +1,65 @@
+// Refuses a history that will not fit in Node's heap. Running out of heap aborts the process and cannot be caught.
+
+import { getHeapStatistics } from 'node:v8'
+import type { History } from '../check/history.ts'
+import { stepsOf } from '../check/isolation/steps.ts'
+import type { Consistency } from '../check/judge.ts'
+import { formatThousands } from '../kit/util/result.ts'
+import { BadInput } from './badInput.ts'
+
+/** The unit of `--max-old-space-size`. */
+const MEGABYTE = 1024 * 1024
+/** V8's heap limit includes the young generation, which cannot hold long-lived data. */
+const YOUNG_GENERATION_BYTES = 48 * MEGABYTE
+/** V8 aborts before the heap is completely full, once garbage collection stops making progress. */
+const USABLE_SHARE = 0.9
+/** These two were measured as the smallest heap in which a check finishes, and rounded up. */
+const BYTES_PER_OPERATION = 1_400
+const BYTES_PER_GRAPH_STEP = 1_400
+/** The other checkers build a graph or a search over the whole history, rather than over one key at a time. */
+const PER_KEY_CHECKS: readonly Consistency[] = ['linearizable', 'convergence', 'lost-writes', 'staleness']
+
+/** Each method throws `BadInput` if the check is not expected to fit. */
+export class HeapBudget {
+  private readonly file: string
+  private readonly limitBytes = findHeapLimit()
+  /** The program itself, and the text of the history once its size is known. */
+  private baseBytes = getHeapStatistics().used_heap_size
+
+  constructor(file: string) {
+    this.file = file
+  }
+
+  reserveText(bytes: number): void {
+    this.baseBytes += bytes
+    this.require(this.baseBytes)
+  }
+
+  /** The heap in use counts too, because large values take more than the estimate. */
+  checkOperations(count: number): void {
+    this.require(Math.max(this.baseBytes + count * BYTES_PER_OPERATION, getHeapStatistics().used_heap_size))
+  }
+
+  checkHistory(history: History, consistency: Consistency): void {
+    if (PER_KEY_CHECKS.includes(consistency)) return
+    const steps = history.reduce((sum, operation) => sum + stepsOf(operation).length, 0)
+    this.require(this.baseBytes + history.length * BYTES_PER_OPERATION + steps * BYTES_PER_GRAPH_STEP)
+  }
+
+  private require(bytes: number): void {
+    if (bytes <= this.limitBytes * USABLE_SHARE) return
+    const neededMb = Math.ceil(bytes / USABLE_SHARE / MEGABYTE)
+    const limitMb = Math.round(this.limitBytes / MEGABYTE)
+    const suggestedMb = 2 ** Math.ceil(Math.log2(2 * neededMb))
+    throw new BadInput(
+      `${this.file}: this history needs an estimated ${formatThousands(neededMb)} MB of memory or more, but Node's heap limit is ${formatThousands(limitMb)} MB; split it by key, or set NODE_OPTIONS=--max-old-space-size=${suggestedMb}`,
+    )
+  }
+}
+
+/** Prefers the flag, because the size of the young generation varies between versions of Node. */
+function findHeapLimit(): number {
+  const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join(' ')
+  const megabytes = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1] ?? 0)
+  return megabytes > 0 ? megabytes * MEGABYTE : getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES
+}
