@@ -1,12 +1,13 @@
 // The event sourcing sandbox: where reads go, and when a consumer commits its offset.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { crashIf, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from './guaranteeLimits.ts'
 import type { EventsSettings, Level } from './settings.ts'
 import type { EventsSystem } from './system.ts'
 
 const READS: SettingControl = {
   title: 'Read from',
+  keyFigures: ['staleReads'],
   options: [
     {
       name: 'Read model',
@@ -23,6 +24,9 @@ const READS: SettingControl = {
 
 const DELIVERY: SettingControl = {
   title: 'Commit offset',
+  keyFigures: ['eventsSkipped', 'eventsAppliedTwice'],
+  // The order of the two writes matters only if a read model crashes between them.
+  relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'projector') ? 2 : 0),
   options: [
     { name: 'Atomic commit', label: 'Atomically', settings: { commit: 'together' } },
     { name: 'At-most-once', label: 'Before', settings: { commit: 'before' } },
@@ -66,4 +70,5 @@ export const sandbox: Sandbox<EventsSystem> = {
         ),
     },
   ],
+  comparison: { levels: ['lagEvents'] },
 }

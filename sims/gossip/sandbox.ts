@@ -1,6 +1,6 @@
 // The gossip sandbox: suspicion timeout, indirect probes and client cache TTL.
 
-import { MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { disruptsNetwork, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
 function durationControl(title: string, key: string, choicesMs: readonly number[]): SettingControl {
@@ -11,8 +11,21 @@ function durationControl(title: string, key: string, choicesMs: readonly number[
   return { title, options }
 }
 
+const SUSPICION: SettingControl = {
+  ...durationControl('Suspicion', 'suspicionUs', [0, 1_500, 5_000]),
+  keyFigures: ['falsePositives', 'detectionMs'],
+}
+
+const CLIENT_CACHE: SettingControl = {
+  ...durationControl('Client cache', 'cacheTtlUs', [0, 1_000, 10_000]),
+  keyFigures: ['misroutedRequests', 'errorRate'],
+}
+
 const INDIRECT: SettingControl = {
   title: 'Indirect probes',
+  keyFigures: ['falsePositives'],
+  // An indirect probe finds another path to a running member.
+  relevance: (action) => (disruptsNetwork(action) ? 2 : 0),
   options: [
     { name: 'Indirect probes', label: 'On', settings: { indirectProbes: 3 } },
     { name: 'Direct pings only', label: 'Off', settings: { indirectProbes: 0 } },
@@ -23,11 +36,9 @@ export const sandbox: Sandbox<System> = {
   guarantee:
     'Every member eventually learns of a crash. A slow or unreachable member can be declared dead too.',
   controls: (_, nodes) => [
-    durationControl('Suspicion', 'suspicionUs', [0, 1_500, 5_000]),
+    SUSPICION,
     INDIRECT,
-    ...(nodes.some(({ process }) => process === 'client')
-      ? [durationControl('Client cache', 'cacheTtlUs', [0, 1_000, 10_000])]
-      : []),
+    ...(nodes.some(({ process }) => process === 'client') ? [CLIENT_CACHE] : []),
   ],
   requests: [
     { action: 'request', title: 'Request', icon: 'write' },
@@ -50,4 +61,5 @@ export const sandbox: Sandbox<System> = {
       fire: (note) => (note.code === 'pings' ? { kind: 'pause', node: note.fields.member } : null),
     },
   ],
+  comparison: { levels: ['messageLoad'] },
 }

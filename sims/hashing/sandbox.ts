@@ -1,14 +1,27 @@
 // The sharding sandbox: the placement scheme, virtual nodes and replicas.
 
-import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { countControl, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { SandboxAction } from '../../src/kit/sandbox/sandbox.ts'
 import { whyNotLeast } from './guaranteeLimits.ts'
 import { quorumSizeOf } from './protocol/layout.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'
 import type { StoreSettings } from './settings.ts'
 import type { HashingSystem } from './system.ts'
 
+/** Placement decides which keys move when a node joins or leaves, or when a cache drops out. */
+function ratePlacement(action: SandboxAction): number {
+  return action.kind === 'tell' || isAimedAt(action, 'cache') ? 2 : Number(action.kind === 'request')
+}
+
+const REPLICAS: SettingControl = {
+  ...countControl('Replicas', 'Replicas', 'copies', 3),
+  keyFigures: ['errorRate', 'keysLost'],
+}
+
 const PLACEMENT: SettingControl = {
   title: 'Placement',
+  keyFigures: ['keysMoved'],
+  relevance: ratePlacement,
   options: [
     { ...RING, label: 'Ring', settings: { scheme: 'ring' } },
     { ...MOD_N, settings: { scheme: 'modulo' } },
@@ -17,6 +30,8 @@ const PLACEMENT: SettingControl = {
 
 const VIRTUAL_NODES: SettingControl = {
   title: 'Virtual nodes',
+  keyFigures: ['keysMoved'],
+  relevance: ratePlacement,
   options: [1, 6, 64].map((tokens) => ({
     name: tokens === 1 ? 'One position per node' : `${tokens} virtual nodes each`,
     label: String(tokens),
@@ -41,9 +56,7 @@ export const sandbox: Sandbox<HashingSystem> = {
     PLACEMENT,
     ...(scheme === 'ring' ? [VIRTUAL_NODES] : []),
     // Caches and explicit shards have a fixed replication factor.
-    ...(nodes.some(({ plan }) => plan?.copies !== undefined)
-      ? []
-      : [countControl('Replicas', 'Replicas', 'copies', 3)]),
+    ...(nodes.some(({ plan }) => plan?.copies !== undefined) ? [] : [REPLICAS]),
   ],
   figures: [
     { id: 'keysMoved', title: 'Owner changes' },

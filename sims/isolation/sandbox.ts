@@ -1,11 +1,14 @@
 // The isolation sandbox: the level, the commit mode, and crashes on either side of a commit.
 
-import { crashIf, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { crashIf, isAimedAt, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { Level } from './protocol/sql.ts'
 import type { System } from './system.ts'
 
 const LEVEL: SettingControl = {
   title: 'Isolation level',
+  keyFigures: ['anomalies', 'aborts'],
+  // Every level recovers from a crash in the same way.
+  relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'database') ? 0 : 1),
   options: [
     {
       name: 'Read committed',
@@ -27,8 +30,12 @@ const LEVEL: SettingControl = {
   ],
 }
 
+const DISK_FAULTS: readonly string[] = ['crash', 'slowDisk', 'lyingDisk']
+
 const COMMIT: SettingControl = {
   title: 'Commit',
+  keyFigures: ['lostWrites', 'p50Ms'],
+  relevance: (action) => (DISK_FAULTS.includes(action.kind) && isAimedAt(action, 'database') ? 2 : 0),
   options: [
     { name: 'Synchronous commit', label: 'Sync', settings: { synchronousCommit: true } },
     { name: 'Asynchronous commit', label: 'Async', settings: { synchronousCommit: false } },

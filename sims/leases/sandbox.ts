@@ -1,10 +1,13 @@
 // The distributed lock sandbox: fencing, and a holder that pauses at the worst moment.
 
-import type { Sandbox, SettingControl } from '../../src/kit/index.ts'
+import { isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { LeasesSystem } from './system.ts'
 
 const STORAGE: SettingControl = {
   title: 'Fencing',
+  keyFigures: ['lostWrites'],
+  // Fencing stops a holder that outlives its lease, which a crashed worker does not.
+  relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'worker') ? 0 : 2),
   options: [
     {
       name: 'Fencing tokens',
@@ -18,6 +21,7 @@ const STORAGE: SettingControl = {
 
 const LEASE: SettingControl = {
   title: 'Lease',
+  keyFigures: ['doubleHoldersMs', 'longestOutageMs'],
   options: [500, 1_500, 5_000].map((ms) => ({
     name: `${ms / 1000} s lease`,
     label: `${ms / 1000} s`,

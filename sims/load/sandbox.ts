@@ -8,11 +8,12 @@ import {
   serializeDesign,
   setOption,
 } from '../../src/design/index.ts'
-import { crashIf, isSameJson, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
-import type { SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
+import { crashIf, isAimedAt, isSameJson, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { SandboxAction, SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
 import { compile } from './design/compile.ts'
 import { isReplicated } from './design/databases.ts'
 import { optionsInEffect } from './design/defaults.ts'
+import { latencyAtUs } from './ledger/histogram.ts'
 import type { LoadSystem, ProcessName } from './system.ts'
 import { describeGuarantee } from './view/guarantee.ts'
 
@@ -52,6 +53,23 @@ function listQuorums(symbol: string, n: number): readonly Choice[] {
   }))
 }
 
+const KEY_FIGURES: Readonly<Record<string, readonly string[]>> = {
+  replication: ['lostWrites', 'p50Ms'],
+  readFrom: ['staleReads', 'p99Ms'],
+  r: ['staleReads', 'errorRate'],
+  w: ['staleReads', 'errorRate'],
+  idempotencyKeys: ['duplicateWrites'],
+}
+
+/** Rates how much an option of the database bears on an action. Any action can cause a retry. */
+function rateOption(key: string, database: string, action: SandboxAction): number {
+  if (key === 'idempotencyKeys') return 1
+  const isFault = action.kind !== 'set'
+  if (isFault && action.nodes.some(({ id }) => id.startsWith(`${database}-`))) return 2
+  // Replicas can absorb the reads that more users or a failed cache send to the primary.
+  return key === 'readFrom' && (!isFault || isAimedAt(action, 'users') || isAimedAt(action, 'cache')) ? 1 : 0
+}
+
 /**
  * The controls for the first replicated database. They never change the set of nodes, so that the user's faults still
  * apply.
@@ -79,6 +97,8 @@ function listControls(line: string): readonly SettingControl[] {
   }
   const control = (title: string, key: string, choices: readonly Choice[]): SettingControl => ({
     title,
+    keyFigures: KEY_FIGURES[key]!,
+    relevance: (action) => rateOption(key, name, action),
     options: choices.map(({ value, ...option }) => ({ ...option, settings: { line: rewrite(key, value) } })),
   })
   if (current.replication === 'quorum')
@@ -126,4 +146,14 @@ export const sandbox: Sandbox<LoadSystem> = {
     { id: 'p99Ms', title: 'p99 of successes' },
     { id: 'lostWrites', title: 'Lost writes' },
   ],
+  comparison: {
+    levels: ['backlog', 'dirtyWrites', 'queuedRequests', 'unreplicatedWrites', 'hottestShardShare'],
+    // This is the p99 of the whole run, and the comparison has its own.
+    ignored: ['p99OverGoalMs'],
+    latenciesBetween(before, after) {
+      const earlier = before.ledger.tally.latencies
+      const counts = after.ledger.tally.latencies.map((count, i) => count - (earlier[i] ?? 0))
+      return { p50Us: latencyAtUs(counts, 0.5), p99Us: latencyAtUs(counts, 0.99) }
+    },
+  },
 }

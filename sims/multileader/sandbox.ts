@@ -8,6 +8,7 @@ import type { System } from './system.ts'
 
 const RESOLUTION: SettingControl = {
   title: 'Conflicts',
+  keyFigures: ['lostWrites'],
   options: [
     {
       name: 'Last write wins',
@@ -48,6 +49,7 @@ const DATA: SettingControl = {
 
 const WITHDRAWALS: SettingControl = {
   title: 'Withdrawals',
+  keyFigures: ['overdrafts', 'errorRate'],
   options: [
     { name: 'Local approval', label: 'Local', settings: { withdrawals: 'local' } },
     { name: 'Home region', settings: { withdrawals: 'home' } },

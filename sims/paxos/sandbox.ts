@@ -5,6 +5,7 @@ import type { System } from './system.ts'
 
 const PROTOCOL: SettingControl = {
   title: 'Protocol',
+  keyFigures: ['ballots', 'p50Ms'],
   options: [
     {
       name: 'Basic Paxos',
@@ -21,6 +22,7 @@ const PROTOCOL: SettingControl = {
 
 const BACKOFF: SettingControl = {
   title: 'Backoff',
+  keyFigures: ['ballots'],
   options: [
     { name: 'Randomized backoff', label: 'Random', settings: { backoffUs: 60 * MS } },
     { name: 'No backoff', label: 'None', settings: { backoffUs: 0 } },
@@ -60,4 +62,5 @@ export const sandbox: Sandbox<System> = {
       fire: ({ code, node }) => crashIf(code === 'accepts', node),
     },
   ],
+  comparison: { ignored: ['valuesChosen'] },
 }

@@ -8,10 +8,10 @@ import type { QuorumSystem } from './system.ts'
 const MAX_COPIES = 5
 
 /** Turns write-back off for R = 1 and on otherwise, because a read that writes back needs W replicas. */
-function withWriteBack({ title, options }: SettingControl): SettingControl {
+function withWriteBack(control: SettingControl): SettingControl {
   return {
-    title,
-    options: options.map((each) => ({
+    ...control,
+    options: control.options.map((each) => ({
       ...each,
       settings: { ...each.settings, writeBack: each.settings.r !== 1 },
     })),
@@ -37,6 +37,6 @@ export const sandbox: Sandbox<QuorumSystem> = {
       withWriteBack(countControl('Read quorum (R)', 'R', 'r', copies)),
       countControl('Write quorum (W)', 'W', 'w', copies),
       countControl('Replicas (N)', 'N', 'n', replicas),
-    ]
+    ].map((control) => ({ ...control, keyFigures: ['staleReads', 'errorRate'] }))
   },
 }

@@ -1,10 +1,27 @@
 // The Raft sandbox: how reads are served, and crashes around a write.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  crashIf,
+  disruptsNetwork,
+  isAimedAt,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import type { RaftSystem } from './system.ts'
+
+const STALLS: readonly string[] = ['pause', 'slow', 'slowDisk', 'clock']
 
 const READS: SettingControl = {
   title: 'Reads',
+  keyFigures: ['staleReads', 'p50Ms'],
+  // Reads are at stake if a client is cut off with a server, or if the leader or several servers are affected.
+  relevance(action, all) {
+    if (action.kind === 'request') return 1
+    if (!isAimedAt(action, 'server')) return 0
+    if (action.kind === 'cut' && isAimedAt(action, 'client')) return 3
+    const servers = all.flatMap(({ nodes }) => nodes.filter(({ process }) => process === 'server'))
+    return action.isOnLeader || new Set(servers).size > 1 ? 1 : 0
+  },
   options: [
     {
       name: 'Linearizable reads',
@@ -24,6 +41,10 @@ const READS: SettingControl = {
 
 const ELECTIONS: SettingControl = {
   title: 'Elections',
+  keyFigures: ['elected', 'candidate'],
+  // PreVote and CheckQuorum act on a server that is running but out of touch.
+  relevance: (action) =>
+    isAimedAt(action, 'server') && (disruptsNetwork(action) || STALLS.includes(action.kind)) ? 2 : 0,
   options: [
     { name: 'Basic Raft', label: 'Basic', settings: { preVote: false, checkQuorum: false } },
     { name: 'PreVote and CheckQuorum', label: 'PreVote', settings: { preVote: true, checkQuorum: true } },
@@ -49,4 +70,10 @@ export const sandbox: Sandbox<RaftSystem> = {
         note.code === 'completed' ? crashIf(note.fields.status === 'writeDone', note.fields.server) : null,
     },
   ],
+  comparison: {
+    counters: [
+      { note: 'elected', title: 'leader changes' },
+      { note: 'candidate', title: 'elections started' },
+    ],
+  },
 }

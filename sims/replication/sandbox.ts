@@ -1,12 +1,22 @@
 // The replication sandbox: when a write is acknowledged, and where reads go.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  crashIf,
+  disruptsNetwork,
+  isAimedAt,
+  type Sandbox,
+  type SettingControl,
+} from '../../src/kit/index.ts'
 import { whyLogsMayDiverge } from './guaranteeLimits.ts'
 import type { ReplicationSettings } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 
 const REPLICATION: SettingControl = {
   title: 'Replication',
+  keyFigures: ['lostWrites', 'p50Ms'],
+  // A fault on the primary can lose writes, and one on a replica can hold up synchronous writes.
+  relevance: (action) =>
+    action.isOnLeader ? 3 : action.kind === 'request' || isAimedAt(action, 'replica') ? 1 : 0,
   options: [
     {
       name: 'Async',
@@ -26,6 +36,10 @@ const REPLICATION: SettingControl = {
 
 const READS: SettingControl = {
   title: 'Read from',
+  keyFigures: ['staleReads'],
+  // A replica that is running but behind serves stale reads.
+  relevance: (action) =>
+    isAimedAt(action, 'replica') ? (action.kind === 'crash' ? 1 : 2) : Number(action.kind === 'request'),
   options: [
     { name: 'Primary reads', label: 'Primary', settings: { reads: 'primary' } },
     { name: 'Replica reads', label: 'Any replica', settings: { reads: 'anywhere' } },
@@ -34,6 +48,11 @@ const READS: SettingControl = {
 
 const PARTITION: SettingControl = {
   title: 'When cut off',
+  keyFigures: ['errorRate', 'lostWrites'],
+  relevance(action) {
+    if (!disruptsNetwork(action) || action.nodes.every(({ process }) => process === 'client')) return 0
+    return action.kind === 'cut' && isAimedAt(action, 'client') ? 4 : 1
+  },
   options: [
     { name: 'Refuse requests (CP)', label: 'Refuse (CP)', settings: { whenCutOff: 'refuse' } },
     { name: 'Keep answering (AP)', label: 'Answer (AP)', settings: { whenCutOff: 'answer' } },

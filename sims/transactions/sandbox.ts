@@ -6,6 +6,7 @@ import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
   title: 'Protocol',
+  keyFigures: ['blockedMs', 'partialResults'],
   options: [
     {
       name: '2PC',

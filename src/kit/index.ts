@@ -131,6 +131,8 @@ export type { HoldPicture } from './pictures/transactionsPicture.ts'
 export {
   countControl,
   crashIf,
+  disruptsNetwork,
+  isAimedAt,
   type RequestTool,
   type Sandbox,
   type SettingControl,

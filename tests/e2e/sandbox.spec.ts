@@ -97,7 +97,7 @@ test('lose an acknowledged write, then see sync replication keep it', async ({ p
   await expect(figure(page, 'Lost writes')).toHaveText(/^[1-9]/, PLAYING)
   await button(page, 'Replay my faults with Sync').click()
   const cells = page.getByRole('row', { name: /Acknowledged writes lost/ }).getByRole('cell')
-  await expect(cells).toHaveText([/worse [1-9]/, /better 0/])
+  await expect(cells).toHaveText([/worse [1-9]/, /better 0/], PLAYING)
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
 })
 
@@ -132,7 +132,7 @@ test('block 2PC, then replay it as a saga', async ({ page }) => {
   await expect(account(page).locator('[data-tone=stuck]')).toContainText(/wait/, PLAYING)
   await button(page, 'Replay my faults with Saga').click()
   const cells = page.getByRole('row', { name: /Longest in doubt/ }).getByRole('cell')
-  await expect(cells).toHaveText([/worse \d,\d{3} ms/, /better 0 ms/])
+  await expect(cells).toHaveText([/worse \d,\d{3} ms/, /better 0 ms/], PLAYING)
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
   await page.goBack()
   await expect(account(page)).toContainText('You crashed')

@@ -11,8 +11,8 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
    * The two or three settings that define the trade-off. For comparison, the user's faults are replayed with the option
-   * at the opposite end of the first control. The design or cluster text counts as the setting `line`, so an option can
-   * replace it.
+   * at the opposite end of the most relevant control. The design or cluster text counts as the setting `line`, so an
+   * option can replace it.
    */
   controls?(
     settings: SettingsOf<S> & { readonly line?: Settings[string] },
@@ -23,6 +23,42 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   readonly triggers?: readonly Trigger<S>[]
   /** Fields of the outcome or of its details, shown next to availability. Default: lost writes and stale reads. */
   readonly figures?: BySettings<S, readonly OutcomeFigure[]>
+  readonly comparison?: ComparisonRules<S>
+}
+
+/** What a comparison of two settings needs in order to measure from the first fault onward. */
+export interface ComparisonRules<S extends SystemTypes = AnySystem> {
+  /** Extra figures, each of which counts the notes with one code. The code is the figure's id. */
+  readonly counters?: readonly { readonly note: StoryNote<S>['code']; readonly title: string }[]
+  /** Ids of the outcome's details that are current levels rather than running totals. */
+  readonly levels?: readonly string[]
+  /** Ids of the outcome's details that should not be compared. */
+  readonly ignored?: readonly string[]
+  /** Latency percentiles between two moments, for a system whose history is only a sample of its requests. */
+  latenciesBetween?(
+    before: S['truth'],
+    after: S['truth'],
+  ): { readonly p50Us: number | null; readonly p99Us: number | null }
+}
+
+/** A fault, operation or client request of a sandbox run. */
+export interface SandboxAction {
+  readonly kind: Command['kind'] | 'request'
+  /** The nodes that it is aimed at. For a partition, they are the smaller side. */
+  readonly nodes: readonly ScenarioNode[]
+  /** True if one of these nodes was the leader just before. */
+  readonly isOnLeader: boolean
+}
+
+const DISRUPTIONS: readonly SandboxAction['kind'][] = ['cut', 'hold', 'loss', 'latency', 'reorder', 'message']
+
+/** True if the action loses or delays messages between running nodes. */
+export function disruptsNetwork({ kind }: SandboxAction): boolean {
+  return DISRUPTIONS.includes(kind)
+}
+
+export function isAimedAt({ nodes }: SandboxAction, process: string): boolean {
+  return nodes.some((node) => node.process === process)
 }
 
 type BySettings<S extends SystemTypes, T> = T | ((settings: SettingsOf<S>) => T)
@@ -32,6 +68,13 @@ export interface SettingControl {
   readonly options: readonly SettingOption[]
   /** The control changes the client workload rather than the system, so comparison replays leave it unchanged. */
   readonly isWorkload?: true
+  /** Ids of the figures that the setting exists for. Its comparison shows them even if they do not differ. */
+  readonly keyFigures?: readonly string[]
+  /**
+   * How much the setting bears on an action, given all actions of the run. The control with the highest score is
+   * suggested first, and one that scores 0 for every action is not offered. Default: 1.
+   */
+  relevance?(action: SandboxAction, all: readonly SandboxAction[]): number
 }
 
 export interface SettingOption extends TradeoffSide {

@@ -1,4 +1,4 @@
-// Measures two runs side by side: a lesson and its variant, or a sandbox under two settings.
+// Measures a lesson and its variant side by side. A sandbox's comparison has the same picture.
 
 import { produce } from 'immer'
 import { type Metric, metricText } from '../../kit/metrics/metric.ts'
@@ -15,7 +15,18 @@ import { isStock } from '../run/timeline/difference.ts'
 export interface TradeoffPicture {
   readonly title: string
   readonly sides: readonly (TradeoffSide & { readonly frame: Frame })[]
-  readonly rows: readonly { readonly title: string; readonly cells: readonly TradeoffCell[] }[]
+  readonly rows: readonly Row[]
+  /** How a sandbox's comparison was measured. */
+  readonly method?: string
+  /** True while seeds remain to be measured. No side is marked until then. */
+  readonly isPartial?: boolean
+}
+
+interface Row {
+  readonly title: string
+  readonly cells: readonly TradeoffCell[]
+  /** How the difference held up on other seeds. */
+  readonly note?: string
 }
 
 export interface TradeoffCell {
@@ -25,7 +36,6 @@ export interface TradeoffCell {
   readonly bar: number | null
 }
 
-type Row = TradeoffPicture['rows'][number]
 type Figure = Metric & { readonly better: NonNullable<TradeoffRow<Story>['better']> }
 
 interface Column {
@@ -37,7 +47,7 @@ interface Column {
 
 /** Smaller differences between durations are noise from the seed, and get no verdict. */
 const MIN_RELATIVE_DIFFERENCE = 0.1
-const MAX_DEFAULT_ROWS = 4
+export const MAX_DEFAULT_ROWS = 4
 
 /** Compares a lesson with its variant, or returns null if it has none. The user's own changes apply to both columns. */
 export function measureTradeoff({ place, document }: Recording): TradeoffPicture | null {
@@ -58,7 +68,7 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
 }
 
 /** Measures two runs from their start until `untilUs`. */
-export function compareRuns(
+function compareRuns(
   [left, right]: readonly [Recording, Recording],
   tradeoff: Tradeoff<Story>,
   untilUs: number,
@@ -111,24 +121,26 @@ function guaranteeRows(columns: readonly Column[]): Row[] {
 function figureRows(left: Column, right: Column, onlyDifferences: boolean): Row[] {
   const rows = left.figures.flatMap((a) => {
     const b = right.figures.find(({ title }) => title === a.title)
-    return b === undefined ? [] : [{ title: a.title, cells: [compare(a, b), compare(b, a)] }]
+    return b === undefined
+      ? []
+      : [{ title: a.title, cells: [compareFigures(a, b, a.better), compareFigures(b, a, b.better)] }]
   })
   return onlyDifferences
     ? rows.filter(({ cells }) => cells[0]!.verdict !== null).slice(0, MAX_DEFAULT_ROWS)
     : rows
 }
 
-function compare(own: Figure, other: Figure): TradeoffCell {
+export function compareFigures(own: Metric, other: Metric, better: Figure['better']): TradeoffCell {
   const [text, a, b] = [metricText(own), valueOfFigure(own), valueOfFigure(other)]
   if (a === null || b === null) return { text, verdict: null, bar: null }
   const larger = Math.max(a, b)
   const noise = own.unit === 'us' ? larger * MIN_RELATIVE_DIFFERENCE : 0
-  const isTie = own.better === 'neither' || Math.abs(a - b) <= noise
-  const verdict = a < b === (own.better === 'lower') ? 'better' : 'worse'
+  const isTie = better === 'neither' || Math.abs(a - b) <= noise
+  const verdict = a < b === (better === 'lower') ? 'better' : 'worse'
   return { text, verdict: isTie ? null : verdict, bar: larger > 0 ? Math.max(0, a) / larger : 0 }
 }
 
 /** "3 of 5" is compared as a fraction, because the two runs may have sent different numbers of requests. */
-function valueOfFigure({ amount, of }: Figure): number | null {
+function valueOfFigure({ amount, of }: Metric): number | null {
   return amount !== null && of ? amount / of : amount
 }

@@ -132,8 +132,11 @@ export interface Lab {
   judge(): Promise<Judgement>
   /** State of one node, or of all, as plain JSON. */
   state(node?: string): Promise<unknown>
-  /** A lesson and its variant, or a sandbox under two settings, side by side; null if there is no other side. */
-  tradeoff(alternative?: number): Promise<TradeoffPicture | null>
+  /**
+   * A lesson and its variant, or a sandbox under two settings, side by side; null if there is no other side. A sandbox
+   * is measured on several seeds, and `seeds` stops after that many with a partial result.
+   */
+  tradeoff(alternative?: number, seeds?: number): Promise<TradeoffPicture | null>
   outcome(): Promise<RunOutcome>
   /** Each action with its consequences. It looks ahead of the playhead, so that Next can go to the following line. */
   account(): Promise<Account>

@@ -254,17 +254,20 @@ export class SessionQueries {
     return stateOf(this.world(), node)
   }
 
-  async tradeoff(alternative = 0): Promise<TradeoffPicture | null> {
+  async tradeoff(alternative = 0, seeds?: number): Promise<TradeoffPicture | null> {
     if (!isSandbox(this.document, this.recording.place.scenario)) return measureTradeoff(this.recording)
     const { replayWithAlternative } = await import('./sandbox/replay.ts')
-    return replayWithAlternative(this.recording, this.playhead, alternative)
+    return replayWithAlternative(this.recording, this.playhead, alternative, seeds)
   }
 
   async sandbox(): Promise<SandboxPicture> {
     const { describeSandbox, loadSandbox } = await import('./sandbox/controls.ts')
+    const { describeActions } = await import('./sandbox/actions.ts')
     const { place } = this.recording
     const { line = '' } = stockPlaceOf([place.sim], this.document).scenario
-    return describeSandbox(await loadSandbox(place.sim), place, this.world().settings, line)
+    const sandbox = await loadSandbox(place.sim)
+    const actions = describeActions(this.recording)
+    return describeSandbox(sandbox, place, this.world().settings, line, actions)
   }
 
   outcome(): RunOutcome {

@@ -5,6 +5,7 @@ import type { Settings } from '../../../kit/engineTypes.ts'
 import type {
   RequestTool,
   Sandbox,
+  SandboxAction,
   SettingControl,
   SettingOption,
   Trigger,
@@ -27,6 +28,7 @@ export function describeSandbox(
   place: Place,
   values: Settings,
   stockLine: string,
+  actions: readonly SandboxAction[],
 ): SandboxPicture {
   const settings = withLine(values, place)
   const controls = sandbox.controls?.(settings, place.scenario.topology) ?? []
@@ -40,7 +42,7 @@ export function describeSandbox(
       title,
       options: options.map((option) => ({ ...option, isChosen: isChosen(option, settings) })),
     })),
-    alternatives: listComparisons(sandbox, place, values).map(([, other]) => other.name),
+    alternatives: listComparisons(sandbox, place, values, actions).map(({ sides }) => sides[1].name),
     isLineEdited: line !== stockLine && normalize(line) !== normalize(stockLine),
     triggers: listTriggers(sandbox, place).map(({ id, title }) => ({ id, title: title(settings) })),
     requests: !hasClients ? [] : typeof requests === 'function' ? requests(settings) : requests,
@@ -85,37 +87,65 @@ function isChosen(option: SettingOption, settings: Settings): boolean {
     .every(([key, value]) => settings[key] === value)
 }
 
-type Sides = readonly [current: SettingOption, other: SettingOption]
+export interface Comparison {
+  readonly sides: readonly [current: SettingOption, other: SettingOption]
+  readonly keyFigures: readonly string[]
+}
 
 /**
  * Lists pairs of options to compare, in order: each chosen option against its fix, the user's changes against the
- * defaults, and each control against its first option (or its last, if the first is chosen).
+ * defaults, and each control against its first option (or its last, if the first is chosen). Apart from the user's
+ * changes, only controls that bear on the actions are listed.
  */
-export function listComparisons(sandbox: Sandbox, place: Place, current: Settings): Sides[] {
+export function listComparisons(
+  sandbox: Sandbox,
+  place: Place,
+  current: Settings,
+  actions: readonly SandboxAction[],
+): Comparison[] {
   const { sim, scenario } = place
   const settings = withLine(current, place)
   const defaults = withLine(startSettings(sim, scenario, {}), place)
   const controlsAt = (values: Settings) =>
     (sandbox.controls?.(values, scenario.topology) ?? []).filter(({ isWorkload }) => !isWorkload)
   const controls = controlsAt(settings)
-  const changed = controls.flatMap((control): Sides[] => {
+  const relevant = rankControls(controls, actions)
+  const changed = controls.flatMap((control) => {
     const atDefaults = controlsAt(defaults).find(({ title }) => title === control.title) ?? control
     const [current, original] = [chosenIn(control, settings), chosenIn(atDefaults, defaults)]
-    return current && original && current.name !== original.name ? [[current, original]] : []
+    return current && original && current.name !== original.name ? [pair(control, current, original)] : []
   })
-  const flipped = controls.flatMap((control): Sides[] => {
+  const flipped = relevant.flatMap((control) => {
     const { options } = control
     const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }
-    return options.length < 2 ? [] : [[current, options.at(current === options[0] ? -1 : 0)!]]
+    return options.length < 2 ? [] : [pair(control, current, options.at(current === options[0] ? -1 : 0)!)]
   })
-  const fixes = controls.flatMap((control): Sides[] => {
+  const fixes = relevant.flatMap((control) => {
     const current = chosenIn(control, settings)
     const fix = control.options.find(({ name }) => name === current?.fixedBy)
-    return current && fix ? [[current, fix]] : []
+    return current && fix ? [pair(control, current, fix)] : []
   })
   if (changed.length === 0) return [...fixes, ...flipped]
-  const restored: Sides = [merge(changed.map(([one]) => one)), merge(changed.map(([, one]) => one))]
-  return [...fixes, restored, ...flipped.filter(([, other]) => other.name !== restored[1].name)]
+  const restored: Comparison = {
+    sides: [merge(changed.map(({ sides }) => sides[0])), merge(changed.map(({ sides }) => sides[1]))],
+    keyFigures: changed.flatMap(({ keyFigures }) => keyFigures),
+  }
+  return [...fixes, restored, ...flipped.filter(({ sides }) => sides[1].name !== restored.sides[1].name)]
+}
+
+/** Sorts the controls by their relevance to the actions, and drops those that have none. */
+function rankControls(
+  controls: readonly SettingControl[],
+  actions: readonly SandboxAction[],
+): readonly SettingControl[] {
+  if (actions.length === 0) return controls
+  const score = (control: SettingControl) =>
+    Math.max(...actions.map((action) => control.relevance?.(action, actions) ?? 1))
+  return controls.filter((control) => score(control) > 0).sort((a, b) => score(b) - score(a))
+}
+
+function pair({ keyFigures = [] }: SettingControl, current: SettingOption, other: SettingOption): Comparison {
+  return { sides: [current, other], keyFigures }
 }
 
 function chosenIn({ options }: SettingControl, settings: Settings): SettingOption | undefined {

@@ -1,53 +1,172 @@
 // "Replay my faults with the other setting": the user's actions under both settings, as a trade-off table.
 
-import { interventionsOf } from '../../../document/document.ts'
+import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
-import { SUCCEEDED_TITLE } from '../../../kit/outcome/text.ts'
-import { compareRuns, type TradeoffPicture } from '../../explain/tradeoff.ts'
+import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import type { TradeoffPicture } from '../../explain/tradeoff.ts'
 import { Recording } from '../../run/recording/recording.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
-import { listComparisons, loadSandbox } from './controls.ts'
+import { Timeline } from '../../run/timeline/timeline.ts'
+import { describeActions, isClientRequest, listActions } from './actions.ts'
+import { type Comparison, listComparisons, loadSandbox } from './controls.ts'
 import { withSettings } from './edits.ts'
+import { buildRows, describeMarks, SEED_COUNT, type Trial } from './seedTable.ts'
+import { retimeTriggers } from './triggers.ts'
+import { measureWindow } from './window.ts'
 
 /** Both runs are measured for at least this long after the last action, so that its consequences count. */
 const SETTLE_US = 8_000_000
-const START: Playhead = { row: -1, us: 0 }
+/** Other seeds take over this long before the first fault, so that it meets different requests and timers. */
+const RESEED_LEAD_US = 1_000_000
 
+interface Run {
+  readonly place: Place
+  readonly document: RunDocument
+}
+
+/** A comparison whose seeds are measured one at a time. */
+interface Replay {
+  readonly key: string
+  readonly runs: readonly Run[]
+  readonly sides: TradeoffPicture['sides']
+  readonly reseedUs: number
+  readonly trials: Trial[]
+}
+
+const latestReplays = new WeakMap<Recording, Replay>()
+
+/** Compares on the first `seeds` seeds. Earlier seeds are cached, so the page can ask for one more at a time. */
 export async function replayWithAlternative(
   recording: Recording,
   playhead: Playhead,
   alternative: number,
+  seeds = SEED_COUNT,
 ): Promise<TradeoffPicture | null> {
-  const { place, document } = recording
+  const { place } = recording
   const sandbox = await loadSandbox(place.sim)
-  const sides = listComparisons(sandbox, place, recording.world(playhead).settings)[alternative]
-  if (sides === undefined) return null
+  const actions = describeActions(recording)
+  const comparison = listComparisons(sandbox, place, recording.world(playhead).settings, actions)[alternative]
+  if (comparison === undefined) return null
+  const key = `${alternative} ${playhead.row} ${playhead.us}`
+  const cached = latestReplays.get(recording)
+  const replay =
+    cached?.key === key ? cached : { key, ...startReplay(sandbox, recording, playhead, comparison) }
+  latestReplays.set(recording, replay)
+  while (replay.trials.length < Math.min(seeds, SEED_COUNT))
+    replay.trials.push(measureNextSeed(sandbox, replay, playhead))
+  return describeReplay(replay, comparison)
+}
+
+function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Comparison): TradeoffPicture {
+  const rows = buildRows(trials, keyFigures)
+  const isPartial = trials.length < SEED_COUNT
+  const isTie = !isPartial && rows.every(({ cells }) => cells.every(({ verdict }) => verdict === null))
+  return {
+    title: `${sides[0]!.name} vs ${sides[1]!.name}${isTie ? ': no consistent difference' : ''}`,
+    method: `Values are from this run’s seed, measured from ${describeStart(runs)}. ${describeMarks(trials.length)}`,
+    isPartial,
+    sides,
+    rows,
+  }
+}
+
+/** Measures the user's own seed, and takes the pictures from it. */
+function startReplay(
+  sandbox: Sandbox,
+  recording: Recording,
+  playhead: Playhead,
+  { sides }: Comparison,
+): Omit<Replay, 'key'> {
   const other = withSettings(sandbox, recording, sides[1].settings)
-  const documents = [document, other.document]
-  const actionsUs = documents.flatMap((run) => interventionsOf(run, place.scenario).map(({ atUs }) => atUs))
-  const untilUs = Math.max(playhead.us, Math.max(0, ...actionsUs) + SETTLE_US)
-  const runs = [
-    new Recording(place, document, recording),
-    new Recording(other.place, other.document),
-  ] as const
-  const pictureUs = Math.min(untilUs, ...runs.map((run) => findFirstWrongAnswerUs(run, untilUs)))
-  const title = `${sides[0].name} vs ${sides[1].name}`
-  const table = compareRuns(runs, { title, sides, pictureAt: (story) => story.at(pictureUs) }, untilUs)
-  // Drop the success count: the error rate carries the same information and is not skewed by requests still in flight
-  // at the end.
-  const rows = table.rows.filter((row) => row.title !== SUCCEEDED_TITLE)
-  return { ...table, rows, title: rows.length > 0 ? title : `${title}: no difference for these faults` }
+  const runs = [{ place: recording.place, document: recording.document }, other]
+  const [fromUs, untilUs] = [findStartUs(runs), findEndUs(runs, playhead)]
+  const recordings = runs.map(({ place, document }, i) => {
+    const run = new Recording(place, document, i === 0 ? recording : null)
+    run.extendTo(untilUs)
+    run.shortenTo(untilUs)
+    return run
+  })
+  const pictureUs = Math.min(untilUs, ...recordings.map((run) => findFirstWrongAnswerUs(run, fromUs)))
+  const [left, right] = recordings.map(({ place, timeline }) =>
+    measureWindow(place.sim, sandbox.comparison ?? {}, timeline, fromUs),
+  )
+  return {
+    runs,
+    sides: recordings.map((run, i) => {
+      const row = run.timeline.trace.rowAt(pictureUs)
+      return { ...sides[i]!, frame: run.frame({ row, us: row < 0 ? 0 : run.timeline.trace.atUs(row) }) }
+    }),
+    reseedUs: findReseedUs(recordings, fromUs),
+    trials: [[left!, right!]],
+  }
 }
 
 /**
- * Returns the time of the first lost write or stale read, or `untilUs` if there is none. Those are soon overwritten and
- * must be pictured when they happen, whereas an outage is still visible at the end.
+ * Reseeds both runs in the middle rather than at their start. Another start could elect another leader, and a fault on
+ * a follower would become a fault on the leader.
  */
-function findFirstWrongAnswerUs(recording: Recording, untilUs: number): number {
-  const { harms } = measureOutcome(
-    recording.place.sim,
-    recording.world(recording.seek({ us: untilUs }, START)),
-  ).outcome
-  const harm = harms.find(({ kind }) => kind === 'lostWrites' || kind === 'staleReads')
-  return harm === undefined ? untilUs : Math.round(harm.atMs * 1000)
+function measureNextSeed(sandbox: Sandbox, { runs, reseedUs, trials }: Replay, playhead: Playhead): Trial {
+  const salt = `comparison-${trials.length}`
+  const reseeded = runs.map(({ place, document }): Run => {
+    const added = [...document.added, { id: salt, atUs: reseedUs, do: { kind: 'dice', salt } } as const]
+    return { place, document: retimeTriggers(sandbox, place, { ...document, added }) }
+  })
+  const [left, right] = reseeded.map(({ place, document }) => {
+    const timeline = new Timeline(specOfRun(place, document))
+    timeline.extendTo(findEndUs(reseeded, playhead))
+    return measureWindow(place.sim, sandbox.comparison ?? {}, timeline, findStartUs(reseeded))
+  })
+  return [left!, right!]
+}
+
+/** Start-up, which ends with the first successful request, keeps the user's seed unless the fault interrupts it. */
+function findReseedUs(recordings: readonly Recording[], fromUs: number): number {
+  const { place, document } = recordings[0]!
+  // A message is identified by its position on its link, so earlier reseeding would select another one.
+  if (listActions(place, document).some(({ do: { kind } }) => kind === 'message')) return fromUs + 1
+  const readyUs = recordings.map(
+    ({ timeline }) => timeline.end.history.find(({ outcome }) => outcome === 'ok')?.completedUs ?? fromUs,
+  )
+  return Math.min(fromUs, Math.max(fromUs - RESEED_LEAD_US, ...readyUs))
+}
+
+function listActionTimes(runs: readonly Run[], includesRequests: boolean): number[] {
+  return runs.flatMap(({ place, document }) =>
+    listActions(place, document)
+      .filter((action) => includesRequests || !isClientRequest(place, action.do))
+      .map(({ atUs }) => atUs),
+  )
+}
+
+/** Returns the time of the first fault in either run, or of the first request if there is no fault. */
+function findStartUs(runs: readonly Run[]): number {
+  const faultsUs = listActionTimes(runs, false)
+  const timesUs = faultsUs.length > 0 ? faultsUs : listActionTimes(runs, true)
+  return timesUs.length > 0 ? Math.min(...timesUs) : 0
+}
+
+function describeStart(runs: readonly Run[]): string {
+  if (listActionTimes(runs, true).length === 0) return 'the start'
+  const action = listActionTimes(runs, false).length > 0 ? 'fault' : 'request'
+  return `the first ${action} at ${milliseconds(findStartUs(runs))} ms`
+}
+
+function findEndUs(runs: readonly Run[], playhead: Playhead): number {
+  const timesUs = runs.flatMap(({ place, document }) =>
+    interventionsOf(document, place.scenario).map(({ atUs }) => atUs),
+  )
+  return Math.max(playhead.us, Math.max(0, ...timesUs) + SETTLE_US)
+}
+
+/**
+ * Returns the time of the first lost write or stale read if it follows `fromUs`, and otherwise the end of the run.
+ * Those are soon overwritten and must be pictured when they happen, whereas an outage is still visible at the end.
+ */
+function findFirstWrongAnswerUs({ place, timeline }: Recording, fromUs: number): number {
+  const { harms } = measureOutcome(place.sim, timeline.end).outcome
+  const harm = harms.find(
+    ({ kind, atMs }) => (kind === 'lostWrites' || kind === 'staleReads') && Math.round(atMs * 1000) >= fromUs,
+  )
+  return harm === undefined ? timeline.endUs : Math.round(harm.atMs * 1000)
 }

@@ -12,12 +12,26 @@ export function Tradeoff({ alternative = 0 }: { readonly alternative?: number })
   const { lab } = useWorkspace()
   const [picture, setPicture] = useState<TradeoffPicture | null>(null)
   const [error, setError] = useState<unknown>(null)
-  useEffect(() => void lab.tradeoff(alternative).then(setPicture, setError), [lab, alternative])
+  useEffect(() => {
+    let isCurrent = true
+    // One seed per request shows the table early, and lets the lab serve other requests in between.
+    const measure = async (seeds: number): Promise<void> => {
+      const next = await lab.tradeoff(alternative, seeds)
+      if (!isCurrent) return
+      setPicture(next)
+      if (next?.isPartial) await measure(seeds + 1)
+    }
+    measure(1).catch(setError)
+    return () => {
+      isCurrent = false
+    }
+  }, [lab, alternative])
   if (error !== null) throw error
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
     <section className="tradeoff" aria-label="Trade-off" tabIndex={0}>
       <h2 aria-live="polite">{picture?.title ?? 'Measuring both runs…'}</h2>
+      {picture?.method && <p className="tradeoff-method">{picture.method}</p>}
       {picture !== null && <Table {...picture} />}
     </section>
   )
@@ -50,8 +64,8 @@ function Table({ sides, rows }: TradeoffPicture) {
       </thead>
       <tbody>
         <Row kind="stills" title="Same scenario, one change" cells={stills} />
-        {rows.map(({ title, cells }) => (
-          <Row key={title} kind="measured" title={title} cells={cells.map(renderMeasurement)} />
+        {rows.map(({ title, note, cells }) => (
+          <Row key={title} kind="measured" title={title} note={note} cells={cells.map(renderMeasurement)} />
         ))}
         <Row kind="advice" title="Choose it when" cells={sides.map(({ chooseWhen }) => chooseWhen)} />
         <Row kind="systems" title="Real systems" cells={sides.map(({ systems }) => systems)} />
@@ -63,16 +77,21 @@ function Table({ sides, rows }: TradeoffPicture) {
 function Row({
   kind,
   title,
+  note,
   cells: [left, right],
 }: {
   kind: string
   title: string
+  note?: string | undefined
   cells: readonly ReactNode[]
 }) {
   if (left === undefined && right === undefined) return null
   return (
     <tr data-kind={kind}>
-      <th scope="row">{title.replace(/^[a-z](?=[a-z])/, (letter) => letter.toUpperCase())}</th>
+      <th scope="row">
+        {title.replace(/^[a-z](?=[a-z])/, (letter) => letter.toUpperCase())}
+        {note !== undefined && <small> {note}</small>}
+      </th>
       <td>{left}</td>
       <td>{right}</td>
     </tr>

@@ -15,8 +15,11 @@ export const PENDING_ACCOUNT: Account = { actions: [] }
 export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
   const [picture, setPicture] = useState<SandboxPicture | null>(null)
-  const key = useLabPart(({ scenario, line, frame }) => JSON.stringify([scenario.id, line, frame.settings]))
-  // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings.
+  const key = useLabPart(({ scenario, line, frame, run }) =>
+    JSON.stringify([scenario.id, line, frame.settings, run.interventions]),
+  )
+  // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings, and the suggested
+  // comparisons on the faults.
   useEffect(() => void lab.sandbox().then(setPicture), [lab, key])
   return picture
 }

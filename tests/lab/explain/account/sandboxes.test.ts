@@ -64,11 +64,7 @@ describe('isolation', () => {
     )
     const lab = createLocalLab(SIMS)
     await lab.open(await session.link())
-    expect((await lab.sandbox()).alternatives).toEqual([
-      'Serializable',
-      'Read committed',
-      'Asynchronous commit',
-    ])
+    expect((await lab.sandbox()).alternatives).toEqual(['Serializable', 'Read committed'])
     const { rows } = (await lab.tradeoff())!
     expect(
       rows.map(({ title, cells }) => `${title}: ${cells.map(({ text }) => text).join(' vs ')}`),

@@ -204,7 +204,10 @@ test('2PC blocks where a saga shows a partial result', async () => {
   const verdicts = (title: RegExp) =>
     rows.find((row) => title.test(row.title))?.cells.map(({ verdict }) => verdict)
   expect(verdicts(/in doubt/)).toEqual(['worse', 'better'])
-  expect(verdicts(/wrong audit/)).toEqual(['better', 'worse'])
+  // Only some seeds run an audit while the saga is half done, so that row has values but no mark.
+  const audits = rows.find(({ title }) => /wrong audit/.test(title))
+  expect(audits?.cells.map(({ text }) => text !== '0')).toEqual([false, true])
+  expect(audits?.note).toMatch(/^Differs on only/)
 })
 
 test('a sandbox without clients offers no requests', async () => {

@@ -1,0 +1,79 @@
+// Builds the rows of a sandbox comparison. The values are those of the user's own seed; the others decide the marks.
+
+import { compareFigures, MAX_DEFAULT_ROWS, type TradeoffPicture } from '../../explain/tradeoff.ts'
+import type { WindowResult } from './window.ts'
+
+export const SEED_COUNT = 5
+/** A side is marked if it wins on this many seeds, including the user's, and loses on none. */
+const MIN_WINS = 4
+
+/** Both sides of a comparison on one seed. */
+export type Trial = readonly [WindowResult, WindowResult]
+
+type Row = TradeoffPicture['rows'][number]
+type Cells = Row['cells']
+
+/** `trials` starts with the user's seed. The figures in `keyIds` are shown even if they do not differ. */
+export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): Row[] {
+  const [left, right] = trials[0]!
+  // Later violations usually have the same cause as the first.
+  const guarantees = [...new Set([...left.broken.slice(0, 1), ...right.broken.slice(0, 1)])].map((title) =>
+    judgeRow(
+      title,
+      trials.map((trial) => compareGuarantee(trial, title)),
+    ),
+  )
+  const figures = left.figures.flatMap(({ id, title }) => {
+    const bySeed = trials.map((trial) => compareFigure(trial, id))
+    const isKey = keyIds.includes(id)
+    const isShown = bySeed[0] !== null && (isKey || findWinner(bySeed[0]!) !== null)
+    return isShown ? [{ row: judgeRow(title, bySeed), isKey }] : []
+  })
+  const rank = ({ row, isKey }: (typeof figures)[number]) =>
+    isKey ? 0 : findWinner(row.cells) === null ? 2 : 1
+  const chosen = [...figures].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_DEFAULT_ROWS)
+  return [...guarantees, ...figures.filter((each) => chosen.includes(each)).map(({ row }) => row)]
+}
+
+function compareGuarantee(trial: Trial, title: string): Cells {
+  const isTie = trial[0].broken.includes(title) === trial[1].broken.includes(title)
+  return trial.map(({ broken }) =>
+    broken.includes(title)
+      ? { text: 'violated', verdict: isTie ? null : 'worse', bar: null }
+      : { text: 'not violated', verdict: isTie ? null : 'better', bar: null },
+  )
+}
+
+/** Returns null if a side lacks the figure, or if both values date from before the first fault. */
+function compareFigure(trial: Trial, id: string): Cells | null {
+  const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
+  if (a === undefined || b === undefined || (a.isUnchanged && b.isUnchanged)) return null
+  return [compareFigures(a, b, 'lower'), compareFigures(b, a, 'lower')]
+}
+
+function findWinner(cells: Cells | null): number | null {
+  const side = cells?.findIndex(({ verdict }) => verdict === 'better') ?? -1
+  return side < 0 ? null : side
+}
+
+function judgeRow(title: string, bySeed: readonly (Cells | null)[]): Row {
+  const cells = bySeed[0]!
+  const unmarked = cells.map((cell) => ({ ...cell, verdict: null }))
+  if (bySeed.length < SEED_COUNT) return { title, cells: unmarked }
+  const winners = bySeed.map(findWinner).filter((side) => side !== null)
+  if (winners.length === 0) return { title, cells, note: 'No difference on any seed' }
+  if (winners.some((side) => side !== winners[0]))
+    return { title, cells: unmarked, note: 'Depends on the seed' }
+  if (findWinner(cells) === null)
+    return { title, cells, note: `Differs on ${winners.length} of ${SEED_COUNT - 1} other seeds` }
+  const isMarked = winners.length >= MIN_WINS
+  const note = `${isMarked ? 'Holds on' : 'Differs on only'} ${winners.length} of ${SEED_COUNT} seeds`
+  return { title, cells: isMarked ? cells : unmarked, note }
+}
+
+/** Describes how the table was measured, or how far the other seeds have got. */
+export function describeMarks(trialCount: number): string {
+  return trialCount < SEED_COUNT
+    ? `Checking seed ${trialCount + 1} of ${SEED_COUNT}…`
+    : `A side is marked only if it wins on at least ${MIN_WINS} of ${SEED_COUNT} seeds and loses on none.`
+}

@@ -1,0 +1,127 @@
+// Measures one run from its first fault onward, so that start-up and earlier traffic do not decide a comparison.
+
+import type { World } from '../../../engine/world.ts'
+import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
+import { clientTimeoutUs, type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
+import { errorFraction } from '../../../kit/outcome/requests.ts'
+import { detailMetrics, harmTitle } from '../../../kit/outcome/text.ts'
+import { measureTraffic } from '../../../kit/outcome/traffic.ts'
+import type { ComparisonRules } from '../../../kit/sandbox/sandbox.ts'
+import { storyOf } from '../../../kit/story/story.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { Timeline } from '../../run/timeline/timeline.ts'
+
+/** Lower is better for every figure. */
+export interface WindowFigure extends Metric {
+  readonly id: string
+  /** The figure is a maximum or a level that has not changed since before the window. */
+  readonly isUnchanged?: boolean
+}
+
+export interface WindowResult {
+  readonly figures: readonly WindowFigure[]
+  /** The titles of the violated guarantees, in the order in which they broke. */
+  readonly broken: readonly string[]
+}
+
+const HARM_KINDS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
+
+/** Measures from `fromUs` to the end of the timeline. */
+export function measureWindow(
+  sim: Sim,
+  rules: ComparisonRules,
+  timeline: Timeline,
+  fromUs: number,
+): WindowResult {
+  const { end, trace } = timeline
+  const story = storyOf(end, trace, timeline.endUs)
+  const start = timeline.at(trace.rowAt(fromUs - 1))
+  const [before, after] = [measureOutcome(sim, start), measureOutcome(sim, end)]
+  const latencies = rules.latenciesBetween?.(start.truth, end.truth)
+  const figures = [
+    ...measureHarms(before, after),
+    ...(rules.counters ?? []).map(({ note, title }) => ({
+      id: note,
+      ...count(
+        title,
+        story.count(note, ({ atUs }) => atUs >= fromUs),
+      ),
+    })),
+    ...measureDetails(before, after, rules),
+    ...(latencies ? subtractTraffic(before, after, latencies) : measureHistory(sim, end, fromUs)),
+  ]
+  const broken = story.violations.flatMap(({ invariant }) =>
+    sim.invariants.filter(({ id }) => id === invariant).map(({ title }) => title),
+  )
+  return { figures, broken }
+}
+
+function measureHarms(before: MeasuredOutcome, after: MeasuredOutcome): WindowFigure[] {
+  return HARM_KINDS.flatMap((id) => {
+    const total = after.outcome[id]
+    return total === null ? [] : [{ id, ...count(harmTitle(after, id), increase(before.outcome[id], total)) }]
+  })
+}
+
+function measureDetails(
+  before: MeasuredOutcome,
+  after: MeasuredOutcome,
+  { levels = [], ignored = [] }: ComparisonRules,
+): WindowFigure[] {
+  const details = after.details.filter(
+    ({ id, value, isNeutral }) => value !== null && !isNeutral && !ignored.includes(id),
+  )
+  return detailMetrics({ ...after, details }).map((metric, i) => {
+    const { id, value } = details[i]!
+    const earlier = before.outcome.details[id] ?? null
+    const isTotal = metric.unit === 'count' && !levels.includes(id)
+    return isTotal
+      ? { id, ...metric, amount: increase(earlier, value!) }
+      : { id, ...metric, isUnchanged: value === earlier }
+  })
+}
+
+/** A request that is already waiting at `fromUs` counts from then. */
+function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] {
+  const history = world.history
+    .filter(({ completedUs, abandonedUs }) => (completedUs ?? abandonedUs ?? fromUs) >= fromUs)
+    .map((operation) => (operation.invokedUs < fromUs ? { ...operation, invokedUs: fromUs } : operation))
+  const timeoutUs = sim.outcome?.(world).timeoutUs ?? clientTimeoutUs(world.settings)
+  const traffic = measureTraffic(history, world.nowUs, timeoutUs, sim.isAnswer)
+  return [
+    ...serviceFigures(errorFraction(traffic.succeeded + traffic.declined, traffic.errors.count), traffic),
+    outageFigure(traffic.longestOutageUs),
+  ]
+}
+
+type Latencies = ReturnType<NonNullable<ComparisonRules['latenciesBetween']>>
+
+function subtractTraffic(
+  { outcome: before }: MeasuredOutcome,
+  { outcome: after }: MeasuredOutcome,
+  latencies: Latencies,
+): WindowFigure[] {
+  const errorRate = errorFraction(after.succeeded - before.succeeded, after.failed - before.failed)
+  const isUnchanged = after.longestOutageMs === before.longestOutageMs
+  return [
+    ...serviceFigures(errorRate, latencies),
+    { ...outageFigure((after.longestOutageMs ?? 0) * 1000), isUnchanged },
+  ]
+}
+
+function serviceFigures(errorRate: number | null, { p50Us, p99Us }: Latencies): WindowFigure[] {
+  return [
+    { id: 'errorRate', ...share('error rate', errorRate), none: 'no request finished' },
+    { id: 'p50Ms', ...duration('p50 of successes', p50Us), none: 'no successes' },
+    { id: 'p99Ms', ...duration('p99 of successes', p99Us), none: 'no successes' },
+  ]
+}
+
+function outageFigure(us: number): WindowFigure {
+  return { id: 'longestOutageMs', ...duration('longest outage', us) }
+}
+
+/** A total can shrink, as when a write that seemed lost turns up again. */
+function increase(before: number | null, after: number): number {
+  return Math.max(0, after - (before ?? 0))
+}

@@ -1,0 +1,82 @@
+// Replaying faults with another setting: what is suggested, what is measured, and when a side is marked.
+
+import { expect, test } from 'vitest'
+import { SYSTEMS } from '../../../../src/app/systems.ts'
+import type { Command } from '../../../../src/kit/engineTypes.ts'
+import { count } from '../../../../src/kit/metrics/metric.ts'
+import type { TradeoffPicture } from '../../../../src/lab/explain/tradeoff.ts'
+import { createLocalLab } from '../../../../src/lab/remote/local.ts'
+import { buildRows, type Trial } from '../../../../src/lab/session/sandbox/seedTable.ts'
+
+const SIMS = await SYSTEMS.all()
+/** With PreVote on, the follower n5 is cut off at 2 s and rejoins at 5 s. The first election delays one request. */
+const REJOINING_FOLLOWER =
+  '#/raft/sandbox?dice=2&set=preVote:true&set=checkQuorum:true&t=8000ms&f=58bb56e96a5a4fc1&w=Cdm1ne65VVXrk2-r2MuuusiiKBMqttyqoa2CDbhzeR&x=zTY69CsMwDIRfxWi-gn9SaDNk6WMYD8U4bShVoHHoYPzulT2EajjQp-N03nsNq_tA4wLis4p7Vus8U1smNmALduAB0Sg2kzjYdnVdh6axcQqQOHfEmWsIKBVeuPf0vi9MOBm0m7BCW8p54cdGY6lVTHST1_mZFKf8XT-vUf3XOZpKqgnhBw&v=3'
+
+async function open(link: string) {
+  const lab = createLocalLab(SIMS)
+  await lab.open(link)
+  return lab
+}
+
+const findRow = ({ rows }: TradeoffPicture, title: string) => rows.find((row) => row.title === title)
+
+test('PreVote is judged by the leader change that it prevents, and not by start-up', async () => {
+  const lab = await open(REJOINING_FOLLOWER)
+  expect((await lab.outcome()).longestOutageMs).toBeGreaterThan(500)
+  const first = (await lab.tradeoff(0, 1))!
+  expect(first.isPartial).toBe(true)
+  expect(findRow(first, 'leader changes')?.cells).toMatchObject([{ verdict: null }, { verdict: null }])
+
+  const table = (await lab.tradeoff())!
+  expect(table.method).toMatch(/from the first fault at 2,000 ms.*at least 4 of 5 seeds/)
+  expect(findRow(table, 'leader changes')).toMatchObject({
+    note: 'Holds on 5 of 5 seeds',
+    cells: [
+      { text: '0', verdict: 'better' },
+      { text: '1', verdict: 'worse' },
+    ],
+  })
+  expect(table.rows.filter(({ cells }) => cells[0]!.verdict === 'worse')).toEqual([])
+  expect(table.rows.map(({ cells }) => cells[0]!.text)).not.toContain('533 ms')
+})
+
+test.each([
+  ['0:1 0:1 0:1 0:1 0:1', 'better', 'Holds on 5 of 5 seeds'],
+  ['2:1 2:1 1:1 2:1 2:1', 'worse', 'Holds on 4 of 5 seeds'],
+  ['0:1 0:1 0:1 0:0 0:0', null, 'Differs on only 3 of 5 seeds'],
+  ['0:1 0:1 0:1 0:1 1:0', null, 'Depends on the seed'],
+  ['0:0 0:1 0:1 0:1 0:1', null, 'Differs on 4 of 4 other seeds'],
+  ['0:0 0:0 0:0 0:0 0:0', null, 'No difference on any seed'],
+])('the counts %s give the left side the mark %s', (counts, verdict, note) => {
+  const side = (amount?: string) => ({ figures: [{ id: 'x', ...count('x', Number(amount)) }], broken: [] })
+  const trials = counts.split(' ').map((pair): Trial => [side(pair[0]), side(pair[2])])
+  expect(buildRows(trials, ['x'])).toMatchObject([{ note, cells: [{ verdict }, {}] }])
+})
+
+/** `fault` is "crash a" or "cut a,b". */
+function parseFault(fault: string, nodes: readonly string[]): Command {
+  const [kind, targets = ''] = fault.split(' ')
+  if (kind === 'crash') return { kind, node: targets }
+  const side = targets.split(',')
+  const links = side.flatMap((a) => nodes.filter((b) => !side.includes(b)).map((b) => [a, b] as const))
+  return { kind: 'cut', name: fault, links: [...links, ...links.map(([a, b]) => [b, a] as const)] }
+}
+
+test.each([
+  ['raft', 'cut n5', ['PreVote and CheckQuorum']],
+  ['raft', 'cut n1,c1', ['Local reads', 'PreVote and CheckQuorum']],
+  ['raft', 'crash n1', ['Local reads']],
+  ['raft', 'crash n5', []],
+  ['replication', 'crash n1', ['Sync', 'Replica reads']],
+  ['replication', 'cut n3', ['Replica reads', 'Sync', 'Keep answering (AP)']],
+  ['hashing', 'crash A', ['Replicas = 3']],
+  ['load', 'crash cache', ['Replica reads']],
+  ['load', 'crash db-1', ['Sync', 'Replica reads']],
+])('%s, %s suggests %j', async (system, fault, expected) => {
+  const lab = await open(`${system}/sandbox`)
+  const { frame } = await lab.seek({ us: 2_000_000 })
+  const nodes = frame.nodes.map(({ id }) => id)
+  expect((await lab.inject(parseFault(fault, nodes))).trouble).toBeNull()
+  expect((await lab.sandbox()).alternatives).toEqual(expected)
+})
