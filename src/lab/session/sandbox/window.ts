@@ -12,7 +12,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
 /** Lower is better for every figure. */
-export interface WindowFigure extends Metric {
+interface WindowFigure extends Metric {
   readonly id: string
   /** The figure is a maximum or a level that has not changed since before the window. */
   readonly isUnchanged?: boolean
