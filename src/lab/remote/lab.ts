@@ -136,10 +136,10 @@ export interface Lab {
   /** Returns the state of one node, or of all nodes, as plain JSON. */
   state(node?: string): Promise<unknown>
   /**
-   * Compares a lesson with its variant, or a sandbox under two settings. Returns null if there is nothing to compare
-   * with.
+   * A lesson and its variant, or a sandbox under two settings, side by side; null if there is no other side. A sandbox
+   * is measured on several seeds, and `seeds` stops after that many with a partial result.
    */
-  tradeoff(alternative?: number): Promise<TradeoffPicture | null>
+  tradeoff(alternative?: number, seeds?: number): Promise<TradeoffPicture | null>
   outcome(): Promise<RunOutcome>
   /**
    * Lists each action with its consequences. The result includes lines beyond the playhead, so that Next can go to the

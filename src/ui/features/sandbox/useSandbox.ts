@@ -17,8 +17,11 @@ export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
   const [loaded, setLoaded] = useState<{ system: string; picture: SandboxPicture } | null>(null)
   const system = useLabPart(({ sim }) => sim.id)
-  const key = useLabPart(({ scenario, line, frame }) => JSON.stringify([scenario.id, line, frame.settings]))
-  // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings.
+  const key = useLabPart(({ scenario, line, frame, run }) =>
+    JSON.stringify([scenario.id, line, frame.settings, run.interventions]),
+  )
+  // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings, and the suggested
+  // comparisons on the faults.
   useEffect(() => void lab.sandbox().then((picture) => setLoaded({ system, picture })), [lab, system, key])
   return loaded?.system === system ? loaded.picture : null
 }
