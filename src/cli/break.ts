@@ -4,7 +4,14 @@ import { milliseconds, pluralize } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
-import type { FailureFound, FaultKind, SaferRun, SearchResult, TargetId } from '../lab/tools/search/types.ts'
+import {
+  describeNoSafer,
+  type FailureFound,
+  type FaultKind,
+  type SaferRun,
+  type SearchResult,
+  type TargetId,
+} from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
 import { type BreakQuestion, findFailure } from './breakSearch.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
@@ -27,10 +34,22 @@ export interface BreakOptions {
 export async function runBreakCommand(source: string, options: BreakOptions): Promise<number> {
   const question = toQuestion(options)
   const line = progressLine()
-  const result = await interruptibly((signal) =>
-    findFailure(source, { ...question, signal, onProgress: ({ text }) => line.say(text) }),
-  ).finally(() => line.end())
-  console.log(options.json ? JSON.stringify(withoutDocuments(result)) : describeResult(result).join('\n'))
+  const onFailure = (failure: FailureFound) => {
+    line.end()
+    if (!options.json) console.log(describeFailure(failure).join('\n'))
+  }
+  const { result, isStopped } = await interruptibly(async (signal) => ({
+    result: await findFailure(source, {
+      ...question,
+      signal,
+      onFailure,
+      onProgress: ({ text }) => line.say(text),
+    }),
+    isStopped: signal.aborted,
+  })).finally(() => line.end())
+  console.log(
+    options.json ? JSON.stringify(withoutDocuments(result)) : describeEnding(result, isStopped).join('\n'),
+  )
   if (result.found) return 1
   return result.isCancelled ? INTERRUPTED : 0
 }
@@ -80,8 +99,9 @@ function withoutDocuments(result: SearchResult): unknown {
   return { ...result, document: undefined, safer: result.safer && { ...result.safer, document: undefined } }
 }
 
-function describeResult(result: SearchResult): string[] {
-  if (result.found) return describeFailure(result)
+/** Returns what is left to print when the search ends. A failure has already been printed. */
+function describeEnding(result: SearchResult, isStopped: boolean): string[] {
+  if (result.found) return result.safer === null ? [describeNoSafer(isStopped)] : describeSafer(result.safer)
   return [
     result.isCancelled ? 'Stopped before any failure was found.' : 'No failure found.',
     result.tried.text,
@@ -89,7 +109,7 @@ function describeResult(result: SearchResult): string[] {
 }
 
 function describeFailure(result: FailureFound): string[] {
-  const { failure, document, settings, interventions, events, link, safer, tried, note } = result
+  const { failure, document, settings, interventions, events, link, tried, note } = result
   return [
     `${failure.text}.${failure.explanation === null ? '' : ` ${failure.explanation}`}`,
     ...(note === null ? [] : [note]),
@@ -100,7 +120,6 @@ function describeFailure(result: FailureFound): string[] {
     '',
     `${pluralize(interventions, 'intervention')}, ${pluralize(events, 'event')}. Found after ${pluralize(tried.runs, 'run')}.`,
     `  ${link}`,
-    ...(safer === null ? [] : describeSafer(safer)),
   ]
 }
 

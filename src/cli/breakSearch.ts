@@ -25,9 +25,9 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
 
 /** Searches a system, a scenario, a link or a file for a failure, and shrinks the first one that it finds. */
 export async function findFailure(source: string, question: BreakQuestion = {}): Promise<SearchResult> {
-  const { cluster, grammar, anyCluster, settings, rules, signal, onProgress, ...rest } = question
+  const { cluster, grammar, anyCluster, settings, rules, signal, onProgress, onFailure, ...rest } = question
   const request = { ...rest, subject: await resolveSubject(source, question), seed: seedFrom(rest.seed, '1') }
-  return withRunners((runners) => requestSearch(runners, request, { signal, onProgress }))
+  return withRunners((runners) => requestSearch(runners, request, { signal, onProgress, onFailure }))
 }
 
 async function resolveSubject(source: string, question: BreakQuestion): Promise<SearchSubject> {

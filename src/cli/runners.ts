@@ -2,8 +2,8 @@
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import { BadSearchRequest, connectRunner } from '../lab/tools/pool/requestSearch.ts'
-import type { Runner } from '../lab/tools/pool/tasks.ts'
+import { connectRunner } from '../lab/tools/pool/requestSearch.ts'
+import { BadSearchRequest, type Runner } from '../lab/tools/pool/tasks.ts'
 import type { Wire } from '../lab/tools/wire.ts'
 import { BadInput } from './badInput.ts'
 import { startWorker } from './workers.ts'

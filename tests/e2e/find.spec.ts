@@ -36,6 +36,9 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
 
   expect(await stepToEnd(page, 'Lost write')).toMatch(/x=1 is written.*promoted.*write x=1 was lost/)
   await expect(page.locator('.stage')).toContainText('x=1: OK, lost')
+  // The replay was opened during the check of the safer setting, which continues in the background.
+  await expect(button(page, 'Try the safer setting')).toBeFocused(SEARCH)
+  await expect(page).toHaveURL(/&safer=/)
   expect(await findings(page)).toEqual([])
   await page.keyboard.press('Enter')
   expect(await stepToEnd(page, 'Safer setting')).toMatch(/one other replica.*promoted.*n2 replies to c1: x=1/)
@@ -118,6 +121,22 @@ test('a search can be cancelled, and closing the dialog ends its workers', async
   await expect.poll(searching).toBe(0)
   await expect(button(page, 'Find a failure')).toBeFocused()
   await expect(button(page, 'Pause')).toBeVisible()
+})
+
+test('the check of the safer setting can be cancelled, and ends when its replay is left', async ({
+  page,
+}) => {
+  await openLab(page, stockLink('transactions/sandbox'))
+  const dialog = page.getByRole('dialog')
+  await button(page, 'Find a failure').click()
+  await expect(dialog).toContainText('Checking a safer setting', SEARCH)
+  await button(page, 'Cancel').click()
+  await expect(status(page)).toContainText(/has been blocked.*Stopped before a safer setting was confirmed/)
+  await button(page, 'Find another').click()
+  await expect(dialog).toContainText('Checking a safer setting', SEARCH)
+  await button(page, 'Watch it step by step').click()
+  await button(page, 'Back to your run').click()
+  await expect.poll(() => page.workers().length).toBe(1)
 })
 
 test('the chosen target and faults are searched, and finding nothing is no proof', async ({ page }) => {

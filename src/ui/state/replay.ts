@@ -1,5 +1,6 @@
 // The URL of a replay: a generated run with its story, and optionally the same run under a safer setting.
 
+import { createStore } from '../base/store.ts'
 import { goTo } from './hooks/useRoute.ts'
 
 export interface ReplayLinks {
@@ -7,12 +8,41 @@ export interface ReplayLinks {
   readonly safer: string | null
 }
 
+const PREFIX = '#/replay?'
+
 let pendingOrigin: string | null = null
 
+interface SaferCheck {
+  readonly running: { readonly share: number; readonly cancel: () => void } | null
+  /** The links of the replay whose check finished last. */
+  readonly finished: ReplayLinks | null
+}
+
+/** The check of a safer setting, which continues if the user opens the replay before it has finished. */
+export const saferCheck = createStore<SaferCheck>({ running: null, finished: null })
+
 /** `origin` completes "Back to …". */
-export function openReplay({ run, safer }: ReplayLinks, origin: string): void {
+export function openReplay(links: ReplayLinks, origin: string): void {
   pendingOrigin = origin
-  goTo(`#/replay?${new URLSearchParams({ run, ...(safer !== null && { safer }) })}`)
+  goTo(formatReplay(links))
+}
+
+/** Adds the safer run to the open replay and to its address, without restarting the replay. */
+export function finishSaferCheck(finished: ReplayLinks): void {
+  saferCheck.set({ running: null, finished })
+  try {
+    if (isReplayOpen(finished.run)) history.replaceState(history.state, '', formatReplay(finished))
+  } catch {
+    // Some browsers do not let a framed page write to its history.
+  }
+}
+
+export function isReplayOpen(run: string): boolean {
+  return location.hash.startsWith(PREFIX) && parseReplay(location.hash.slice(PREFIX.length)).run === run
+}
+
+function formatReplay({ run, safer }: ReplayLinks): string {
+  return `${PREFIX}${new URLSearchParams({ run, ...(safer !== null && { safer }) })}`
 }
 
 export function parseReplay(query: string): ReplayLinks {

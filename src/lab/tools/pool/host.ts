@@ -1,5 +1,6 @@
 // Executes search tasks. There is one host per worker, or one in the caller's thread for a local search.
 
+import { scenarioOf } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
 import type { Registry } from '../../../document/registry.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -8,16 +9,16 @@ import type { Result } from '../../../kit/util/result.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { generateIncident } from '../diagnose/generate.ts'
 import { runAttempt } from '../search/attempt.ts'
-import { type Meter, RunCrashed } from '../search/replay.ts'
-import { reportFailure, reportNothing } from '../search/result.ts'
-import { findSafer, type SaferCandidate } from '../search/safer.ts'
+import { type FailingRun, RunCrashed } from '../search/replay.ts'
+import { reportFailure, reportNothing, reportSafer } from '../search/result.ts'
+import { findSafer, type SaferSteps, toRecheckSpace } from '../search/safer.ts'
 import { listDesignChanges } from '../search/saferDesigns.ts'
 import { Shrinker } from '../search/shrink.ts'
 import { createSpace, listOptions, type SearchSpace } from '../search/space.ts'
 import { hasRequests } from '../search/traffic.ts'
 import type { SearchProgress, SearchRequest, SearchSubject } from '../search/types.ts'
 import { runGradeTask } from './gradeTasks.ts'
-import type { AttemptResult, Task, TaskReply } from './tasks.ts'
+import type { AttemptResult, SaferReply, Task, TaskReply } from './tasks.ts'
 
 /** Events per slice of work, about 100 ms of real time. The slice size does not affect the result. */
 const SLICE_EVENTS = 25_000
@@ -29,14 +30,18 @@ interface Shrinking {
   readonly attempt: number
   readonly shrinker: Shrinker
   readonly steps: Generator<void>
-  isShrunk: boolean
-  safer: SaferCandidate | null
+}
+
+interface Checking {
+  readonly run: FailingRun
+  readonly steps: SaferSteps
 }
 
 export class SearchHost {
   private readonly registry: Registry
   private current: { readonly request: SearchRequest; readonly space: Result<SearchSpace> } | null = null
   private shrinking: Shrinking | null = null
+  private checking: Checking | null = null
 
   constructor(registry: Registry) {
     this.registry = registry
@@ -69,16 +74,25 @@ export class SearchHost {
     switch (task.name) {
       case 'budget':
         return space.budget
-      case 'attempts':
-        return runAttempts(space, task.first, task.count)
+      case 'attempts': {
+        const { recheck, first, count } = task
+        if (recheck === undefined) return runAttempts(space, first, count)
+        const setup = { place: scenarioOf([space.sim], recheck.document), document: recheck.document }
+        return runAttempts(toRecheckSpace(space, setup, recheck), first, count)
+      }
       case 'shrink':
-        return shrinkSlice(await this.shrinkingOf(space, task.attempt, task.tried))
+        return shrinkSlice(this.shrinkingOf(space, task.attempt))
       case 'result': {
         if (task.attempt === null) return reportNothing(space, task.tried, task.isCancelled)
-        const { shrinker, safer } = await this.shrinkingOf(space, task.attempt, task.tried)
+        const { shrinker } = this.shrinkingOf(space, task.attempt)
+        const run = shrinker.finish()
+        const steps = findSafer(space, run, await listDesignChanges(space.fixed), task.tried.events)
         this.shrinking = null
-        return reportFailure(space, shrinker.finish(), safer, task.tried)
+        this.checking = { run, steps }
+        return reportFailure(space, run, task.tried)
       }
+      case 'safer':
+        return checkSlice(this.checking!, task.results)
     }
   }
 
@@ -91,18 +105,11 @@ export class SearchHost {
   }
 
   /** Returns the shrinking state for an attempt. The attempt may have run in another worker, so it is rerun here. */
-  private async shrinkingOf(space: SearchSpace, attempt: number, tried: Meter): Promise<Shrinking> {
+  private shrinkingOf(space: SearchSpace, attempt: number): Shrinking {
     if (this.shrinking?.attempt === attempt) return this.shrinking
     const shrinker = new Shrinker(space, runAttempt(space, attempt, { runs: 0, events: 0 })!)
-    const designs = await listDesignChanges(space.fixed)
-    function* steps(): Generator<void> {
-      yield* shrinker.steps()
-      shrinking.isShrunk = true
-      shrinking.safer = yield* findSafer(space, shrinker.finish(), designs, tried.events)
-    }
-    const shrinking: Shrinking = { attempt, shrinker, steps: steps(), isShrunk: false, safer: null }
-    this.shrinking = shrinking
-    return shrinking
+    this.shrinking = { attempt, shrinker, steps: shrinker.steps() }
+    return this.shrinking
   }
 }
 
@@ -130,13 +137,21 @@ function runAttempts(space: SearchSpace, first: number, count: number): AttemptR
   return results
 }
 
-function shrinkSlice(shrinking: Shrinking): SearchProgress | null {
-  const { shrinker, steps } = shrinking
+function shrinkSlice({ shrinker, steps }: Shrinking): SearchProgress | null {
   const tries = Math.max(1, Math.min(SLICE_TRIES, SLICE_EVENTS / shrinker.best.events))
   for (let i = 0; i < tries; i++) if (steps.next().done) return null
-  if (shrinking.isShrunk)
-    return { phase: 'shrinking', share: 1, text: 'Found a failure. Looking for a safer setting' }
   const { moves, events } = shrinker.best
   const text = `Found a failure. Shrinking it: ${pluralize(moves.length, 'intervention')}, ${pluralize(events, 'event')}`
   return { phase: 'shrinking', share: shrinker.spentShare, text }
+}
+
+/** Continues the check until it has used up `results`, or has finished with a candidate. */
+async function checkSlice({ run, steps }: Checking, results: readonly AttemptResult[]): Promise<SaferReply> {
+  let step = steps.next(results[0])
+  for (let i = 1; i < results.length && !step.done && step.value.needs !== null; i++)
+    step = steps.next(results[i])
+  if (step.done) return { isDone: true, safer: step.value && (await reportSafer(step.value, run)) }
+  const { needs, share, candidate } = step.value
+  const text = `Checking a safer setting: candidate ${candidate}, ${Math.floor(100 * share)}%`
+  return { isDone: false, progress: { phase: 'checking', share, text }, needs }
 }

@@ -3,8 +3,7 @@
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
 import type { GradeControl, GradeRequest, Scorecard } from '../grade/types.ts'
-import { requestTask } from './requestSearch.ts'
-import type { Runner } from './tasks.ts'
+import { type Runner, requestTask } from './tasks.ts'
 
 /** Fetches the brief of a challenge. Returns null for a scenario without a challenge. */
 export function requestChallenge(runner: Runner, challenge: string): Promise<ChallengeBrief | null> {

@@ -5,6 +5,7 @@ import { pluralize } from '../../../kit/system/words.ts'
 import type { Incident } from '../diagnose/incident.ts'
 import type { Budget } from '../search/space.ts'
 import type {
+  FailureFound,
   SearchOptions,
   SearchProgress,
   SearchRequest,
@@ -12,16 +13,16 @@ import type {
   SearchSubject,
 } from '../search/types.ts'
 import type { Wire } from '../wire.ts'
-import type { AttemptResult, Runner, Task, TaskReply, Tasks } from './tasks.ts'
+import { requestSafer } from './requestSafer.ts'
+import { type AttemptResult, type Runner, requestTask, type Task, type TaskReply } from './tasks.ts'
 
 export interface SearchControl {
   /** Ends the search after the current slice. A failure that was found is reported as far as it was shrunk. */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined
+  /** Receives the failure as soon as it is shrunk. Its `safer` is null, because that check runs afterwards. */
+  readonly onFailure?: ((failure: FailureFound) => void) | undefined
 }
-
-/** The request names something that does not exist or does not apply. The message says what to use instead. */
-export class BadSearchRequest extends Error {}
 
 const ATTEMPTS_PER_SLICE = 16
 
@@ -60,7 +61,7 @@ export function requestIncident(runner: Runner, system: string, seed: string): P
 export async function requestSearch(
   runners: readonly Runner[],
   request: SearchRequest,
-  { signal, onProgress }: SearchControl = {},
+  { signal, onProgress, onFailure }: SearchControl = {},
 ): Promise<SearchResult> {
   const runner = runners[0]!
   const log = new AttemptLog(await requestTask(runner, 'budget', { request }))
@@ -78,21 +79,15 @@ export async function requestSearch(
   })
   const attempt = log.success ?? log.fallback
   while (attempt !== null && !signal?.aborted) {
-    const progress = await requestTask(runner, 'shrink', { request, attempt, tried: log.tried })
+    const progress = await requestTask(runner, 'shrink', { request, attempt })
     if (progress === null) break
     onProgress?.(progress)
   }
-  return requestTask(runner, 'result', { request, attempt, tried: log.tried, isCancelled: !log.isOver })
-}
-
-export async function requestTask<Name extends keyof Tasks>(
-  runner: Runner,
-  name: Name,
-  args: Tasks[Name]['args'],
-): Promise<Tasks[Name]['reply']> {
-  const reply = await runner({ name, ...args } as Task)
-  if ('value' in reply) return reply.value as Tasks[Name]['reply']
-  throw reply.isBadRequest ? new BadSearchRequest(reply.error) : new Error(reply.error)
+  const { tried } = log
+  const result = await requestTask(runner, 'result', { request, attempt, tried, isCancelled: !log.isOver })
+  if (!result.found) return result
+  onFailure?.(result)
+  return { ...result, safer: await requestSafer(runners, request, signal, onProgress) }
 }
 
 /** Tracks attempts and their results. A result is counted only after all earlier attempts have reported. */

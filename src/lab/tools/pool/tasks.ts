@@ -6,8 +6,10 @@ import type { TrialResult } from '../../../kit/challenge/grader.ts'
 import type { Incident } from '../diagnose/incident.ts'
 import type { GradeRequest, Scorecard } from '../grade/types.ts'
 import type { Meter } from '../search/replay.ts'
+import type { NeededAttempt, Recheck } from '../search/safer.ts'
 import type { Budget } from '../search/space.ts'
 import type {
+  SaferRun,
   SearchOptions,
   SearchProgress,
   SearchRequest,
@@ -19,18 +21,28 @@ export interface AttemptResult extends Meter {
   readonly reached: 'goal' | 'fallback' | null
 }
 
+export type SaferReply =
+  | { readonly isDone: true; readonly safer: SaferRun | null }
+  | { readonly isDone: false; readonly progress: SearchProgress; readonly needs: NeededAttempt | null }
+
 /** For each task: its arguments, and its reply. */
 export interface Tasks {
   readonly options: { readonly args: { readonly subject: SearchSubject }; readonly reply: SearchOptions }
   readonly budget: { readonly args: { readonly request: SearchRequest }; readonly reply: Budget }
   /** Runs the attempts from `first` on. It may stop before `count`, once the slice is full or the goal is reached. */
   readonly attempts: {
-    readonly args: { readonly request: SearchRequest; readonly first: number; readonly count: number }
+    readonly args: {
+      readonly request: SearchRequest
+      readonly first: number
+      readonly count: number
+      /** Given if the attempts belong to the second search of a safer setting. */
+      readonly recheck?: Recheck
+    }
     readonly reply: readonly AttemptResult[]
   }
   /** Shrinks the failure of an attempt a little further. Replies null when there is nothing left to do. */
   readonly shrink: {
-    readonly args: { readonly request: SearchRequest; readonly attempt: number; readonly tried: Meter }
+    readonly args: { readonly request: SearchRequest; readonly attempt: number }
     readonly reply: SearchProgress | null
   }
   /** Reports an attempt's failure as shrunk so far, or that nothing was found if `attempt` is null. */
@@ -42,6 +54,14 @@ export interface Tasks {
       readonly isCancelled: boolean
     }
     readonly reply: SearchResult
+  }
+  /**
+   * Continues the check of safer settings for the failure that this worker reported last. `results` begins with the
+   * attempt that the previous reply asked for.
+   */
+  readonly safer: {
+    readonly args: { readonly request: SearchRequest; readonly results: readonly AttemptResult[] }
+    readonly reply: SaferReply
   }
   readonly incident: {
     readonly args: { readonly system: string; readonly seed: string }
@@ -68,3 +88,16 @@ export type TaskReply =
 
 /** Runs one task at a time, in a worker or in this thread. */
 export type Runner = (task: Task) => Promise<TaskReply>
+
+/** The request names something that does not exist or does not apply. The message says what to use instead. */
+export class BadSearchRequest extends Error {}
+
+export async function requestTask<Name extends keyof Tasks>(
+  runner: Runner,
+  name: Name,
+  args: Tasks[Name]['args'],
+): Promise<Tasks[Name]['reply']> {
+  const reply = await runner({ name, ...args } as Task)
+  if ('value' in reply) return reply.value as Tasks[Name]['reply']
+  throw reply.isBadRequest ? new BadSearchRequest(reply.error) : new Error(reply.error)
+}

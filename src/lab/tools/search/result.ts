@@ -32,7 +32,6 @@ import { writeWalkthrough } from './walkthrough.ts'
 export async function reportFailure(
   space: SearchSpace,
   run: FailingRun,
-  safer: SaferCandidate | null,
   tried: Meter,
 ): Promise<FailureFound> {
   const document = withPlayhead(run, run.endUs, run.events)
@@ -49,7 +48,7 @@ export async function reportFailure(
     note: hasAddedWorkload(space, run) ? 'The workload was off, so the search turned it on.' : null,
     account,
     leadUp,
-    safer: safer && (await reportSafer(safer, run)),
+    safer: null,
     tried: describeEffort(space, tried),
     document,
   }
@@ -102,7 +101,7 @@ async function explainRun(candidate: Candidate, playhead: Playhead) {
   return { account, log: builder.blame.log }
 }
 
-async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<SaferRun> {
+export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<SaferRun> {
   const { endUs } = run
   const { place, restoredRules, outcome } = safer
   const { sim } = place

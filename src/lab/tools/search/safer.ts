@@ -1,6 +1,7 @@
 // Looks for a configuration in which the same faults do no harm. A different setting can survive one schedule by luck,
 // so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
 
+import type { RunDocument } from '../../../document/document.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
@@ -8,11 +9,11 @@ import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { SettingSpec, Sim } from '../../../kit/system/sim.ts'
 import { changedSettings } from '../batch/sweepJob.ts'
 import { AimedRun } from './aimedRun.ts'
-import { confirmFailure, locateFailure, measurePace, runAttempt } from './attempt.ts'
+import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
 import { drawRunSeed } from './draws.ts'
 import { type FailingRun, fullHorizonOf, goalOf, type Meter, runToHorizon } from './replay.ts'
 import type { DesignChange } from './saferDesigns.ts'
-import { type Candidate, withRulesRestored } from './schedule.ts'
+import { type Candidate, type Setup, withRulesRestored } from './schedule.ts'
 import { settingsOf, withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
 import { drawFocusedTactic } from './tactic.ts'
@@ -27,6 +28,35 @@ export interface SaferCandidate extends Candidate {
   readonly givesUp: readonly string[]
   readonly outcome: RunOutcome
 }
+
+/** The second search of one candidate, as plain data, so that any worker can run its attempts. */
+export interface Recheck extends Pick<SearchSpace, 'goal' | 'target'> {
+  /** The 1-based number of the candidate. */
+  readonly candidate: number
+  readonly document: RunDocument
+}
+
+export interface NeededAttempt {
+  readonly recheck: Recheck
+  readonly attempt: number
+}
+
+interface SaferStep {
+  readonly candidate: number
+  /** The completed share of the candidate's second search. */
+  readonly share: number
+  /** The attempt whose result must be passed to the generator next, or null if it needs none. */
+  readonly needs: NeededAttempt | null
+}
+
+/** The cost of an attempt. `reached` is null if the attempt found no failure. */
+type AttemptOutcome = Meter & { readonly reached: string | null }
+
+export type SaferSteps<Result = SaferCandidate | null> = Generator<
+  SaferStep,
+  Result,
+  AttemptOutcome | undefined
+>
 
 /** A candidate runs this many times as long as the failing run, because the failure may only be delayed. */
 export const SAFER_TIME_FACTOR = 1.5
@@ -53,25 +83,34 @@ export function* findSafer(
   run: FailingRun,
   designs: readonly DesignChange[],
   foundAfterEvents: number,
-): Generator<void, SaferCandidate | null> {
+): SaferSteps {
   const meter = { runs: 0, events: 0 }
   const dice = createRandomSource(space.seed, 'safer')
   const events = Math.min(MAX_RECHECK_EVENTS, Math.max(MIN_RECHECK_EVENTS, RECHECK_FACTOR * foundAfterEvents))
+  let number = 0
   for (const candidate of listCandidates(run, designs, meter)) {
     if (meter.events > BASE_EVENTS + 2 * events) break
+    yield { candidate: ++number, share: 0, needs: null }
     const outcome = outcomeIfSafe(candidate, run, meter)
-    yield
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
     // A whole-system search only demonstrates why a rule exists. Its faults are unlimited, so no configuration would
     // pass a second search.
     if (isRestored && space.fixed === null) return { ...candidate, outcome }
     const goal = widenGoal(space.sim, run.failure, isRestored)
-    const { target } = run.failure
-    const recheck = { ...space, fixed: candidate, rules: [], target, goal, fallback: null }
-    if (!(yield* breaksAgain(recheck, run, events, dice, meter))) return { ...candidate, outcome }
+    const recheck = { candidate: number, document: candidate.document, target: run.failure.target, goal }
+    const again = toRecheckSpace(space, candidate, recheck)
+    if (!(yield* breaksAgain(again, recheck, run, events, dice, meter))) return { ...candidate, outcome }
   }
   return null
+}
+
+export function toRecheckSpace(
+  space: SearchSpace,
+  fixed: Setup,
+  { goal, target }: Recheck,
+): SearchSpace & { readonly fixed: Setup } {
+  return { ...space, fixed, rules: [], target, goal, fallback: null }
 }
 
 function* listCandidates(
@@ -138,16 +177,21 @@ function outcomeIfSafe(candidate: Candidate, run: FailingRun, meter: Meter): Run
  * attempts, because a different protocol has different critical events.
  */
 function* breaksAgain(
-  space: SearchSpace & { readonly fixed: Candidate },
+  space: SearchSpace & { readonly fixed: Setup },
+  recheck: Recheck,
   original: FailingRun,
   events: number,
   dice: RandomSource,
   meter: Meter,
-): Generator<void, boolean> {
+): SaferSteps<boolean> {
   const { goal, fixed } = space
   const untilEvents = meter.events + events
-  for (let attempt = 0; attempt < MIN_RECHECK_ATTEMPTS || meter.events < untilEvents; attempt++, yield) {
-    if (runAttempt(space, attempt, meter) !== null) return true
+  for (let attempt = 0; attempt < MIN_RECHECK_ATTEMPTS || meter.events < untilEvents; attempt++) {
+    const share = Math.min(attempt / MIN_RECHECK_ATTEMPTS, 1 - (untilEvents - meter.events) / events)
+    const result = (yield { candidate: recheck.candidate, share, needs: { recheck, attempt } })!
+    meter.runs += result.runs
+    meter.events += result.events
+    if (result.reached !== null) return true
     const run = new AimedRun(withSeed(fixed, drawRunSeed(dice)), space.limits, dice)
     run.play(
       drawFocusedTactic(space, dice, measurePace(goal, run), original),

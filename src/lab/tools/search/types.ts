@@ -77,8 +77,8 @@ export interface SearchOptions {
 }
 
 export interface SearchProgress {
-  readonly phase: 'searching' | 'shrinking'
-  /** From 0 to 1 within the phase. Either phase can end early. */
+  readonly phase: 'searching' | 'shrinking' | 'checking'
+  /** From 0 to 1 within the phase, or within one candidate while checking. Any phase can end early. */
   readonly share: number
   /** "120 runs tried", or "Shrinking: 3 interventions, 210 events". */
   readonly text: string
@@ -117,6 +117,10 @@ export interface SaferRun {
   readonly link: string
   readonly walkthrough: string
   readonly outcome: RunOutcome
+}
+
+export function describeNoSafer(isStopped: boolean): string {
+  return isStopped ? 'Stopped before a safer setting was confirmed.' : 'No safer setting was found.'
 }
 
 export interface SearchEffort {

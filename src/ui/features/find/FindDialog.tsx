@@ -5,13 +5,14 @@ import { useState } from 'react'
 import { Checkbox, CheckboxGroup } from 'react-aria-components'
 import type { RuleSwitch } from '../../../kit/system/sim.ts'
 import { pluralize } from '../../../kit/system/words.ts'
-import type {
-  FailureFound,
-  FaultKind,
-  SearchOptions,
-  SearchRequest,
-  SearchSubject,
-  TargetId,
+import {
+  describeNoSafer,
+  type FailureFound,
+  type FaultKind,
+  type SearchOptions,
+  type SearchRequest,
+  type SearchSubject,
+  type TargetId,
 } from '../../../lab/tools/search/types.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { writeAddress } from '../../state/hooks/useRoute.ts'
@@ -29,15 +30,15 @@ interface Props {
 export function FindDialog({ subject, rule, onClose }: Props) {
   const workspace = useWorkspace()
   const [request, setRequest] = useState<SearchRequest>({ subject })
-  const { options, state, cancel } = useSearch(request)
+  const { options, state, cancel, continueInReplay } = useSearch(request)
   const change = (part: Partial<SearchRequest>) => setRequest({ ...request, ...part })
   const searchAgain = () => change({ seed: String(Number(request.seed ?? 1) + 1) })
-  const found = state.status === 'done' && state.result.found ? state.result : null
+  const found = failureOf(state)
   const isBusy = state.status === 'running' || state.status === 'stopping'
-  const [label, act] = isBusy
-    ? [state.progress?.phase === 'shrinking' ? 'Stop and show it' : 'Cancel', cancel]
-    : found
-      ? ['Watch it step by step', () => watch(workspace, found)]
+  const [label, act] = found
+    ? ['Watch it step by step', () => watch(workspace, found, continueInReplay)]
+    : isBusy
+      ? [state.progress?.phase === 'shrinking' ? 'Stop and show it' : 'Cancel', cancel]
       : ['Search again', searchAgain]
   return (
     <DialogFrame title="Find a failure" kind="small" onClose={onClose}>
@@ -61,13 +62,20 @@ export function FindDialog({ subject, rule, onClose }: Props) {
           {isBusy && (
             <>
               <progress aria-label="Search progress" value={state.progress?.share ?? 0} />
-              <p className="quiet">{state.progress?.text ?? 'Starting…'}</p>
+              <p className="quiet find-progress">
+                <span>{state.progress?.text ?? (found ? 'Checking a safer setting' : 'Starting…')}</span>
+                {found && (
+                  <button type="button" className="plain" onClick={cancel}>
+                    Cancel
+                  </button>
+                )}
+              </p>
             </>
           )}
         </div>
         <div className="find-actions">
           {/* biome-ignore lint/a11y/noAutofocus: one button for every state, so that it keeps the focus */}
-          <button type="button" className={isBusy ? 'btn' : 'primary'} autoFocus onClick={act}>
+          <button type="button" className={isBusy && !found ? 'btn' : 'primary'} autoFocus onClick={act}>
             {label}
           </button>
           {found && (
@@ -81,10 +89,21 @@ export function FindDialog({ subject, rule, onClose }: Props) {
   )
 }
 
+function failureOf(state: SearchState): FailureFound | null {
+  if (state.status === 'failed') return null
+  if (state.status !== 'done') return state.failure
+  return state.result.found ? state.result : null
+}
+
 /** Opens a replay of the failure. The URL is updated first, so that Back returns to the current run. */
-async function watch(workspace: Workspace, { walkthrough, safer }: FailureFound): Promise<void> {
+async function watch(
+  workspace: Workspace,
+  { walkthrough, safer }: FailureFound,
+  onOpen: (run: string) => void,
+): Promise<void> {
   const link = await linkHere(workspace)
   writeAddress(workspace.lab, link.slice(link.indexOf('#')))
+  onOpen(walkthrough)
   openReplay({ run: walkthrough, safer: safer?.walkthrough ?? null }, 'your run')
 }
 
@@ -145,9 +164,11 @@ function Faults({ options, value, onChange }: FieldProps<readonly FaultKind[]>) 
 
 function Status({ state }: { readonly state: SearchState }) {
   if (state.status === 'failed') return <Message title="The search could not finish." text={state.error} />
-  if (state.status !== 'done')
+  if (state.status !== 'done') {
+    if (state.failure !== null) return <FailureSummary result={state.failure} />
     return <p className="strong">{state.status === 'running' ? 'Searching…' : 'Stopping…'}</p>
-  const { result } = state
+  }
+  const { result, isStopped } = state
   if (!result.found)
     return (
       <Message
@@ -155,6 +176,19 @@ function Status({ state }: { readonly state: SearchState }) {
         text={result.tried.text}
       />
     )
+  return (
+    <>
+      <FailureSummary result={result} />
+      <p className="quiet">
+        {result.safer === null
+          ? describeNoSafer(isStopped)
+          : `${result.safer.title}, the same faults do not cause this failure.`}
+      </p>
+    </>
+  )
+}
+
+function FailureSummary({ result }: { readonly result: FailureFound }) {
   const { failure, settings, tried, events, note } = result
   return (
     <>

@@ -4,18 +4,25 @@
 import { useEffect, useRef, useState } from 'react'
 import { requestSearch, requestSearchOptions } from '../../../lab/tools/pool/requestSearch.ts'
 import type {
+  FailureFound,
   SearchOptions,
   SearchProgress,
   SearchRequest,
   SearchResult,
   TargetId,
 } from '../../../lab/tools/search/types.ts'
+import { finishSaferCheck, isReplayOpen, saferCheck } from '../../state/replay.ts'
 import { startSearchPool } from '../../state/searchPool.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 
 export type SearchState =
-  | { readonly status: 'running' | 'stopping'; readonly progress: SearchProgress | null }
-  | { readonly status: 'done'; readonly result: SearchResult }
+  | {
+      readonly status: 'running' | 'stopping'
+      readonly progress: SearchProgress | null
+      /** The shrunk failure, while its safer setting is being checked. */
+      readonly failure: FailureFound | null
+    }
+  | { readonly status: 'done'; readonly result: SearchResult; readonly isStopped: boolean }
   | { readonly status: 'failed'; readonly error: string }
 
 interface Search {
@@ -24,9 +31,16 @@ interface Search {
   readonly state: SearchState
   /** Stops the search. A result still arrives: a summary of what was tried, or a partly shrunk failure. */
   readonly cancel: () => void
+  /** Lets the check of the safer setting outlive the component, for as long as the replay of `run` stays open. */
+  readonly continueInReplay: (run: string) => void
 }
 
-const STARTING: SearchState = { status: 'running', progress: null }
+interface RunningSearch extends Pick<Search, 'cancel' | 'continueInReplay'> {
+  /** Ends the search, unless it continues in a replay. */
+  readonly release: () => void
+}
+
+const STARTING: SearchState = { status: 'running', progress: null, failure: null }
 
 /**
  * Picks the search target. A design without stored data defaults to 'outage', its only way to fail. Returns undefined
@@ -46,44 +60,89 @@ export function useSearch(request: SearchRequest): Search {
   const workspace = useWorkspace()
   const [options, setOptions] = useState<SearchOptions | null>(null)
   const [latest, setLatest] = useState({ request, state: STARTING })
-  const cancel = useRef(() => {})
+  const search = useRef<RunningSearch | null>(null)
   useEffect(() => {
-    const { runners, end } = startSearchPool(workspace)
-    const control = new AbortController()
-    const { signal } = control
-    let isStale = false
-    let progress: SearchProgress | null = null
-    const show = (state: SearchState) => isStale || setLatest({ request, state })
-    const onProgress = (next: SearchProgress | null) => {
-      progress = next
-      show({ status: signal.aborted ? 'stopping' : 'running', progress })
-    }
-    cancel.current = () => {
-      control.abort()
-      onProgress(progress)
-    }
-    const search = async () => {
-      const offered = await requestSearchOptions(runners[0]!, request.subject)
-      const target = chooseTarget(request, offered)
-      setOptions(offered)
-      show({
-        status: 'done',
-        result: await requestSearch(runners, { ...request, target }, { signal, onProgress }),
-      })
-    }
-    const stop = () => {
-      isStale = true
-      control.abort()
-      end()
-    }
-    search()
-      .catch((error: Error) => show({ status: 'failed', error: error.message }))
-      .finally(stop)
-    return stop
+    search.current = startSearch(workspace, request, setOptions, (state) => setLatest({ request, state }))
+    return search.current.release
   }, [workspace, request])
   return {
     options,
     state: latest.request === request ? latest.state : STARTING,
-    cancel: () => cancel.current(),
+    cancel: () => search.current?.cancel(),
+    continueInReplay: (run) => search.current?.continueInReplay(run),
   }
+}
+
+function startSearch(
+  workspace: Workspace,
+  request: SearchRequest,
+  onOptions: (options: SearchOptions) => void,
+  onState: (state: SearchState) => void,
+): RunningSearch {
+  const { runners, end } = startSearchPool(workspace)
+  const control = new AbortController()
+  const { signal } = control
+  let isOver = false
+  let latest = STARTING
+  let replayed: string | null = null
+  const show = (state: SearchState) => {
+    if (isOver) return
+    latest = state
+    if (replayed === null) onState(state)
+    else showInReplay(replayed, state, stop)
+  }
+  const update = (change: { progress?: SearchProgress | null; failure?: FailureFound }) => {
+    if ('progress' in latest) show({ ...latest, ...change, status: signal.aborted ? 'stopping' : 'running' })
+  }
+  const stopOutsideReplay = () => replayed !== null && !isReplayOpen(replayed) && stop()
+  const stop = () => {
+    if (!isOver && replayed !== null) saferCheck.set({ running: null })
+    isOver = true
+    control.abort()
+    end()
+    removeEventListener('hashchange', stopOutsideReplay)
+  }
+  const search = async () => {
+    const offered = await requestSearchOptions(runners[0]!, request.subject)
+    onOptions(offered)
+    const result = await requestSearch(
+      runners,
+      { ...request, target: chooseTarget(request, offered) },
+      {
+        signal,
+        onProgress: (progress) => update({ progress }),
+        onFailure: (failure) => update({ failure, progress: null }),
+      },
+    )
+    show({ status: 'done', result, isStopped: signal.aborted })
+  }
+  search()
+    .catch((error: Error) => show({ status: 'failed', error: error.message }))
+    .finally(stop)
+  return {
+    cancel() {
+      control.abort()
+      update({})
+    },
+    continueInReplay(run) {
+      // The check may have finished while the replay was being opened.
+      if (latest.status === 'done') showInReplay(run, latest, stop)
+      if (isOver) return
+      replayed = run
+      addEventListener('hashchange', stopOutsideReplay)
+      update({})
+    },
+    release() {
+      if (replayed === null) stop()
+    },
+  }
+}
+
+function showInReplay(run: string, state: SearchState, cancel: () => void): void {
+  if (state.status === 'done' && state.result.found)
+    finishSaferCheck({ run, safer: state.result.safer?.walkthrough ?? null })
+  else
+    saferCheck.set({
+      running: state.status === 'running' ? { share: state.progress?.share ?? 0, cancel } : null,
+    })
 }

@@ -12,6 +12,7 @@ import { Dialogs } from '../../features/dialogs/Dialogs.tsx'
 import { Header } from '../../features/header/Header.tsx'
 import { LessonWhy } from '../../features/lesson/LessonWhy.tsx'
 import { ResultMark } from '../../features/panels/Result.tsx'
+import { SaferCheckStatus } from '../../features/replay/SaferCheckStatus.tsx'
 import type { Walkthrough } from '../../features/replay/useWalkthrough.ts'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
@@ -98,6 +99,7 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
             Why?
           </button>
         )}
+        {isLast && <SaferCheckStatus />}
       </Caption>
     </StepTransport>
   )

@@ -3,9 +3,10 @@
 
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'
+import { useStore } from '../../base/store.ts'
 import { PageBar } from '../../features/header/PageBar.tsx'
 import { useWalkthrough } from '../../features/replay/useWalkthrough.ts'
-import { parseReplay, recallOrigin } from '../../state/replay.ts'
+import { parseReplay, recallOrigin, saferCheck } from '../../state/replay.ts'
 import { createView } from '../../state/view.ts'
 import { useWorkspace, WorkspaceContext } from '../../state/workspace.ts'
 import { Loading } from '../Loading.tsx'
@@ -14,7 +15,9 @@ import '../../features/lesson/lesson.css'
 import '../../features/replay/replay.css'
 
 export function ReplayPage({ query }: { readonly query: string }) {
-  const links = parseReplay(query)
+  const given = parseReplay(query)
+  const { finished } = useStore(saferCheck)
+  const links = given.safer === null && finished?.run === given.run ? finished : given
   const [origin, setOrigin] = useState<string | null>(null)
   const [isSafer, setSafer] = useState(false)
   const { prefs } = useWorkspace()

@@ -8,20 +8,19 @@ import { createWorld } from '../../../../src/engine/world.ts'
 import { createRandomSource } from '../../../../src/kit/chaos/random.ts'
 import { createLocalRunner } from '../../../../src/lab/tools/pool/local.ts'
 import {
-  BadSearchRequest,
   connectRunner,
   requestSearch,
   requestSearchOptions,
 } from '../../../../src/lab/tools/pool/requestSearch.ts'
 import { serveSearch } from '../../../../src/lab/tools/pool/searchWorker.ts'
-import type { Runner } from '../../../../src/lab/tools/pool/tasks.ts'
+import { BadSearchRequest, type Runner } from '../../../../src/lab/tools/pool/tasks.ts'
 import { AimedRun } from '../../../../src/lab/tools/search/aimedRun.ts'
 import { measurePace } from '../../../../src/lab/tools/search/attempt.ts'
 import { toSpec } from '../../../../src/lab/tools/search/schedule.ts'
 import { drawSetup } from '../../../../src/lab/tools/search/setups.ts'
 import { createSpace, type SearchSpace } from '../../../../src/lab/tools/search/space.ts'
 import { drawTactic } from '../../../../src/lab/tools/search/tactic.ts'
-import type { SearchProgress, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
+import type { FailureFound, SearchProgress, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
 import type { Wire } from '../../../../src/lab/tools/wire.ts'
 import { IS_LONG } from '../../../effort.ts'
 import { documentOf, runWhole, search } from '../../../search/measure.ts'
@@ -47,7 +46,7 @@ test.runIf(IS_LONG)(
     })
     expect(result.tried.runs).toBeGreaterThan(16)
     expect(result).toEqual(await search(REQUEST))
-    expect([...new Set(progress.map(({ phase }) => phase))]).toEqual(['searching', 'shrinking'])
+    expect([...new Set(progress.map(({ phase }) => phase))]).toEqual(['searching', 'shrinking', 'checking'])
   },
 )
 
@@ -59,6 +58,7 @@ test('the budget ends a search at the same run with any number of workers', asyn
 test.each([
   ['searching', { subject: { system: 'leases' } }, { found: false, isCancelled: true }],
   ['shrinking', REQUEST, { found: true, safer: null }],
+  ['checking', REQUEST, { found: true, safer: null }],
 ])('cancelling while %s returns what there is', async (phase, request, expected) => {
   const controller = new AbortController()
   const onProgress = (progress: SearchProgress) => progress.phase === phase && controller.abort()
@@ -67,6 +67,25 @@ test.each([
     onProgress,
   })
   expect(result).toMatchObject(expected)
+})
+
+test('a failure is reported before its safer setting is checked, and all workers share that check', async () => {
+  const request = { subject: { document: documentOf('isolation/own') }, faults: [] }
+  const failures: FailureFound[] = []
+  const checkers = new Set<number>()
+  const runners = [0, 5].map(startWorker).map(
+    (runner, i): Runner =>
+      (task) => {
+        if (task.name === 'safer') expect(failures).toHaveLength(1)
+        if (task.name === 'attempts' && task.recheck !== undefined) checkers.add(i)
+        return runner(task)
+      },
+  )
+  const result = await requestSearch(runners, request, { onFailure: (failure) => failures.push(failure) })
+  expect(result).toMatchObject({ safer: { settings: [{ key: 'isolation' }] } })
+  expect(failures).toEqual([{ ...result, safer: null }])
+  expect(checkers.size).toBe(2)
+  if (IS_LONG) expect(result).toEqual(await search(request))
 })
 
 test('a worker that ends fails the search', async () => {

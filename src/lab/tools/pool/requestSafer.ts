@@ -1,0 +1,118 @@
+// The caller's side of the check of a safer setting. The first worker runs the check, and all workers run the numbered
+// attempts of its second searches. The check reads their results in order, so its answer does not depend on the workers.
+
+import type { Recheck } from '../search/safer.ts'
+import type { SaferRun, SearchProgress, SearchRequest } from '../search/types.ts'
+import { type AttemptResult, type Runner, requestTask } from './tasks.ts'
+
+const ATTEMPTS_PER_SLICE = 8
+
+/** Returns null if no setting passes the check, or if the signal aborts it. */
+export async function requestSafer(
+  runners: readonly Runner[],
+  request: SearchRequest,
+  signal: AbortSignal | undefined,
+  onProgress: ((progress: SearchProgress) => void) | undefined,
+): Promise<SaferRun | null> {
+  const pool = new RecheckPool(runners, request)
+  try {
+    for (let results: readonly AttemptResult[] = []; !signal?.aborted; ) {
+      const reply = await requestTask(runners[0]!, 'safer', { request, results })
+      if (reply.isDone) return reply.safer
+      onProgress?.(reply.progress)
+      results = reply.needs === null ? [] : await pool.resultsFrom(reply.needs.recheck, reply.needs.attempt)
+    }
+    return null
+  } finally {
+    pool.stop()
+  }
+}
+
+interface Attempts {
+  readonly recheck: Recheck
+  /** An attempt that is still running maps to null. */
+  readonly results: Map<number, AttemptResult | null>
+  /** The attempt that the check reads next. */
+  next: number
+  /** The lowest attempt that is known to fail. The check never reads past it. */
+  last: number
+}
+
+/** Runs the attempts of the current second search a little ahead of the check. */
+class RecheckPool {
+  private readonly runners: readonly Runner[]
+  private readonly request: SearchRequest
+  /** The slice that each busy worker is running. These promises never reject. */
+  private readonly busy = new Map<Runner, Promise<void>>()
+  private current: Attempts | null = null
+  private error: unknown = null
+
+  constructor(runners: readonly Runner[], request: SearchRequest) {
+    this.runners = runners
+    this.request = request
+  }
+
+  /** Waits for the result of attempt `first`, and returns it with the consecutive results that are already known. */
+  async resultsFrom(recheck: Recheck, first: number): Promise<AttemptResult[]> {
+    if (this.current?.recheck.candidate !== recheck.candidate)
+      this.current = { recheck, results: new Map(), next: first, last: Number.POSITIVE_INFINITY }
+    const { results } = this.current
+    this.current.next = first
+    for (const helper of this.runners.slice(1)) this.startSlice(helper)
+    while (!results.get(first)) {
+      if (this.error !== null) throw this.error
+      this.startSlice(this.runners[0]!)
+      await Promise.race(this.busy.values())
+    }
+    const known: AttemptResult[] = []
+    for (let result = results.get(first); result; result = results.get(first + known.length))
+      known.push(result)
+    return known.slice(0, 2 * ATTEMPTS_PER_SLICE)
+  }
+
+  stop(): void {
+    this.current = null
+  }
+
+  private startSlice(runner: Runner): void {
+    const attempts = this.current
+    if (attempts === null || this.error !== null || this.busy.has(runner)) return
+    const claimed = claimAttempts(attempts, 3 * ATTEMPTS_PER_SLICE * this.runners.length)
+    if (claimed.length === 0) return
+    const slice = this.runSlice(runner, attempts, claimed).then(() => {
+      this.busy.delete(runner)
+      // The first worker stays free for the check itself.
+      if (runner !== this.runners[0]) this.startSlice(runner)
+    })
+    this.busy.set(runner, slice)
+  }
+
+  private async runSlice(runner: Runner, attempts: Attempts, claimed: readonly number[]): Promise<void> {
+    const { recheck, results } = attempts
+    const args = { request: this.request, recheck, first: claimed[0]!, count: claimed.length }
+    try {
+      const replies = await requestTask(runner, 'attempts', args)
+      for (const [i, attempt] of claimed.entries()) {
+        const reply = replies[i]
+        if (reply === undefined) results.delete(attempt)
+        else results.set(attempt, reply)
+        if (reply?.reached) attempts.last = Math.min(attempts.last, attempt)
+      }
+    } catch (error) {
+      this.error = error
+    }
+  }
+}
+
+/** Claims the lowest consecutive attempts that no worker has, at most `maxLead` ahead of the check. */
+function claimAttempts({ results, next, last }: Attempts, maxLead: number): number[] {
+  let first = next
+  while (results.has(first)) first++
+  if (first >= next + maxLead) return []
+  const claimed: number[] = []
+  for (let n = first; n < Math.min(first + ATTEMPTS_PER_SLICE, last) && !results.has(n); n++) {
+    results.set(n, null)
+    claimed.push(n)
+  }
+  return claimed
+}

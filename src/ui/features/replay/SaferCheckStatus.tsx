@@ -1,0 +1,18 @@
+// The progress of a safer-setting check that is still running while its failure is replayed.
+
+import { useStore } from '../../base/store.ts'
+import { saferCheck } from '../../state/replay.ts'
+
+export function SaferCheckStatus() {
+  const { running } = useStore(saferCheck)
+  if (running === null) return null
+  return (
+    <span className="replay-check quiet">
+      <span>Checking a safer setting</span>
+      <progress aria-label="Safer setting check" value={running.share} />
+      <button type="button" className="lesson-why" onClick={running.cancel}>
+        Cancel
+      </button>
+    </span>
+  )
+}
