@@ -23,7 +23,7 @@ export interface Hint {
 }
 
 export interface Disk {
-  /** The time at which the disk was first used, plus one. 0 for a blank disk. */
+  /** The time at which the disk was first used, plus one. 0 for a blank original disk, -1 for a blank replacement. */
   readonly born: number
   readonly view: View | null
   readonly data: Readonly<Record<string, Rec>>

@@ -41,6 +41,9 @@ import { answerWaiting, onReadReply, onRequest, onStored, restartOps } from './r
 import { countServed, type Disk, freshMemory, type Memory, type State, type StoreCtx } from './state.ts'
 import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant } from './transfer.ts'
 
+/** Marks a blank replacement disk. Only an original disk gets the initial data, even if its node crashed first. */
+const REPLACED = -1
+
 export const store: Process<Disk, Memory> = {
   name: 'store',
 
@@ -52,10 +55,16 @@ export const store: Process<Disk, Memory> = {
     return REQUESTS.has(message.type) ? serviceUs : 0
   },
 
-  format: () => ({ born: 0, view: null, data: {}, hints: [], hasLeft: false }),
+  format: (isReplacement) => ({
+    born: isReplacement ? REPLACED : 0,
+    view: null,
+    data: {},
+    hints: [],
+    hasLeft: false,
+  }),
 
   boot(disk, ctx) {
-    if (ctx.now() > 0 && disk.born === 0) {
+    if (disk.born === REPLACED) {
       ctx.note('emptyDisk')
       ctx.write('born', ctx.now() + 1)
     }
