@@ -2,6 +2,7 @@
 
 import { milliseconds, pluralize } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
+import type { AccountLine } from '../lab/explain/account/picture.ts'
 import { formatAccount } from '../lab/explain/account/text.ts'
 import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
 import {
@@ -123,7 +124,7 @@ function describeFailure(result: FailureFound): string[] {
   ]
 }
 
-function describeSteps({ account, leadUp, failure }: FailureFound): readonly string[] {
+function describeSteps({ account, leadUp, ruleEffect, failure }: FailureFound): readonly string[] {
   // The failure is printed as the last line, so remove it from the consequences.
   const told = account.actions.flatMap((each) => each.consequences).find(({ topic }) => topic === failure.id)
   const actions = account.actions
@@ -133,10 +134,14 @@ function describeSteps({ account, leadUp, failure }: FailureFound): readonly str
     text: `Failure at event ${failure.event}: ${(told ?? failure).text}`,
     atUs: failure.atMs * 1000,
   }
-  return [
-    ...formatAccount({ actions }),
-    ...[...leadUp, last].map(({ text, atUs }) => `${milliseconds(atUs).padStart(9)} ms  ${text}`),
-  ]
+  const format = ({ text, atUs }: Omit<AccountLine, 'row'>) => `${milliseconds(atUs).padStart(9)} ms  ${text}`
+  const lines = [...formatAccount({ actions }), ...[...leadUp, last].map(format)]
+  if (ruleEffect !== null) {
+    const printed = [...actions.flatMap((each) => [each, ...each.consequences]), ...leadUp]
+    const next = printed.findIndex(({ row }) => row > ruleEffect.row)
+    lines.splice(next < 0 ? printed.length : next, 0, format(ruleEffect))
+  }
+  return lines
 }
 
 function describeSafer({ title, givesUp, link }: SaferRun): string[] {

@@ -20,6 +20,13 @@ test('break exits 1 with a link that replays the failure', async () => {
   expect(replayed).toMatchObject({ same: true, events, violations: [{ invariant: 'nothingLost' }] })
 })
 
+test('break prints the effect of a disabled rule before the failure, and the safer run last', async () => {
+  const { out } = await run('break raft --switch votesTwice')
+  expect(out).toMatch(
+    /ms {2}n\d votes for .*With the rule enabled.*Failure at event.*With the rule restored/s,
+  )
+})
+
 test('break exits 0 and says what it tried when it finds nothing', async () => {
   const { status, out } = await run(
     'break raft --budget 5k --seed 3 --faults crash,pause --cluster',

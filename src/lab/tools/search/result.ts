@@ -13,6 +13,7 @@ import type { Playhead } from '../../run/timeline/seek.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
+import { findRuleEffect } from './ruleEffect.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
 import { type Candidate, toDocument, toSpec } from './schedule.ts'
 import { createFailureScript, createSaferScript } from './scripts.ts'
@@ -37,10 +38,17 @@ export async function reportFailure(
   const document = withPlayhead(run, run.endUs, run.events)
   const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
   const leadUp = listLeadUp(run.failure, account, log)
+  const ruleEffect = findRuleEffect(run)
   return {
     found: true,
     link: await writeLink(document, [space.sim]),
-    walkthrough: await writeWalkthrough(run, document, account, createFailureScript(run), leadUp),
+    walkthrough: await writeWalkthrough(
+      run,
+      document,
+      account,
+      { ...createFailureScript(run), ruleEffect },
+      leadUp,
+    ),
     interventions: run.moves.length,
     events: run.events,
     failure: run.failure,
@@ -48,6 +56,7 @@ export async function reportFailure(
     note: hasAddedWorkload(space, run) ? 'The workload was off, so the search turned it on.' : null,
     account,
     leadUp,
+    ruleEffect,
     safer: null,
     tried: describeEffort(space, tried),
     document,

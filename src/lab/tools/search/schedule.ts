@@ -101,6 +101,10 @@ export function countFaults(moves: readonly Move[]): number {
   return moves.filter(({ command }) => isFault(command)).length
 }
 
+export function hasFaultBefore(moves: readonly Move[], us: number): boolean {
+  return moves.some(({ atUs, command }) => atUs < us && isFault(command))
+}
+
 export function losesDisk({ command }: Pick<Move, 'command'>): boolean {
   return command.kind === 'crash' && command.loseDisk === true
 }

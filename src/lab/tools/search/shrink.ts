@@ -14,10 +14,17 @@ import {
   type Meter,
   runUntilFailure,
 } from './replay.ts'
-import { type Candidate, isWithinLimits, type Move, trimMoves } from './schedule.ts'
+import {
+  type Candidate,
+  countFaults,
+  hasFaultBefore,
+  isWithinLimits,
+  type Move,
+  trimMoves,
+} from './schedule.ts'
 import { withSeed } from './setups.ts'
 import type { SearchSpace } from './space.ts'
-import { drawFocusedTactic } from './tactic.ts'
+import { drawFocusedTactic, drawSingleFaultTactic } from './tactic.ts'
 import { type Goal, needsOutcome } from './targets.ts'
 import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
 
@@ -36,6 +43,8 @@ const MAX_IDLE_ROUNDS = 4
 /** A run with more moves or events than this is hard to follow, so it gets a larger budget and more rounds. */
 const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
 const TRIES_PER_ROUND = 60
+/** Limits on the search for a single fault that causes the same failure. */
+const SINGLE_FAULT = { tries: 200, events: 100_000 }
 
 export class Shrinker {
   best: FailingRun
@@ -71,6 +80,7 @@ export class Shrinker {
 
   /** Yields after each try, so that the caller can report progress or stop. `best` is always a failing run. */
   *steps(): Generator<void> {
+    yield* this.trySingleFaults()
     if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
     for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : MAX_IDLE_ROUNDS) && this.spentShare < 1; ) {
       const before = costOf(this.best)
@@ -99,6 +109,32 @@ export class Shrinker {
 
   private *repeat(attempt: () => unknown): Generator<void> {
     for (let i = 0; i < TRIES_PER_ROUND && this.spentShare < 1; i++) yield void attempt()
+  }
+
+  /**
+   * Looks for a single fault that causes the same failure in the user's configuration. Removing moves cannot find one
+   * of another kind, and one fault is easier to understand than several, even in a longer run.
+   */
+  private *trySingleFaults(): Generator<void> {
+    const { space, goal, dice, meter } = this
+    if (space.limits === null) return
+    yield* this.removeMoves()
+    const untilEvents = meter.events + SINGLE_FAULT.events
+    for (
+      let i = 0;
+      i < SINGLE_FAULT.tries && meter.events < untilEvents && countFaults(this.best.moves) > 1;
+      i++, yield
+    ) {
+      const run = new AimedRun(withSeed(this.best, drawRunSeed(dice)), space.limits, dice)
+      run.play(
+        drawSingleFaultTactic(space, dice, measurePace(goal, run)),
+        goal,
+        2 * this.best.events + 500,
+        meter,
+      )
+      const found = locateFailure(run, goal, meter)
+      if (found !== null) this.accept(found)
+    }
   }
 
   private *removeMoves(): Generator<void> {
@@ -184,8 +220,12 @@ export class Shrinker {
   }
 
   private accept(found: FailingRun): boolean {
-    const { limits } = this.space
+    const { limits, startUpUs } = this.space
+    const moves = trimMoves(found.moves, found.endUs)
     if (limits !== null && !isWithinLimits(found.moves, limits)) return false
+    // A shorter run is not worth an additional fault.
+    if (limits !== null && countFaults(moves) > Math.max(1, countFaults(this.best.moves))) return false
+    if (hasFaultBefore(moves, startUpUs)) return false
     const confirmed = confirmFailure(this.space, found, this.meter)
     this.best = confirmed ?? this.best
     return confirmed !== null

@@ -22,6 +22,7 @@ import { listNodes } from './cluster.ts'
 import { listDegradations } from './moves.ts'
 import { runToHorizon } from './replay.ts'
 import type { Setup } from './schedule.ts'
+import { measureStartUpUs } from './startUp.ts'
 import { type Goal, listTargets, SINGLE_POINT_OF_FAILURE } from './targets.ts'
 import { MIN_TRAFFIC_ATTEMPTS } from './traffic.ts'
 import {
@@ -51,6 +52,8 @@ export interface SearchSpace {
   readonly fallback: Goal | null
   readonly faults: readonly FaultKind[]
   readonly limits: FaultLimits | null
+  /** No fault starts before this time. It is 0 for a whole-system search, whose clusters vary. */
+  readonly startUpUs: number
   readonly budget: Budget
 }
 
@@ -111,6 +114,7 @@ export function createSpace(sims: readonly Sim[], request: SearchRequest): Resul
       maxFaultyNodes: request.limits?.maxFaultyNodes ?? options.limits.maxFaultyNodes,
       maxFaults: request.limits?.maxFaults ?? (target === 'outage' ? MAX_OUTAGE_FAULTS : MAX_FAULTS),
     },
+    startUpUs: isFixed ? measureStartUpUs(setup.value) : 0,
     budget: isIdle ? { ...budget, attempts: MIN_TRAFFIC_ATTEMPTS } : budget,
   }
   return { ok: true, value }

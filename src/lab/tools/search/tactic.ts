@@ -95,7 +95,7 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
       [hopUs, 2 * S],
       [200 * MS, 3 * S],
     ]),
-    startUs: dice.pick([0, 0, 0, drawLogUniform(dice, hopUs, S)]),
+    startUs: Math.max(space.startUpUs, dice.pick([0, 0, 0, drawLogUniform(dice, hopUs, S)])),
     activeEvents: dice.pick([500, 1000, 1500]),
     strikesAtStart: false,
     tailUs: 5 * S,
@@ -103,7 +103,7 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
     healsAtEnd: dice.unit() < 0.75,
   }
   if (space.fixed === null && dice.unit() < 0.08) return withBadNetwork(racing, space)
-  if (dice.unit() < 0.1) return withLastingFault(racing, dice)
+  if (dice.unit() < 0.1) return withLastingFault(racing, dice, space)
   if (recoveryUs !== null && dice.unit() < 0.15) return withLongFaults(racing, dice, recoveryUs)
   if (waitUs > 0 && dice.unit() < (space.target === 'any' ? 0.25 : 1))
     return { ...racing, tailUs: 2 * waitUs, tailEvents: MAX_EVENTS, healsAtEnd: dice.unit() < 0.2 }
@@ -172,12 +172,18 @@ export function drawFocusedTactic(
     moveGapUs: isLoose || focus.length === 0 ? drawLogUniform(dice, pace.hopUs, endUs / 2) : null,
     maxMoves: Math.max(1, dice.pick([count + dice.integer(-1, 2), dice.integer(1, count)])),
     durationUs: lengthsUs.length > 0 && dice.unit() < 0.6 ? similar : dice.pick([null, tactic.durationUs]),
-    startUs: dice.pick([0, 0, dice.integer(0, moves[0]?.atUs ?? 0)]),
+    startUs: Math.max(space.startUpUs, dice.pick([0, 0, dice.integer(0, moves[0]?.atUs ?? 0)])),
     activeEvents: MAX_EVENTS,
     tailUs: endUs + S,
     tailEvents: MAX_EVENTS,
     healsAtEnd: lengthsUs.length > 0 && dice.unit() < 0.5,
   }
+}
+
+/** Draws a tactic with one fault, which usually lasts, followed by as many requests as the tactic adds. */
+export function drawSingleFaultTactic(space: SearchSpace, dice: RandomSource, pace: Pace): Tactic {
+  const tactic = drawTactic(space, dice, pace, 0)
+  return { ...(dice.unit() < 0.7 ? withLastingFault(tactic, dice, space) : tactic), maxFaults: 1 }
 }
 
 /** Loses and reorders messages on all links for the whole run, which no single targeted fault can imitate. */
@@ -196,8 +202,8 @@ function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
 }
 
 /** One or two faults that stay long enough for a failover, and for requests on both sides of it. */
-function withLastingFault(tactic: Tactic, dice: RandomSource): Tactic {
-  const startUs = drawLogUniform(dice, 100 * MS, S)
+function withLastingFault(tactic: Tactic, dice: RandomSource, { startUpUs }: SearchSpace): Tactic {
+  const startUs = Math.max(startUpUs, drawLogUniform(dice, 100 * MS, S))
   return {
     ...tactic,
     startUs,

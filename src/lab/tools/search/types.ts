@@ -149,6 +149,8 @@ export interface FailureFound {
   readonly account: Account
   /** The last events before the failure that the account leaves out. */
   readonly leadUp: readonly AccountLine[]
+  /** The event at which a disabled rule would first have acted, or null. */
+  readonly ruleEffect: AccountLine | null
   readonly safer: SaferRun | null
   readonly tried: SearchEffort
 }

@@ -22,6 +22,8 @@ export interface Script {
   readonly verdict: string
   /** When the failure happens, or would have. The events just before it get the most steps. */
   readonly focusUs: number
+  /** The event at which a disabled rule would have acted. It always gets a step. */
+  readonly ruleEffect?: AccountLine | null
   /** Overrides the account's caption for an action. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
@@ -36,7 +38,7 @@ export async function writeWalkthrough(
   candidate: Candidate,
   document: RunDocument,
   account: Account,
-  { title, opening, closing, verdict, focusUs, reword }: Script,
+  { title, opening, closing, verdict, focusUs, ruleEffect, reword }: Script,
   leadUp: readonly AccountLine[] = [],
 ): Promise<string> {
   const timeline = new Timeline(toSpec(candidate))
@@ -50,14 +52,14 @@ export async function writeWalkthrough(
   const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))
   const context = listContext(candidate, timeline, end.row, focusUs, told)
   const ending = listSteps(leadUp).filter((step) => context.every(({ row }) => row !== step.row))
-  const middle = [...told, ...context, ...ending].sort((a, b) => a.row - b.row).slice(2 - STORY_LIMITS.steps)
-  const firstRow = Math.min(trace.rowAt(0), (middle[0] ?? end).row - 1)
+  const middle = [...told, ...context.filter(({ row }) => row !== ruleEffect?.row), ...ending]
+    .sort((a, b) => a.row - b.row)
+    .slice((ruleEffect ? 3 : 2) - STORY_LIMITS.steps)
   const isClosed = middle.some(({ row, text }) => row === end.row && text.includes(closing ?? ''))
-  const steps = [
-    { row: firstRow, atUs: 0, text: opening },
-    ...middle,
-    ...(isClosed ? [] : [{ ...end, text: closing ?? `${verdict}.` }]),
-  ].map(({ row, atUs, text }) => ({
+  const closed = [...middle, ...(isClosed ? [] : [{ ...end, text: closing ?? `${verdict}.` }])]
+  const body = ruleEffect ? withRuleStep(closed, ruleEffect) : closed
+  const firstRow = Math.min(trace.rowAt(0), body[0]!.row - 1)
+  const steps = [{ row: firstRow, atUs: 0, text: opening }, ...body].map(({ row, atUs, text }) => ({
     at: momentAt(trace, { row, us: atUs }),
     say: shorten(text, STORY_LIMITS.sentence),
     notes: '',
@@ -65,6 +67,13 @@ export async function writeWalkthrough(
   const learnt = shorten(verdict, STORY_LIMITS.sentence)
   const story = { title: shorten(title, STORY_LIMITS.title), steps, question: null, learnt, notes: '' }
   return writeLink(withStory(document, story, null), [candidate.place.sim])
+}
+
+/** Adds the rule's effect as a step. If its event already has one, the two share a caption. */
+function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): AccountLine[] {
+  const shared = steps.findLast(({ row }) => row === effect.row)
+  const step = { ...effect, text: shared ? `${shared.text} ${effect.text}.` : `${effect.text}.` }
+  return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
 }
 
 /** True for interventions that only reproduce the user's configuration. */

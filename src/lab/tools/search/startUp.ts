@@ -1,0 +1,31 @@
+// Measures a cluster's start-up. A fault during start-up exposes how the simulation sets the cluster up, such as initial
+// data that has not been loaded yet, and says nothing about the configuration.
+
+import { Trace } from '../../../engine/trace.ts'
+import { createWorld } from '../../../engine/world.ts'
+import { MS } from '../../../kit/util/time.ts'
+import { estimateHopUs, listNodes } from './cluster.ts'
+import { type Setup, toSpec } from './schedule.ts'
+
+const PROBE = { untilUs: 1000 * MS, maxEvents: 2_000 }
+
+/**
+ * Returns the time by which the messages and syncs that follow from booting the servers have finished, plus one hop,
+ * because other seeds draw other latencies. Work that a timer starts is not part of start-up.
+ */
+export function measureStartUpUs(setup: Setup): number {
+  const { everyone, servers } = listNodes(setup.place)
+  const trace = new Trace(everyone)
+  const world = createWorld(toSpec({ ...setup, moves: [] }), { trace })
+  const startUpRows = new Set<number>()
+  let endUs = 0
+  while (world.rows < PROBE.maxEvents && world.step(PROBE.untilUs)) {
+    const { row } = world
+    const kind = trace.kind(row)
+    const isServerBoot = kind === 'boot' && servers.includes(everyone[trace.node(row)]!)
+    if (!isServerBoot && (kind === 'timer' || !startUpRows.has(trace.cause(row)))) continue
+    startUpRows.add(row)
+    endUs = world.nowUs
+  }
+  return endUs === 0 ? 0 : endUs + estimateHopUs(world)
+}
