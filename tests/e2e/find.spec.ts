@@ -123,19 +123,18 @@ test('a search can be cancelled, and closing the dialog ends its workers', async
   await expect(button(page, 'Pause')).toBeVisible()
 })
 
-test('the check of the safer setting can be cancelled, and ends when its replay is left', async ({
-  page,
-}) => {
-  await openLab(page, stockLink('transactions/sandbox'))
-  const dialog = page.getByRole('dialog')
+test('the check of the safer setting can be cancelled, and the failure stays', async ({ page }) => {
+  await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none`)
   await button(page, 'Find a failure').click()
-  await expect(dialog).toContainText('Checking a safer setting', SEARCH)
-  await button(page, 'Cancel').click()
-  await expect(status(page)).toContainText('Stopped before a safer setting was confirmed.')
-  await button(page, 'Find another').click()
-  await expect(dialog).toContainText('Checking a safer setting', SEARCH)
-  await button(page, 'Watch it step by step').click()
-  await button(page, 'Back to your run').click()
+  // The check takes about a second, so the click happens in the first frame that shows the button.
+  const cancelCheck = () => {
+    const cancel = document.querySelector<HTMLElement>('.find-progress button')
+    cancel?.click()
+    return cancel !== null
+  }
+  await page.waitForFunction(cancelCheck, null, SEARCH)
+  await expect(status(page)).toContainText(/write lost.*Stopped before a safer setting was confirmed/)
+  await expect(button(page, 'Watch it step by step')).toBeVisible()
   await expect.poll(() => page.workers().length).toBe(1)
 })
 
