@@ -34,11 +34,14 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
   await expect(button(page, 'Watch it step by step')).toBeFocused()
   await page.keyboard.press('Enter')
 
-  expect(await stepToEnd(page, 'Lost write')).toMatch(/x=1 is written.*promoted.*write x=1 was lost/)
-  await expect(page.locator('.stage')).toContainText('x=1: OK, lost')
+  expect(await stepToEnd(page, 'Lost write')).toMatch(/x=2 is written.*promoted.*write x=2 was lost/)
+  await expect(page.locator('.stage')).toContainText('x=2: OK, lost')
+  // The replay was opened during the check of the safer setting, which continues in the background.
+  await expect(button(page, 'Try the safer setting')).toBeFocused(SEARCH)
+  await expect(page).toHaveURL(/&safer=/)
   expect(await findings(page)).toEqual([])
   await page.keyboard.press('Enter')
-  expect(await stepToEnd(page, 'Safer setting')).toMatch(/one other replica.*promoted.*n2 replies to c1: x=1/)
+  expect(await stepToEnd(page, 'Safer setting')).toMatch(/one other replica.*promoted.*n2 replies to c2: x=2/)
   await expect(page.locator('.lesson-results')).toHaveText('No lost write')
   await expect(page.locator('.stage')).not.toContainText('lost')
   await page.keyboard.press('ArrowLeft')
@@ -118,6 +121,21 @@ test('a search can be cancelled, and closing the dialog ends its workers', async
   await expect.poll(searching).toBe(0)
   await expect(button(page, 'Find a failure')).toBeFocused()
   await expect(button(page, 'Pause')).toBeVisible()
+})
+
+test('the check of the safer setting can be cancelled, and the failure stays', async ({ page }) => {
+  await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none`)
+  await button(page, 'Find a failure').click()
+  // The check takes about a second, so the click happens in the first frame that shows the button.
+  const cancelCheck = () => {
+    const cancel = document.querySelector<HTMLElement>('.find-progress button')
+    cancel?.click()
+    return cancel !== null
+  }
+  await page.waitForFunction(cancelCheck, null, SEARCH)
+  await expect(status(page)).toContainText(/write lost.*Stopped before a safer setting was confirmed/)
+  await expect(button(page, 'Watch it step by step')).toBeVisible()
+  await expect.poll(() => page.workers().length).toBe(1)
 })
 
 test('the chosen target and faults are searched, and finding nothing is no proof', async ({ page }) => {

@@ -83,8 +83,8 @@ export interface SearchOptions {
 }
 
 export interface SearchProgress {
-  readonly phase: 'searching' | 'shrinking'
-  /** From 0 to 1 within the phase. Either phase can end early. */
+  readonly phase: 'searching' | 'shrinking' | 'checking'
+  /** From 0 to 1 within the phase, or within one candidate while checking. Any phase can end early. */
   readonly share: number
   /** The progress message, such as "120 runs tried" or "Shrinking: 3 interventions, 210 events". */
   readonly text: string
@@ -125,6 +125,10 @@ export interface SaferRun {
   readonly outcome: RunOutcome
 }
 
+export function describeNoSafer(isStopped: boolean): string {
+  return isStopped ? 'Stopped before a safer setting was confirmed.' : 'No safer setting was found.'
+}
+
 export interface SearchEffort {
   readonly runs: number
   readonly events: number
@@ -151,6 +155,8 @@ export interface FailureFound {
   readonly account: Account
   /** The last events before the failure, other than those that `account` already covers. */
   readonly leadUp: readonly AccountLine[]
+  /** The event at which a disabled rule would first have acted, or null. */
+  readonly ruleEffect: AccountLine | null
   readonly safer: SaferRun | null
   readonly tried: SearchEffort
 }
