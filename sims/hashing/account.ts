@@ -18,9 +18,18 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
-import { copiesIn, isMember, keysOf, type Layout, ownersOf, quorumSizeOf } from './protocol/layout.ts'
+import {
+  type View as ClusterMap,
+  copiesIn,
+  isMember,
+  keysOf,
+  type Layout,
+  ownersOf,
+  quorumSizeOf,
+} from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
+import { findOutage } from './view/availability.ts'
 
 type View = AccountView<HashingSystem>
 
@@ -124,9 +133,9 @@ function conditions(view: View): readonly Condition[] {
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
     const absent = [...new Set(members.map(({ id }) => id))].filter((id) => !canTalk(view, directory.id, id))
     const awaited = haltedStatusOf(view, directory.id) === null ? absent : [directory.id]
-    return awaited.length === 0
-      ? []
-      : [stuck('rebalancing', `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}`)]
+    if (awaited.length === 0) return []
+    const text = `Rebalancing [waits|waited] for ${describeAbsent(view, awaited)}: ${explainAwaited(map, awaited, directory.id)}`
+    return [stuck('rebalancing', text), ...cacheKeyConditions(view, map, () => checkMovingKeys(view, map))]
   }
   const database = nodesRunning(view.nodes, 'database')[0]
   if (database !== undefined)
@@ -138,7 +147,7 @@ function conditions(view: View): readonly Condition[] {
             `Cache misses and writes [wait|waited] for ${describeAbsent(view, [database.id])}`,
           ),
         ]
-  const found = keyConditions(view, map.now)
+  const found = cacheKeyConditions(view, map.now, () => checkKeys(view, map.now))
   if (found.length > 0 || haltedStatusOf(view, directory.id) === null) return found
   return map.now.scheme === 'directory'
     ? [
@@ -150,17 +159,36 @@ function conditions(view: View): readonly Condition[] {
     : [safe('Clients routed requests by their own copy of the cluster map')]
 }
 
+function explainAwaited({ now }: ClusterMap, awaited: readonly NodeId[], directory: NodeId): string {
+  if (awaited.includes(directory)) return 'only the directory can end a move'
+  return awaited.every((id) => isMember(now, id))
+    ? 'a move ends only when every member has confirmed its keys'
+    : 'keys have no replicas, so only their old owner can hand them over'
+}
+
+function checkMovingKeys(view: View, map: ClusterMap): readonly Condition[] {
+  const outage = hasCaches(view) ? null : findOutage(view, map)
+  if (outage === null) return []
+  const keys = `${formatThousands(outage.keys.size)} of ${pluralize(keysOf(map.now).length, 'key')}`
+  const verb = outage.keys.size === 1 ? '[is|was]' : '[are|were]'
+  return [stuck('movingKeysUnavailable', `${keys} ${verb} unavailable ${outage.reason}`)]
+}
+
 /**
  * Caches the result, because checking every key is costly and the result changes only with the faults or the layout.
  */
 const keyConditionsCache = new WeakMap<
   View['faults'],
-  { readonly layout: Layout; readonly found: readonly Condition[] }
+  { readonly layout: Layout | ClusterMap; readonly found: readonly Condition[] }
 >()
 
-function keyConditions(view: View, layout: Layout): readonly Condition[] {
+function cacheKeyConditions(
+  view: View,
+  layout: Layout | ClusterMap,
+  check: () => readonly Condition[],
+): readonly Condition[] {
   if (keyConditionsCache.get(view.faults)?.layout !== layout)
-    keyConditionsCache.set(view.faults, { layout, found: checkKeys(view, layout) })
+    keyConditionsCache.set(view.faults, { layout, found: check() })
   return keyConditionsCache.get(view.faults)!.found
 }
 

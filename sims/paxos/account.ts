@@ -61,8 +61,13 @@ function describeRecovery(log: readonly LogRecord[]): string {
 
 function describeLoss(log: readonly LogRecord[], forgotten: readonly LogRecord[]): string {
   const start = `came back with ${log.length === 0 ? 'an empty' : 'a truncated'} log and forgot`
-  const accepted = forgotten.filter(({ value }) => value !== null).map(({ key, value }) => `${key}=${value}`)
-  if (accepted.length === 0) return `${start} promising ballot ${forgotten.at(-1)!.ballot}`
+  const isOnDisk = ({ key, value }: LogRecord) => log.some((each) => each.key === key && each.value === value)
+  const acceptances = forgotten.filter(({ value }) => value !== null)
+  const accepted = acceptances.filter((each) => !isOnDisk(each)).map(({ key, value }) => `${key}=${value}`)
+  const again = acceptances.at(-1)
+  if (again === undefined) return `${start} promising ballot ${forgotten.at(-1)!.ballot}`
+  if (accepted.length === 0)
+    return `${start} ballot ${again.ballot}, but still had ${again.key}=${again.value} from an earlier ballot`
   const others = new Set(accepted).size - 1
   return `${start} accepting ${accepted.at(-1)}${others > 0 ? ` and ${pluralize(others, 'other value')}` : ''}`
 }

@@ -6,8 +6,10 @@ import {
   type Condition,
   canTalk,
   haltedStatusOf,
+  isCut,
   listNodes,
   type NodeId,
+  nodesRunning,
   type Operation,
   type Order,
   pluralize,
@@ -20,6 +22,7 @@ import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
 import { isRunning } from './protocol/state.ts'
 import type { RaftSystem, ServerView } from './system.ts'
 import { configurationOf, latestConfiguration, latestLog, serversIn } from './view/members.ts'
+import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
 
@@ -46,7 +49,11 @@ export const account: AccountWords<RaftSystem> = {
       const { voters } = configurationOf(servers.find(({ id }) => id === node)!, servers)
       return {
         text: `${node} won with ${votes} of ${pluralize(voters.length, 'vote')}`,
-        repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
+        repeats: (count) =>
+          count === 1
+            ? `${node} won a later election`
+            : `${count} more elections were won, the last by ${node}`,
+        isRepeatImportant: true,
       }
     },
     steppedDown: (_, node) => ({ subject: node, text: 'stepped down as leader' }),
@@ -76,8 +83,9 @@ export const account: AccountWords<RaftSystem> = {
       text:
         status === 'NO_ANSWER'
           ? 'No leader confirmed the change'
-          : 'The leader rejected or aborted the change',
+          : `The change failed: ${operationReasons[status as keyof typeof operationReasons]}`,
     }),
+    serverUnknown: ({ server }) => ({ text: `The command had no effect: there is no server ${server}` }),
   },
   conditions,
   role: (node, view) => (leadersIn(view)[0]?.id === node ? 'the leader' : null),
@@ -88,6 +96,9 @@ export const account: AccountWords<RaftSystem> = {
   },
   commands: Object.keys(OPERATOR_ORDERS),
   reply,
+  fate,
+  contactOf: ({ client }, { nodes }) =>
+    nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
 }
 
 /** The running servers that consider themselves the leader, highest term first. */
@@ -114,6 +125,8 @@ function conditions(view: View): readonly Condition[] {
     return [stuck('noMajority', `${reason}, so nothing [can|could] commit`)]
   }
   const [leader, ...deposed] = leadersIn(view)
+  if (leader !== undefined && !hubs.includes(leader.id) && blocksElections(view, leader, hubs))
+    return [stuck('deafLeader', describeDeafLeader(leader.id))]
   const hub = leader !== undefined && hubs.includes(leader.id) ? leader.id : hubs[0]!
   const reached = voters.filter(reaches(hub)).length
   const isWhole = reached === voters.length && hub === leader?.id
@@ -131,9 +144,36 @@ function conditions(view: View): readonly Condition[] {
   ]
 }
 
+/** True if the leader's heartbeats keep resetting the election timer of every node that could replace it. */
+function blocksElections(view: View, { id, disk, paused }: ServerView, hubs: readonly NodeId[]): boolean {
+  const followers = serversIn(view.nodes).filter((each) => hubs.includes(each.id))
+  const follows = (each: ServerView) =>
+    each.memory?.leader === id && each.disk.currentTerm === disk.currentTerm && !isCut(view, id, each.id)
+  return !paused && followers.every(follows) && followers.some((each) => isCut(view, each.id, id))
+}
+
+function describeDeafLeader(id: NodeId): string {
+  return `${id} [gets|got] too few acknowledgements to commit, but its heartbeats [prevent|prevented] an election`
+}
+
+/** Tells whether an interrupted write survived from an earlier term, or was committed only because of a retry. */
+function fate({ f, key, value }: Operation, view: View): string | null {
+  const [leader] = leadersIn(view)
+  const last = leader?.disk.log.findLast((entry) => entry.key === key && entry.value === value)
+  if (f !== 'write' || leader === undefined || last === undefined) return null
+  const termOn = ({ disk }: ServerView) =>
+    disk.log.find((each) => each.clientId === last.clientId && each.sequenceNum === last.sequenceNum)?.term
+  const term = termOn(leader)!
+  if (term < leader.disk.currentTerm)
+    return `its entry from term ${term} survived in ${leader.id}’s log and was committed`
+  const stranded = serversIn(view.nodes).filter((each) => (termOn(each) ?? term) < term)
+  return stranded.length > 0
+    ? `the new leader lacked ${stranded[0]!.id}’s entry, so ${leader.id} committed the client’s retry`
+    : `the client retried, and ${leader.id} committed it in term ${term}`
+}
+
 function reply(operation: Operation, view: View): string | null {
   const { f, key, value, outcome } = operation
-  if (f === 'read' && outcome === 'ok') return describeRetriedRead(operation, view)
   if (f !== 'write' || outcome !== 'ok') return null
   const servers = serversIn(view.nodes)
   const source = latestLog(servers)
@@ -149,13 +189,4 @@ function reply(operation: Operation, view: View): string | null {
   const absent = lacking.filter((id) => !canTalk(view, source.id, id))
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
   return `Committed on ${voters.length - lacking.length} of ${pluralize(voters.length, 'node')}`
-}
-
-/** After a timeout, the reply may come from a different server than the one that the user chose. */
-function describeRetriedRead(read: Operation, { nodes, settings }: View): string | null {
-  const { client, key, result, invokedUs, completedUs } = read
-  const memory = nodes.find((node) => node.process === 'client' && node.id === client)?.memory
-  const hasTimedOut = completedUs! - invokedUs > Number(settings.clientTimeoutUs)
-  if (!hasTimedOut || typeof result === 'object' || !memory || !('reader' in memory)) return null
-  return `${client} timed out, retried and got ${key}=${result} from ${memory.reader}`
 }

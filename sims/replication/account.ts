@@ -1,6 +1,7 @@
 // Replication-specific text for "What happened".
 
 import {
+  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
@@ -18,7 +19,9 @@ import {
 } from '../../src/kit/index.ts'
 import { findPrimary } from './actions.ts'
 import { explainBlockedFailover } from './diskLoss.ts'
-import { currentOf } from './protocol/master.ts'
+import { fenceRepliesNeeded } from './protocol/failover.ts'
+import { currentOf, isForcing } from './protocol/master.ts'
+import type { Change } from './protocol/masterState.ts'
 import type { Configuration } from './protocol/messages.ts'
 import { hasSlowLink } from './replicas.ts'
 import type { NodeView, ReplicationSystem } from './system.ts'
@@ -29,6 +32,11 @@ const REQUESTS: Readonly<Record<string, string>> = {
   wipe: 'deleted everything',
   snapshot: 'took a backup',
   restore: 'restored the last backup',
+}
+
+const PROMOTIONS: Readonly<Record<string, string>> = {
+  promote: 'asked to promote',
+  forcePromote: 'forced the promotion of',
 }
 
 const RESOLUTIONS = {
@@ -43,14 +51,22 @@ export const account: AccountWords<ReplicationSystem> = {
       why === 'primarySilent'
         ? { text: `${node} stopped hearing from ${replica} and began a failover` }
         : null,
+    asksForPromotion(_, node, view) {
+      const { id } = managerIn(view)
+      if (canTalk(view, node, id)) return null
+      return { text: `Only ${id} can promote ${node}, and it was ${unavailabilityReason(view, id)}` }
+    },
+    wanted: ({ replica }, _, view) => describeRefusal(replica, view),
     promotes: ({ primary, epoch }, node, view) =>
       epoch === 1
         ? null
-        : {
+        : (describePassedOver(view) ?? {
             text: `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`,
             repeats: (count) => `${pluralize(count, 'more failover')} followed`,
-          },
+          }),
     keeps(_, node, view) {
+      const passedOver = describePassedOver(view)
+      if (passedOver !== null) return passedOver
       const before = managerIn(view).disk.base?.members ?? []
       const after = groupIn(view)?.members ?? []
       const removed = before.filter((id) => !after.includes(id))
@@ -86,8 +102,10 @@ export const account: AccountWords<ReplicationSystem> = {
       return group.shape === 'chain' ? 'the head' : 'the primary'
     return group?.shape === 'chain' && group.members.at(-1) === node ? 'the tail' : null
   },
-  order: ({ name }, node) => (name === 'promote' ? `asked to promote ${node}` : (REQUESTS[name] ?? null)),
+  order: ({ name }, node) => (name in PROMOTIONS ? `${PROMOTIONS[name]} ${node}` : (REQUESTS[name] ?? null)),
   reply,
+  contactOf: ({ client }, { nodes }) =>
+    nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
 }
 
 function managerIn({ nodes }: View): NodeView<'master'> {
@@ -100,6 +118,30 @@ function groupIn(view: View): Configuration | null {
 
 function replicaNamed({ nodes }: View, id: NodeId): NodeView<'replica'> {
   return nodesRunning(nodes, 'replica').find((node) => node.id === id)!
+}
+
+/** Explains a request to promote that the manager cannot grant; null if it may. */
+function describeRefusal(replica: NodeId, view: View): AccountEvent | null {
+  const { id, disk, memory } = managerIn(view)
+  if (memory === null || memory.wanted !== replica || isForcing({ disk, memory })) return null
+  const topic = `refused ${replica}`
+  if (memory.change === null) return { topic, text: `${replica} was already the primary` }
+  if (disk.base === null || disk.base.members.includes(replica)) return null
+  const reason =
+    'it is not in the group and may lack acknowledged writes. Only a forced promotion overrides this'
+  return { topic, text: `${id} refused to promote ${replica}: ${reason}` }
+}
+
+/** Explains why a requested change of primary, which has just ended, did not choose the requested member. */
+function describePassedOver(view: View): AccountEvent | null {
+  const { id, disk } = managerIn(view)
+  const { requested } = view.truth.groupChanges
+  const { epoch, members } = groupIn(view)!
+  if (requested?.epoch !== epoch || requested.replica === members[0]) return null
+  const { replica } = requested
+  if (!disk.base?.members.includes(replica)) return null
+  const reason = members.includes(replica) ? 'its log was behind' : 'it did not answer'
+  return { topic: `refused ${replica}`, text: `${id} chose ${members[0]} instead of ${replica}: ${reason}` }
 }
 
 function conditions(view: View): readonly Condition[] {
@@ -146,19 +188,32 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     if (running.length === 0) return 'No replica [is|was] running'
     const hasLease = running.some(({ memory }) => memory!.leaseUntilUs > view.nowUs)
     if (hasLease || whenCutOff === 'answer') return null
+    if (haltedStatusOf(view, manager.id) === null)
+      return `${listNodes(running.map(({ id }) => id))} [cannot|could not] reach the failover manager to renew an expired lease`
     return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
   }
   const change = manager.memory?.change
   // A failover first waits for the old lease to expire.
   if (!change || group === null || view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
-  if (explainBlockedFailover(view.nodes) !== null)
+  const isForced = isForcing({ disk: manager.disk, memory: manager.memory! })
+  if (!isForced && explainBlockedFailover(view.nodes) !== null)
     return 'Failover [waits|waited] for a replica that may hold the only copy of a write'
   const silent = replicas.map(({ id }) => id).filter((id) => change.fenced[id] === undefined)
+  const noMember = isForced ? null : describeMissingMembers(manager.disk.base, change)
+  if (noMember !== null) return noMember
   if (failover === 'byHand' && silent.includes(group.members[0]!) && manager.memory!.wanted === null)
     return `Failover is manual: ${manager.id} [waits|waited] for you to promote a replica`
   return silent.length === 0
     ? null
     : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`
+}
+
+/** Describes a failover that only replicas outside the group have answered; null in any other case. */
+function describeMissingMembers(base: Configuration | null, { fenced }: Change): string | null {
+  const spares = Object.keys(fenced).sort()
+  if (base === null || spares.length === 0 || spares.some((id) => base.members.includes(id))) return null
+  const awaited = base.members.join(fenceRepliesNeeded(base) < base.members.length ? ' or ' : ' and ')
+  return `Failover [waits|waited] for ${awaited}, because ${listNodes(spares)} ${spares.length === 1 ? '[is|was]' : '[are|were]'} not in the group and [may lack|may have lacked] acknowledged writes`
 }
 
 function reply({ id: operation, client, f, outcome }: Operation, view: View): string | null {

@@ -62,6 +62,12 @@ export const actions: readonly ActionSpec[] = [
     appliesTo: (node) => node.process === 'replica' && node.up && !believesItLeads(node),
     order: () => ({ name: 'promote' }),
   },
+  {
+    id: 'forcePromote',
+    title: 'Force promotion (may lose writes)',
+    appliesTo: (node) => node.process === 'replica' && node.up && !believesItLeads(node),
+    order: () => ({ name: 'forcePromote' }),
+  },
 ]
 
 function believesItLeads({ disk, memory, id }: NodeView<'replica'>): boolean {

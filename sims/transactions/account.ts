@@ -15,10 +15,12 @@ import {
   type Order,
   pluralize,
   stuck,
+  unavailabilityReason,
   waitFor,
 } from '../../src/kit/index.ts'
 import { isSagaIn, isSite } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
+import { findAbsentParty, findSilentParticipant } from './view/blockers.ts'
 import { rowName } from './view/names.ts'
 
 type View = AccountView<TransactionsSystem>
@@ -41,7 +43,7 @@ const ORDERS: Readonly<Record<string, (order: Order) => string>> = {
 const ABORT_REASONS: Readonly<Record<string, string>> = {
   tooFew: 'the stock or balance was too low',
   declined: 'the card was declined',
-  lockTimeout: 'a row stayed locked for too long',
+  lockTimeout: 'it timed out waiting for a lock',
   deadlock: 'it was part of a deadlock',
   tooSlow: 'a participant did not answer in time',
   noVote: 'a vote was missing',
@@ -62,8 +64,8 @@ const RAFT_EVENTS = {
 export const account: AccountWords<TransactionsSystem> = {
   events: {
     ...RAFT_EVENTS,
-    cancels: ({ tx, why }, node) => ({
-      text: `${node} aborted transaction ${tx}${because(why)}`,
+    cancels: ({ tx, why }, node, view) => ({
+      text: `${node} aborted transaction ${tx}${(why === 'lockTimeout' && blameLockHolder(view, tx)) || because(why)}`,
       repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} aborted before the vote`,
     }),
     decides: ({ tx, outcome }, node) =>
@@ -96,7 +98,7 @@ export const account: AccountWords<TransactionsSystem> = {
     endsCircle: ({ tx }, node) => ({ text: `${node} aborted ${tx} to end a deadlock` }),
     asksStep: ({ tx, site, attempt }, node) =>
       attempt > 1 ? { text: `${node} retried ${site}’s step of saga ${tx}`, isMinor: true } : null,
-    undoes: (_, node) => ({ subject: node, text: 'ran a compensation' }),
+    undoes: ({ name }, node) => describeCompensation(node, name.split('/')[0]!),
     outcomeUnknown: ({ card }, node) => ({ text: `${node} could not tell whether ${card} had been charged` }),
     keyKnown: () => ({
       text: 'The payment provider recognized a retry by its idempotency key',
@@ -104,7 +106,12 @@ export const account: AccountWords<TransactionsSystem> = {
     }),
   },
   conditions: (view) =>
-    [...findDoubts(view), ...findOpenSagas(view), ...findWaitingClients(view)].slice(0, 1),
+    [
+      ...findDoubts(view),
+      ...findOpenSagas(view),
+      ...findWaitingClients(view),
+      ...findWaitingCoordinators(view),
+    ].slice(0, 1),
   role(node, view) {
     const coordinators = nodesRunning(view.nodes, 'coordinator')
     if (view.nodes.find(({ id }) => id === node)!.process === 'provider') return 'the payment provider'
@@ -132,6 +139,27 @@ function nameUnfinished({ nodes }: View, node: NodeId): string {
   const { tasks, deals, sagas } = nodes.filter(isSite).find(({ id }) => id === node)?.memory ?? {}
   const names = Object.keys({ ...tasks, ...deals, ...sagas })
   return names.length === 0 || names.length > MAX_NAMED ? '' : `: ${names.join(', ')}`
+}
+
+/** A suffix that names the stuck transaction whose lock `tx` timed out on. Null unless there is exactly one candidate. */
+function blameLockHolder(view: View, tx: string): string | null {
+  const site = view.truth.past.findLast((span) => span.tx === tx && span.kind === 'waits')?.node
+  const locks = view.nodes.filter(isSite).find(({ id }) => id === site)?.memory?.locks ?? {}
+  const [holder, ...others] = new Set(
+    Object.values(locks).flatMap(({ holders }) => holders.map((lock) => lock.tx)),
+  )
+  const absent = holder === undefined || others.length > 0 ? null : findAbsentParty(view, site!, holder)
+  if (absent === null) return null
+  return `: ${holder} held its lock while waiting for ${absent}, which was ${unavailabilityReason(view, absent)}`
+}
+
+function describeCompensation(node: NodeId, saga: string): AccountEvent {
+  const text = `${node} compensated its step of saga ${saga}`
+  return {
+    text,
+    repeats: (count) =>
+      count === 1 ? text : `${count} more steps were compensated, the last in saga ${saga}`,
+  }
 }
 
 function describeFailure({ id, f, result }: Operation, view: View): string {
@@ -183,6 +211,19 @@ function findOpenSagas(view: View): readonly Condition[] {
     const open = records.find(({ tx }) => !records.some((each) => each.tx === tx && each.kind === 'ended'))
     return open === undefined ? [] : [waiting(open.tx, id)]
   })
+}
+
+/** Finds coordinators that cannot decide, because a participant that has not replied is out of reach. */
+function findWaitingCoordinators(view: View): readonly Condition[] {
+  const sites = view.nodes.filter(isSite).filter(({ id }) => haltedStatusOf(view, id) === null)
+  return sites.flatMap(({ id, memory }) =>
+    Object.values(memory?.deals ?? {}).flatMap((transaction) => {
+      const absent = findSilentParticipant(view, id, transaction)
+      if (absent === null) return []
+      const text = `${id} [cannot|could not] commit ${transaction.tx} without ${describeAbsent(view, [absent])}`
+      return [stuck('participant', text)]
+    }),
+  )
 }
 
 function findWaitingClients(view: View): readonly Condition[] {

@@ -11,7 +11,7 @@ import {
   type View,
 } from '../protocol/layout.ts'
 import { countReached, listEntryNodes } from '../reach.ts'
-import type { PictureView } from '../system.ts'
+import type { WorldView } from '../system.ts'
 
 export interface Outage {
   readonly keys: ReadonlySet<string>
@@ -20,7 +20,7 @@ export interface Outage {
 }
 
 /** During rebalancing, a request needs a quorum of both the old and the new owners. */
-export function findOutage(view: PictureView, map: View): Outage | null {
+export function findOutage(view: Pick<WorldView, 'faults' | 'nodes'>, map: View): Outage | null {
   if (view.faults.length === 0) return null
   const ids = (process: 'client' | 'store' | 'cache'): NodeId[] =>
     nodesRunning(view.nodes, process).map(({ id }) => id)

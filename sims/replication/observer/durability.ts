@@ -47,7 +47,9 @@ export function markDropped(
   )
 }
 
-export function explainLoss(settings: ReplicationSettings): string | null {
+export function explainLoss({ groupChanges }: Truth, settings: ReplicationSettings): string | null {
+  if (groupChanges.failover?.isForced)
+    return 'A forced promotion does not wait for a replica that has every acknowledged write.'
   const { protocol, acks } = settings
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayDiverge(settings))

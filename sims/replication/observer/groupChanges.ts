@@ -14,6 +14,8 @@ export interface Trigger {
   readonly isChain: boolean
   /** Members that were reported for missing acks. */
   readonly leaving: readonly NodeId[]
+  /** The change ended in a forced promotion. */
+  readonly isForced?: true
 }
 
 export interface GroupChanges {
@@ -23,6 +25,8 @@ export interface GroupChanges {
   removals: Record<NodeId, Trigger>
   /** The latest change of primary. */
   failover: Trigger | null
+  /** The replica that the operator asked to promote during the latest change. */
+  requested?: { readonly replica: NodeId; readonly epoch: number }
 }
 
 type Master = Pick<NodeState<MasterDisk, MasterMemory | null>, 'disk' | 'memory'>
@@ -32,12 +36,15 @@ export function watchMaster(changes: GroupChanges, { disk, memory }: Master, now
   const { trigger } = changes
   if (current === null) return
   const { members, shape } = current
+  if (memory?.change?.why === 'byHand' && memory.wanted !== null)
+    changes.requested = { replica: memory.wanted, epoch: disk.epoch }
   if (memory?.change && trigger?.epoch !== disk.epoch) {
     const { why, leaving } = memory.change
     changes.trigger = { epoch: disk.epoch, why, atUs: nowUs, members, isChain: shape === 'chain', leaving }
   } else if (trigger?.epoch === current.epoch) {
     for (const id of trigger.members) if (!members.includes(id)) changes.removals[id] = { ...trigger }
-    if (members[0] !== trigger.members[0]) changes.failover = { ...trigger }
+    const isForced = memory?.forcedEpoch === current.epoch
+    if (members[0] !== trigger.members[0]) changes.failover = { ...trigger, ...(isForced && { isForced }) }
     changes.trigger = null
   }
 }

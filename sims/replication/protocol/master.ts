@@ -56,7 +56,7 @@ export const master: Process<MasterDisk, MasterMemory> = {
 
   onMessage(state, from, message, ctx) {
     if (message.type === 'Report') onReport(state, from, message, ctx)
-    if (message.type === 'Promote') onPromote(state, from, ctx)
+    if (message.type === 'Promote') onPromote(state, from, message.isForced === true, ctx)
     ctx.sync()
   },
 
@@ -279,13 +279,24 @@ function onFenceReply(state: State, from: NodeId, m: Report, ctx: MasterCtx): vo
   decide(state, ctx)
 }
 
-function onPromote(state: State, from: NodeId, ctx: MasterCtx): void {
+function onPromote(state: State, from: NodeId, isForced: boolean, ctx: MasterCtx): void {
   const { memory, disk } = state
   memory.wanted = from
+  if (isForcing(state)) memory.forcedEpoch = -1
   ctx.note('wanted', from)
-  if (memory.change !== null) return decide(state, ctx)
-  const isPrimary = currentOf(disk)?.members[0] === from
-  if (!isPrimary) beginChange(state, 'byHand', ctx, { about: from })
+  const isChanging = memory.change !== null
+  if (!isChanging && currentOf(disk)?.members[0] === from) return
+  if (!isChanging) beginChange(state, 'byHand', ctx, { about: from })
+  if (isForced) memory.forcedEpoch = disk.epoch
+  if (isChanging) decide(state, ctx)
+}
+
+/**
+ * Whether the current change is a forced promotion. It needs only the chosen replica's reply to the fence, so it can
+ * lose acknowledged writes. It still waits for the old leases, so there are never two primaries.
+ */
+export function isForcing({ disk, memory }: State): boolean {
+  return memory.change !== null && memory.forcedEpoch === disk.epoch
 }
 
 /**
@@ -301,7 +312,7 @@ function decide(state: State, ctx: MasterCtx): void {
   if (obstacle !== null) return ctx.note('waits', obstacle, Object.keys(change.fenced).length)
   const rule = disk.isRecovering ? 'caughtUp' : settings.failover
   const choice = { rule, wanted: memory.wanted, leftOut: brokenRule(ctx) }
-  const primary = nextPrimary(base, change.fenced, choice)
+  const primary = isForcing(state) ? memory.wanted : nextPrimary(base, change.fenced, choice)
   if (primary === null) return ctx.note('waits', 'hand', 0)
   const { fenced, joining, leaving } = change
   const isEnough = (members: readonly NodeId[]) => members.length > acksOf(members.length, ctx)
@@ -342,11 +353,13 @@ const GATHER_US = 100_000
 function obstacleTo(state: State, base: Configuration, change: Change, ctx: MasterCtx): Reason | null {
   const { failover } = ctx.settings
   const answered = countFenceReplies(base, change.fenced)
-  if (state.disk.isRecovering && answered < base.members.length) return 'answers'
   const isHasty = failover === 'fastest' || ctx.broken.promotesTooFew === true
   const isAwaited = (id: NodeId) => change.fenced[id] === undefined && !isSilent(state, id, base, ctx)
   const keepsPrimary = canKeepPrimary(base, change.fenced) && !base.members.some(isAwaited)
-  if (answered < (isHasty ? 1 : fenceRepliesNeeded(base)) && !keepsPrimary) return 'answers'
+  const isShort =
+    (state.disk.isRecovering && answered < base.members.length) ||
+    (answered < (isHasty ? 1 : fenceRepliesNeeded(base)) && !keepsPrimary)
+  if (isForcing(state) ? change.fenced[state.memory.wanted!] === undefined : isShort) return 'answers'
   const leaseUs = leaseLeftUs(state, change, ctx)
   if (leaseUs > 0) {
     ctx.setTimer('decide', leaseUs)

@@ -43,4 +43,6 @@ export interface MasterMemory {
   unreachable: readonly NodeId[]
   /** The replica that the operator asked to promote, or null. */
   wanted: NodeId | null
+  /** The epoch in which the operator forced that promotion. */
+  forcedEpoch?: number
 }

@@ -61,6 +61,8 @@ export interface View extends Configuration {
 /** An operator's request to make the sending replica the primary. */
 interface Promote {
   readonly type: 'Promote'
+  /** The replica is to be promoted even if it may lack acknowledged writes. */
+  readonly isForced?: true
 }
 
 // Between replicas.

@@ -80,9 +80,11 @@ export const replica: Process<Disk, Memory> = {
 
   onOrder(state, order, ctx) {
     const master = ctx.group(MASTER)[0]
-    if (order.name !== 'promote' || master === undefined) return ctx.note('orderUnknown', order.name)
+    const isForced = order.name === 'forcePromote'
+    if ((order.name !== 'promote' && !isForced) || master === undefined)
+      return ctx.note('orderUnknown', order.name)
     ctx.note('asksForPromotion', state.disk.epoch)
-    ctx.send(master, { type: 'Promote' })
+    ctx.send(master, { type: 'Promote', ...(isForced && { isForced }) })
   },
 
   /** A local disk sync can be the last step that a write needs in order to commit. */

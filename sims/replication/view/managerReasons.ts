@@ -3,7 +3,7 @@
 import { haltText, isCut, isDisconnected, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
 import { countFenceReplies, fencedMembers, fenceRepliesNeeded } from '../protocol/failover.ts'
-import { currentOf, withDriftMargin } from '../protocol/master.ts'
+import { currentOf, isForcing, withDriftMargin } from '../protocol/master.ts'
 import type { Change } from '../protocol/masterState.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { isLeaseExpired, replicasIn } from '../replicas.ts'
@@ -41,14 +41,15 @@ function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: Pi
   const { base } = disk
   const { failover, heartbeatUs, acks } = view.settings
   if (clock.monotonicUs - sinceUs < 2 * heartbeatUs) return null
-  const diskLoss = explainBlockedFailover(view.nodes)
+  const isForced = isForcing(node)
+  const diskLoss = isForced ? null : explainBlockedFailover(view.nodes)
   if (diskLoss !== null || base === null) return diskLoss
   const [answered, needed] = [
     countFenceReplies(base, fenced),
     failover === 'fastest' ? 1 : fenceRepliesNeeded(base),
   ]
   const primary = base.members[0]!
-  if (answered < needed && fenced[primary] === undefined)
+  if (!isForced && answered < needed && fenced[primary] === undefined)
     return needed === 1
       ? `${id} promotes only a member of the group (${base.members.join(', ')}), and none has answered`
       : `${id} cannot promote ${listNodes(fencedMembers(base, fenced)) || 'anyone'} yet: an acked write may be on only ${base.acks + 1} of ${base.members.length} members, so it takes ${needed} answers to be sure of finding it`
@@ -59,7 +60,7 @@ function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: Pi
     return `A write must be stored on ${base.acks + 1} nodes, so ${id} waits until that many answer the fence`
   if (leased.length > 0)
     return `${listNodes(leased)} did not answer the fence, so ${id} waits out the last lease that it granted, plus a safety margin`
-  return failover === 'byHand' && unfenced.includes(primary)
+  return !isForced && failover === 'byHand' && unfenced.includes(primary)
     ? `Failover is manual, so ${id} waits for you to promote a replica`
     : null
 }
@@ -133,6 +134,8 @@ function explainPromotion(id: string, view: PictureView): string | null {
   if (truth.promotedUs < 0 || nowUs - truth.promotedUs > PROMOTION_SHOWN_US) return null
   const promotion = `${id} promoted ${truth.chief}${describeFailoverTrigger(view)}`
   const { failover } = view.settings
+  if (truth.groupChanges.failover?.isForced)
+    return `You forced ${id} to promote ${truth.chief}, without checking that it has every acked write`
   if (failover === 'byHand') return `${promotion}, at your request`
   if (failover === 'fastest' || broken.promotesTooFew)
     return `${promotion}: with these settings it need not look for the most up-to-date log`

@@ -10,6 +10,7 @@ import {
   nodesRunning,
   type Operation,
   timeUntilTimerText,
+  unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
@@ -17,6 +18,7 @@ import type { AcceptorGroup } from '../protocol/messages.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
 import { memoryOf, type Task, type Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
+import { findAbsentParty } from './blockers.ts'
 import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
 import { sagaAnswer } from './whyNotSaga.ts'
 
@@ -121,7 +123,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
     return openAtLeader(view, coordinator, transaction, council)
   const heard = transaction.phase === 'works' ? transaction.worked : transaction.votes
   const silent = transaction.parts.map(({ site }) => site).filter((site) => heard[site] === undefined)
-  const facts = silent.map((site) => silentFact(view, site, transaction.tx))
+  const facts = silent.map((site) => silentFact(view, coordinator, site, transaction.tx))
   const blocked = facts.find(({ holds }) => !holds)
   const what = transaction.phase === 'works' ? 'has not finished its part' : 'has not voted'
   return { say: blocked?.text ?? `${silent[0]} ${what} yet`, facts, rule: null }
@@ -132,12 +134,17 @@ function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boo
   return phase !== 'votes' || members.every((site) => votes[site] !== undefined)
 }
 
-function silentFact(view: PictureView, site: NodeId, tx: string): Fact {
+function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, tx: string): Fact {
   const halt = haltText(view, site)
   if (halt !== null) return { holds: false, text: `${site} ${halt}` }
+  if (isDisconnected(view, coordinator, site))
+    return { holds: false, text: `${coordinator} waits for ${site}, which it cannot reach` }
   const wait = waitsIn(memoryOf(view, site)?.locks ?? {}).find((each) => each.tx === tx)
-  if (wait !== undefined) return { holds: false, text: `${site} waits: ${wait.on} has locked ${wait.key}` }
-  return { holds: true, text: `${site} has been asked` }
+  if (wait === undefined) return { holds: true, text: `${site} has been asked` }
+  const absent = findAbsentParty(view, site, wait.on)
+  const cause =
+    absent === null ? '' : ` and waits for ${absent}, which is ${unavailabilityReason(view, absent)}`
+  return { holds: false, text: `${site} waits: ${wait.on} has locked ${wait.key}${cause}` }
 }
 
 function singleFactAnswer(say: string, holds = false): Answer {

@@ -40,6 +40,10 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   obstacle?(operation: Operation, view: AccountView<S>): string | null
   /** Describes how a user's request succeeded, such as "Committed without n1". Return null for the default wording. */
   reply?(operation: Operation, view: AccountView<S>): string | null
+  /** The server at which the client is currently trying a pending request. Needed if retries go to other servers. */
+  contactOf?(operation: Operation, view: AccountView<S>): NodeId | undefined
+  /** Describes how a request that a fault interrupted succeeded, as a clause. Return null to use its reply. */
+  fate?(operation: Operation, view: AccountView<S>): string | null
   /**
    * Finds the request affected by a harm in this row. Use it if the system's requests start at the same times
    * regardless of server faults. An action is then blamed for the harm if that request is unharmed in the run without
@@ -69,6 +73,8 @@ export interface AccountEvent {
   readonly subject?: string
   /** A second line for further events of this topic: "3 more elections followed". */
   readonly repeats?: (count: number) => string
+  /** The second line is as important as the first, as when it names the leader that remained. */
+  readonly isRepeatImportant?: boolean
   /** Dropped first when an action has too many consequences. */
   readonly isMinor?: boolean
 }

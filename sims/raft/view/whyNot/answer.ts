@@ -4,6 +4,7 @@
 import {
   type Fact,
   haltText,
+  isCut,
   isDisconnected,
   isMessageInFlight,
   type Message,
@@ -165,6 +166,14 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const copies = limitingTally(
     talliesOf(scene, server, (each) => hasEntry(scene, serverOf(scene, each), index, entry.term)),
   )
+  if (
+    copies.ids.filter((each) => !isCut(scene.view, each, id)).length < copies.needed &&
+    copies.ids.length >= copies.needed
+  )
+    return makeFinding(
+      `The ${what} is entry ${index} of ${id}, on ${copies.of}, but too few acknowledgements can reach ${id}`,
+      '§5.3, §8',
+    )
   return makeFinding(
     `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${neededText(copies)} to answer ${client}`,
     '§5.3, §8',

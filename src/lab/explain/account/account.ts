@@ -31,7 +31,8 @@ export interface AccountedRun {
 
 export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
   const words = (await sim.account?.()) ?? defaultWords(sim)
-  return { sim, words, isSampled: sim.outcome?.(createWorld(spec)).traffic !== undefined }
+  const whyNot = await sim.whyNot()
+  return { sim, words, whyNot, isSampled: sim.outcome?.(createWorld(spec)).traffic !== undefined }
 }
 
 export function lookAheadOf({ us }: Playhead): Playhead {

@@ -94,7 +94,13 @@ export class Blame {
     const fromUs = this.replayFromUs
     this.replay ??= new Replay(
       this.system,
-      { spec, start: starts.find(fromUs), fromUs, isAuditDue: (at) => isAuditDue(this.watched, at) },
+      {
+        spec,
+        start: starts.find(fromUs),
+        fromUs,
+        isAuditDue: (at) => isAuditDue(this.watched, at),
+        explainsWaits: true,
+      },
       this.log,
     )
     const { replay } = this

@@ -5,6 +5,7 @@ import { listNodes } from '../../../kit/account/reachability.ts'
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import { type Finding, type RequestHarm, requestHarmOf, type Series } from './findings.ts'
+import { describeFate, findMechanism } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 
 const MAX_CONSEQUENCES = 5
@@ -33,6 +34,7 @@ export function listConsequences(effects: ReadonlyMap<string, Series>, horizon: 
   return [
     ...others.flatMap((series) => describeTopic(series, horizon)),
     ...describeRequests(requests, horizon),
+    ...describeFate(requests, horizon),
   ]
 }
 
@@ -90,10 +92,10 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   if (second?.repeats === undefined || !isVisible(second, horizon)) return []
   const { topic, tone, row, atUs } = second
   const length = lengthAtRow(series, Math.max(row, horizon.playheadRow))
-  const text = second.repeats(length - 1)
+  const text = (series.items[length - 1]!.repeats ?? second.repeats)(length - 1)
   return [
     {
-      rank: second.isMinor ? 6 : 5,
+      rank: second.isMinor ? 6 : second.isRepeatImportant ? 3 : 5,
       line: { text, tone, topic, row, atUs, ...until(second, series.items[length - 1]!) },
     },
   ]
@@ -118,9 +120,8 @@ function describeRequests(all: readonly Series[], { playheadRow }: Horizon): rea
     .reduce((a, b) => (b.row > a.row ? b : a), first)
   const topic = failed > 0 ? 'errors' : late > 0 ? 'slow' : 'stalls'
   const text = describeCounts(failed, late)
-  return [
-    { rank: 0, line: { text, tone: 'harm', topic, row: first.row, atUs: first.atUs, ...until(first, last) } },
-  ]
+  const details = { ...until(first, last), ...findMechanism(all, row) }
+  return [{ rank: 0, line: { text, tone: 'harm', topic, row: first.row, atUs: first.atUs, ...details } }]
 }
 
 /** Counts the requests that were late and then failed, so that they can be reported as failed only. */

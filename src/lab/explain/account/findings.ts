@@ -26,6 +26,8 @@ export interface Finding extends EventRef, AccountEvent {
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined
+  /** For a request, why it had no reply. */
+  readonly mechanism?: string
   /** The request that a harm is about, if the system can tell. */
   readonly harmed?: Request | undefined
 }
@@ -40,6 +42,15 @@ export function isSameRequest(a: Request | undefined, b: Request): boolean {
 export interface Wait {
   readonly startRow: number
   endRow?: number
+  /** How the request ended, if a fault began while it was in progress. */
+  fate?: EventRef & { readonly text: string }
+}
+
+/** The reason why a request had no reply at one moment. */
+export interface Delay {
+  readonly seenUs: number
+  readonly text: string
+  readonly isBlocked: boolean
 }
 
 export type RequestHarm = 'errors' | 'slow' | 'stalls'
@@ -132,6 +143,10 @@ export class FindingLog {
 
   /** Keyed by operation id. Holds only the requests that have a finding. */
   readonly waits = new Map<number, Wait>()
+  /** Keyed by operation id. Holds only the requests that waited for long. */
+  readonly delays = new Map<number, readonly Delay[]>()
+  /** When a fault first began during a request, by operation id. */
+  readonly interruptedUs = new Map<number, number>()
 
   add(finding: Finding): void {
     if (!this.topics.has(finding.topic)) this.topics.set(finding.topic, new Series())
@@ -157,7 +172,15 @@ export class FindingLog {
   dropAfter(us: number): void {
     for (const series of [...this.topics.values(), this.ticks, this.successes]) series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
-    for (const wait of this.waits.values()) if ((wait.endRow ?? -1) > lastRow) delete wait.endRow
+    for (const [id, wait] of this.waits) {
+      if (wait.startRow > lastRow) this.waits.delete(id)
+      if ((wait.endRow ?? -1) <= lastRow) continue
+      delete wait.endRow
+      delete wait.fate
+    }
+    const isKept = ({ seenUs }: Delay) => seenUs <= us
+    for (const [id, delays] of this.delays) this.delays.set(id, delays.filter(isKept))
+    for (const [id, atUs] of this.interruptedUs) if (atUs > us) this.interruptedUs.delete(id)
     for (const [id, { atUs }] of this.occurrences) if (atUs > us) this.occurrences.delete(id)
     for (const [id, operation] of this.ordered) {
       if (operation.atUs > us) this.ordered.delete(id)

@@ -42,6 +42,8 @@ export interface Consequence extends AccountLine {
   readonly until?: { readonly row: number; readonly atUs: number }
   /** What allowed a harm: "Async replication does not protect against this." */
   readonly explanation?: string
+  /** Why the first of the late or failed requests had no reply, in the words of “Why not?”. */
+  readonly mechanism?: string
 }
 
 /** Returns the account without the lines after `row`. */

@@ -35,6 +35,8 @@ export interface ReplayPlan {
   readonly isAuditDue: ((us: number) => boolean) | null
   /** Logs every note under the topic `noteTopic(code)`. */
   readonly logsEveryNote?: boolean
+  /** Samples why requests wait. Reruns skip this, because only their counts are compared. */
+  readonly explainsWaits?: boolean
 }
 
 export function noteTopic(code: string): string {
@@ -137,11 +139,13 @@ export class Replay {
   private stepNearIntervention(): void {
     const { world } = this
     const next = world.nextIntervention
+    const { faults } = world
     const roles = this.listRoles()
     world.step()
     this.read()
     if (world.nextIntervention === next) return
     const intervention = world.interventions[next]!
+    if (world.faults.some((fault) => !faults.includes(fault))) this.requests.interrupt()
     const obstacle = this.findObstacle(intervention)
     this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })
     const following = world.interventions[next + 1]
@@ -191,6 +195,7 @@ export class Replay {
     for (const condition of conditions)
       if (condition.tone !== 'safe') log.add({ isCondition: true, ...condition, ...place })
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
+    if (this.plan.explainsWaits) this.requests.sample(seenUs)
     const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
     log.ticks.add({ stuck: textsOf('stuck'), safe: textsOf('safe')[0] ?? null, isWaiting, ...place })
   }

@@ -1,6 +1,7 @@
 // How a user's own request ended: "c2 got x=3, which is stale: x=7 was acknowledged".
 
 import type { World } from '../../../engine/world.ts'
+import { listNodes } from '../../../kit/account/reachability.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import type { WrongAnswer } from '../../../kit/pictures/picture.ts'
@@ -18,6 +19,34 @@ export function describeReply(
     words.reply?.(operation, world) ?? (isAnswered ? describeAnswer : describeFailure)(sim, operation)
   if (wrong !== undefined) return { tone: 'harm', text: describeWrong(text, operation, wrong, world) }
   return { tone: isAnswered ? 'event' : 'harm', text }
+}
+
+/** Describes how a request ended that was in progress when a fault began. */
+export function describeInterrupted(
+  system: { readonly sim: Sim; readonly words: AccountWords },
+  operation: Operation,
+  world: World,
+): string {
+  const { client, f, outcome } = operation
+  const request = f === 'write' ? `write ${system.sim.operation(operation).label}` : 'request'
+  const own = outcome === 'ok' ? system.words.fate?.(operation, world) : null
+  const ending = outcome === 'unknown' ? 'its outcome stayed unknown to the client' : null
+  const clause = own ?? ending ?? asClause(describeReply(system, operation, world).text, world.nodes)
+  return `${client}’s ${request} was interrupted: ${clause}`
+}
+
+/** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */
+export function describeRetried(client: string, servers: readonly string[], reply: string): string {
+  const start = `${client} retried at ${listNodes([...new Set(servers)])}`
+  if (!reply.startsWith(`${client} `)) return `${start}. ${reply}`
+  return `${start}${new Set(servers).size > 1 ? ', then' : ' and'}${reply.slice(client.length)}`
+}
+
+/** Lowercases the first word unless it names a node, and avoids a second colon in the sentence. */
+function asClause(text: string, nodes: readonly { readonly id: string }[]): string {
+  return text
+    .replace(/^[A-Z][a-z]+\b/, (word) => (nodes.some(({ id }) => id === word) ? word : word.toLowerCase()))
+    .replace(/: (.*)$/, ' ($1)')
 }
 
 function describeAnswer(sim: Sim, operation: Operation): string {

@@ -6,11 +6,12 @@ import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
 import { type FindingLog, isSameRequest, type OrderedOperation } from './findings.ts'
 import type { Consequence } from './picture.ts'
+import { describeRetried } from './replyText.ts'
 
 /** Shorter waits in the client's queue are not reported. */
 const QUEUED_US = 300_000
 
-/** Returns the consequence lines of each request, by action id. */
+/** Returns the consequence lines of each request, and of each command that its node never ran, by action id. */
 export function listRequestLines(
   actions: readonly Action[],
   blame: Blame,
@@ -22,7 +23,13 @@ export function listRequestLines(
   for (const action of actions) {
     const command = action.interventions[0]!.do
     const occurrence = log.occurrences.get(action.id)
-    if (!action.isRequest || action.isSetup || command.kind !== 'tell' || occurrence === undefined) continue
+    if (
+      action.interventions.length > 1 ||
+      action.isSetup ||
+      command.kind !== 'tell' ||
+      occurrence === undefined
+    )
+      continue
     const { node: client, order } = command
     const { row, atUs, obstacle } = occurrence
     const atOnce = (text: string): Consequence => ({
@@ -34,10 +41,14 @@ export function listRequestLines(
       atUs,
     })
     if (obstacle === 'down' || obstacle === 'unsupported') {
-      const reason = obstacle === 'down' ? 'was down' : 'does not support this request'
-      lines.set(action.id, [atOnce(`${client} ${reason}, so nothing was sent`)])
+      const [noun, result] = action.isRequest
+        ? ['request', 'nothing was sent']
+        : ['command', 'the command had no effect']
+      const reason = obstacle === 'down' ? 'was down' : `does not support this ${noun}`
+      lines.set(action.id, [atOnce(`${client} ${reason}, so ${result}`)])
       continue
     }
+    if (!action.isRequest) continue
     const crashRow = obstacle === null ? row : findCrashRow(actions, log, client, row)
     const isIts = (each: OrderedOperation) =>
       each.operation.client === client &&
@@ -53,10 +64,20 @@ export function listRequestLines(
     const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
     lines.set(action.id, [
       ...queued,
-      ...(operation ? [...operation.lines, ...findLoss(blame, operation)] : []),
+      ...(operation ? [...mergeRetries(order, operation), ...findLoss(blame, operation)] : []),
     ])
   }
   return lines
+}
+
+/** Tells the retries in the reply line. A redirect is routine, unless the user chose the server or the request was late. */
+function mergeRetries(order: Order, { operation, lines }: OrderedOperation): readonly Consequence[] {
+  const servers = lines.filter(({ topic }) => topic === 'retry').map(({ text }) => text)
+  const others = lines.filter(({ topic }) => topic !== 'retry')
+  if (servers.length === 0 || (order.to === undefined && others.length < 2)) return others
+  return others.map((line) =>
+    line.topic === 'reply' ? { ...line, text: describeRetried(operation.client, servers, line.text) } : line,
+  )
 }
 
 function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boolean {

@@ -6,18 +6,27 @@ import type { Operation } from '../../../kit/engineTypes.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
-import type { Sim } from '../../../kit/system/sim.ts'
+import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
 import type { FindingLog, RequestHarm } from './findings.ts'
-import { describeReply } from './replyText.ts'
+import { explainDelays, sampleDelays } from './mechanism.ts'
+import type { Consequence } from './picture.ts'
+import { describeInterrupted, describeReply } from './replyText.ts'
+
+/** The reasons for a wait are sampled once it has lasted this long, and at most `MAX_SAMPLES` times. */
+const NOTABLE_WAIT_US = 200_000
+const MAX_SAMPLES = 24
 
 interface Pending {
   readonly operation: Operation
   isLate: boolean
+  /** The server that the client last tried. Tracked only for ordered operations. */
+  contact: string | undefined
 }
 
 export interface System {
   readonly sim: Sim
   readonly words: AccountWords
+  readonly whyNot: WhyNot
   /** True if the system's history holds only a sample of the requests. Harms are then not counted from the history. */
   readonly isSampled: boolean
 }
@@ -38,7 +47,11 @@ export class RequestWatch {
     this.seen = world.history.length
     this.pending = world.history
       .filter(({ outcome, abandonedUs }) => outcome === 'pending' && abandonedUs === undefined)
-      .map((operation) => ({ operation, isLate: this.isOverdue(operation) }))
+      .map((operation) => ({
+        operation,
+        isLate: this.isOverdue(operation),
+        contact: this.contactOf(operation),
+      }))
     for (const operation of world.history)
       if (this.isAnswered(operation)) this.answeredUs = Math.max(this.answeredUs, operation.completedUs!)
     this.isStalled = this.silenceUs() >= STALL_MARGIN_US
@@ -62,13 +75,32 @@ export class RequestWatch {
     this.isStalled = this.silenceUs() >= STALL_MARGIN_US
   }
 
+  /** Call when a fault begins. */
+  interrupt(): void {
+    const { interruptedUs } = this.log
+    for (const { operation, isLate } of this.pending)
+      if (!isLate && !interruptedUs.has(operation.id)) interruptedUs.set(operation.id, this.world.nowUs)
+  }
+
+  /** Records why each request that has waited for long has no reply yet. */
+  sample(seenUs: number): void {
+    const { system, world, log } = this
+    const ids = this.pending
+      .filter(({ operation }) => seenUs - operation.invokedUs >= NOTABLE_WAIT_US)
+      .map(({ operation }) => operation.id)
+      .filter((id) => (log.delays.get(id)?.length ?? 0) < MAX_SAMPLES)
+    if (ids.length === 0 || system.isSampled) return
+    for (const [id, delay] of sampleDelays(system.whyNot, world, seenUs))
+      if (ids.includes(id)) log.delays.set(id, [...(log.delays.get(id) ?? []), delay])
+  }
+
   private begin(operation: Operation, isIntervention: boolean): void {
     const { id, client, invokedRow: row, invokedUs: atUs } = operation
     // A client starts a queued order in the event that ends its previous operation.
     const previous = this.pending.find((each) => each.operation.client === client && isOver(each.operation))
     const previousRow = previous?.operation.invokedRow ?? null
     if (isIntervention || previous) this.log.ordered.set(id, { operation, previousRow, row, atUs, lines: [] })
-    this.pending.push({ operation, isLate: false })
+    this.pending.push({ operation, isLate: false, contact: this.contactOf(operation) })
   }
 
   /** Logs any new findings for a pending operation. Returns true if the operation has ended. */
@@ -76,27 +108,57 @@ export class RequestWatch {
     const { operation } = pending
     const { row, nowUs: atUs } = this.world
     const lines = this.log.ordered.get(operation.id)?.lines
-    const obstacle =
-      lines?.length === 0 && !isOver(operation) && this.system.words.obstacle?.(operation, this.world)
-    if (obstacle) lines.push({ text: obstacle, tone: 'stuck', topic: 'obstacle', row, atUs })
+    if (lines !== undefined && !isOver(operation)) this.followRetry(pending, lines)
+    const isUntold = () => lines?.every(({ topic }) => topic === 'retry') === true
+    const obstacle = isUntold() && !isOver(operation) && this.system.words.obstacle?.(operation, this.world)
+    if (obstacle) lines!.push({ text: obstacle, tone: 'stuck', topic: 'obstacle', row, atUs })
     const hasFailed = operation.outcome !== 'pending' && !this.isAnswered(operation)
     if (hasFailed) this.report('errors', operation)
     else if (!pending.isLate && this.isOverdue(operation)) {
       pending.isLate = true
       this.report('slow', operation)
       const text = `${operation.client} got no reply within its timeout`
-      if (operation.outcome === 'pending' && lines?.length === 0)
-        lines.push({ text, tone: 'stuck', topic: 'slow', row, atUs })
+      if (operation.outcome === 'pending' && isUntold())
+        lines!.push({ text, tone: 'stuck', topic: 'slow', row, atUs, ...this.explain(operation) })
     }
     if (!isOver(operation)) return false
-    const wait = this.log.waits.get(operation.id)
+    this.end(operation, hasFailed)
+    return true
+  }
+
+  private end(operation: Operation, hasFailed: boolean): void {
+    const { system, world, log } = this
+    const { row, nowUs: atUs } = world
+    const wait = log.waits.get(operation.id)
     if (wait !== undefined) wait.endRow = row
-    if (operation.outcome === 'pending') return true
+    if (operation.outcome === 'pending') return
     if (!hasFailed) this.answeredUs = atUs
     if (operation.outcome === 'ok')
       this.log.successes.add({ seenUs: atUs, count: 1, latencyUs: atUs - operation.invokedUs })
-    lines?.push({ ...describeReply(this.system, operation, this.world), topic: 'reply', row, atUs })
-    return true
+    const lines = log.ordered.get(operation.id)?.lines
+    const reason = hasFailed && lines?.every(({ mechanism }) => !mechanism) ? this.explain(operation) : {}
+    lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
+    if (wait !== undefined && operation.f !== 'read' && log.interruptedUs.has(operation.id))
+      wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
+  }
+
+  /** Logs a move to another server as a line whose text is that server. `listRequestLines` merges these lines. */
+  private followRetry(pending: Pending, lines: Consequence[]): void {
+    const contact = this.contactOf(pending.operation)
+    if (contact === undefined || contact === pending.contact) return
+    pending.contact = contact
+    lines.push({ text: contact, tone: 'event', topic: 'retry', row: this.world.row, atUs: this.world.nowUs })
+  }
+
+  private contactOf(operation: Operation): string | undefined {
+    return this.log.ordered.has(operation.id)
+      ? this.system.words.contactOf?.(operation, this.world)
+      : undefined
+  }
+
+  private explain({ id, client }: Operation): Pick<Consequence, 'mechanism'> {
+    const mechanism = explainDelays(client, this.log.delays.get(id) ?? [])
+    return mechanism === undefined ? {} : { mechanism }
   }
 
   private checkStall(): void {
@@ -118,14 +180,15 @@ export class RequestWatch {
     return requestStatus(operation, this.system.sim.isAnswer) === 'answered'
   }
 
-  private report(kind: RequestHarm, { id, client, invokedRow }: Operation): void {
+  private report(kind: RequestHarm, operation: Operation): void {
     if (this.system.isSampled) return
+    const { id, client, invokedRow } = operation
     const { row, nowUs: atUs } = this.world
     if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
     // Use one topic per client, because different faults may fail the requests of different clients.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
-    this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place })
+    this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place, ...this.explain(operation) })
   }
 }
 

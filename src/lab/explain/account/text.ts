@@ -7,9 +7,10 @@ export function formatAccount({ actions }: Account): readonly string[] {
   const column = (text: string) => `${text} ms`.padStart(12)
   return actions.flatMap(({ text, atUs, consequences }) => [
     `${column(milliseconds(atUs))}  ${text}`,
-    ...consequences.map((line) => {
+    ...consequences.flatMap((line) => {
       const end = line.until === undefined ? '' : ` (by +${milliseconds(line.until.atUs - atUs)} ms)`
-      return `${column(`+${milliseconds(line.atUs - atUs)}`)}    ${line.text}${end}`
+      const mechanism = line.mechanism === undefined ? [] : [`${' '.repeat(18)}${line.mechanism}`]
+      return [`${column(`+${milliseconds(line.atUs - atUs)}`)}    ${line.text}${end}`, ...mechanism]
     }),
   ])
 }

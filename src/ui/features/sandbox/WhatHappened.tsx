@@ -174,6 +174,7 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
                 reachedRow={reachedRow}
               />
               {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}
+              {line.mechanism && <p className="soft sandbox-explanation">{line.mechanism}</p>}
               {!line.isState && <Why {...line} />}
             </li>
           ))}

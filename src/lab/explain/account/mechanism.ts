@@ -1,0 +1,58 @@
+// Says why a request had no reply, and how a request that a fault interrupted ended. The reasons are the system's own
+// "Why not?" answers. They are sampled while the request waits, because its client has moved on once it times out.
+
+import type { World } from '../../../engine/world.ts'
+import type { WhyNot } from '../../../kit/system/sim.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import { pictureView } from '../../run/frame/clusterOf.ts'
+import type { Delay, Series, Wait } from './findings.ts'
+import type { Consequence } from './picture.ts'
+
+/** A fate is less important than the system's own events, but more important than their repeats. */
+const FATE_RANK = 4.5
+
+/** Returns the current reason why each pending operation has no reply, by operation id. */
+export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): ReadonlyMap<number, Delay> {
+  const delays = new Map<number, Delay>()
+  for (const { about, answer } of whyNot(pictureView(world, null))) {
+    if (about.operation === undefined || delays.has(about.operation)) continue
+    const isBlocked = answer.facts.some(({ holds }) => !holds)
+    delays.set(about.operation, { seenUs, text: answer.say, isBlocked })
+  }
+  return delays
+}
+
+/** Explains a wait by the reason that held for longest. Ties go to a reason that blocks the reply, then to the first. */
+export function explainDelays(client: string, delays: readonly Delay[]): string | undefined {
+  const weigh = ({ text, isBlocked }: Delay) =>
+    2 * delays.filter((each) => each.text === text).length + Number(isBlocked)
+  if (delays.length === 0) return undefined
+  const { seenUs, text } = delays.reduce((best, each) => (weigh(each) > weigh(best) ? each : best))
+  return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${text.replace(/^(The|An?|It|No)\b(?= [a-z])/, lower)}.`
+}
+
+function lower(word: string): string {
+  return word.toLowerCase()
+}
+
+/** Returns the mechanism of the earliest request harm in these series, if it has one. */
+export function findMechanism(requests: readonly Series[], row: number): Pick<Consequence, 'mechanism'> {
+  const firsts = requests.map(({ items }) => items[0]!).filter((each) => each.row <= row && each.mechanism)
+  const mechanism = firsts.sort((a, b) => a.row - b.row)[0]?.mechanism
+  return mechanism === undefined ? {} : { mechanism }
+}
+
+/** Returns a line about the first of the harmed requests that was in progress when a fault began, once it has ended. */
+export function describeFate(
+  requests: readonly Series[],
+  horizon: { readonly lastRow: number; readonly lastUs: number },
+): readonly { readonly line: Consequence; readonly rank: number }[] {
+  const fates = requests
+    .map(({ items }) => items[0]!.wait?.fate)
+    .filter((fate): fate is NonNullable<Wait['fate']> => fate !== undefined)
+    .filter(({ row, atUs }) => row <= horizon.lastRow && atUs <= horizon.lastUs)
+    .sort((a, b) => a.row - b.row)
+  return fates
+    .slice(0, 1)
+    .map((fate) => ({ rank: FATE_RANK, line: { ...fate, tone: 'event', topic: 'fate' } }))
+}
