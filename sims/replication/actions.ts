@@ -65,6 +65,7 @@ export const actions: readonly ActionSpec[] = [
   {
     id: 'forcePromote',
     title: 'Force promotion (may lose writes)',
+    isUnsafe: true,
     appliesTo: (node) => node.process === 'replica' && node.up && !believesItLeads(node),
     order: () => ({ name: 'forcePromote' }),
   },

@@ -83,6 +83,8 @@ export interface ActionSpec<S extends SystemTypes = AnySystem> {
   /** The keyboard shortcut that applies the action to the selection, if any. */
   readonly key?: string
   readonly appliesTo: (node: NodeOf<S>) => boolean
+  /** The action overrides a safety check, so the failure search must not use it. */
+  readonly isUnsafe?: true
   /** The process that receives the order, if the recipient is not the selected node itself. */
   readonly to?: string
   /** Builds the order from the current state, so that each write can use a new value. */

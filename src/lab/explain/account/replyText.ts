@@ -30,9 +30,9 @@ export function describeInterrupted(
   const { client, f, outcome } = operation
   const request = f === 'write' ? `write ${system.sim.operation(operation).label}` : 'request'
   const own = outcome === 'ok' ? system.words.fate?.(operation, world) : null
-  const ending = outcome === 'unknown' ? 'its outcome stayed unknown to the client' : null
+  const ending = outcome === 'unknown' ? `unknown to ${client}, which gave up` : null
   const clause = own ?? ending ?? asClause(describeReply(system, operation, world).text, world.nodes)
-  return `${client}’s ${request} was interrupted: ${clause}`
+  return `Outcome of ${client}’s interrupted ${request}: ${clause}`
 }
 
 /** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */

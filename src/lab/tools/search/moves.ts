@@ -237,7 +237,9 @@ function drawOperation(context: MoveContext): DrawnMove | null {
   const node = world.nodes[world.indexOf[dice.pick([context.node, context.peer, dice.pick(everyone)])]!]!
   const isClient = context.clients.includes(node.id)
   const actions =
-    isClient && !isIdle(world, node) ? [] : sim.actions.filter((action) => action.appliesTo(node))
+    isClient && !isIdle(world, node)
+      ? []
+      : sim.actions.filter((action) => !action.isUnsafe && action.appliesTo(node))
   const nodeActions = (sim.nodeActions?.(node, world) ?? []).filter(({ command }) => command.kind === 'tell')
   const { chaosOrders, chaosCommands = [] } = sim
   const sources: (readonly [id: string, draw: () => Command | null])[] = [

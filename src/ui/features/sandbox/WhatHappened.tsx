@@ -174,13 +174,18 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
                 reachedRow={reachedRow}
               />
               {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}
-              {line.mechanism && <p className="soft sandbox-explanation">{line.mechanism}</p>}
+              {line.mechanism && <Mechanism text={line.mechanism} />}
               {!line.isState && <Why {...line} />}
             </li>
           ))}
       </ol>
     </li>
   )
+}
+
+function Mechanism({ text }: { readonly text: string }) {
+  const withLabels = useNodeLabels()
+  return <p className="soft sandbox-explanation">{withLabels(text)}</p>
 }
 
 function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {

@@ -13,7 +13,10 @@ async function replay(name: string): Promise<string> {
 test.each([
   ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*too few acknowledgements can reach n1/],
   ['2pc-partition-blamed-on-lock', /c2\.2: c1\.2 held its lock while waiting for p2, which was unreachable/],
-  ['mid-write-fate-untold', /write x=4 was interrupted: the client retried, and n3 committed it in term 2/],
+  [
+    'mid-write-fate-untold',
+    /Outcome of c1’s interrupted write x=4: the client retried, and n3 committed it in term 2/,
+  ],
   ['local-read-redirected', /c1 is cut off from n5, which it asked\.\n.*c1 retried at n1 and got x=5/],
   ['paxos-forgot-value', /forgot ballot 3, but still had r2=30/],
 ])('%s', async (name, expected) => {
