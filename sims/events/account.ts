@@ -1,4 +1,4 @@
-// The event log's text for the "What happened" panel.
+// Text that the "What happened" panel shows for the event sourcing system.
 
 import {
   type AccountView,

@@ -5,7 +5,10 @@ import { invariants } from './guarantees.ts'
 import { logOf, MS, operation } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 
-/** The row at which the client's nth operation succeeded with a result that satisfies `isIt`, or null. */
+/**
+ * Returns the trace row at which the client's nth operation succeeded, provided that its result satisfies `isIt`.
+ * Otherwise returns null.
+ */
 function findMatchingReply(
   story: Story,
   client: string,

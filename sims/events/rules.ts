@@ -1,4 +1,4 @@
-// The rules that can be disabled, each with the guarantee that breaks without it.
+// The protocol rules that can be disabled. Each entry names the guarantee that is violated when the rule is off.
 
 import { defineRules } from '../../src/kit/index.ts'
 

@@ -1,4 +1,4 @@
-// The event sourcing sandbox: where reads go, and when a consumer commits its offset.
+// The event sourcing sandbox, with controls for where reads go and when a consumer commits its offset.
 
 import { crashIf, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from './guaranteeLimits.ts'
@@ -61,7 +61,7 @@ export const sandbox: Sandbox<EventsSystem> = {
     {
       id: 'midBatch',
       title: () => 'Crash a read model in the middle of an event',
-      // The crash window is between the two writes: the model and the offset.
+      // Crash between the two disk writes: the write of the model and the write of the offset.
       fire: (note) =>
         crashIf(
           (note.code === 'applies' && note.fields.why !== 'offsetAfter') ||

@@ -119,7 +119,7 @@ export const settings = defineSettings([
 
 export type EventsSettings = SettingsFrom<typeof settings>
 
-/** Values that random runs draw from. */
+/** Candidate values for each setting in randomized runs. */
 export const swarm = {
   commit: ['together', 'after', 'after', 'before'],
   looksAtNumber: [true, true, true, false],

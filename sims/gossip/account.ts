@@ -63,8 +63,8 @@ function membersIn({ nodes }: View): readonly NodeId[] {
 }
 
 /**
- * Whether `node` is on the smaller side of a partition from `accused`. Such a node accuses every member on the other
- * side, so its accusations are merged into one line.
+ * Whether a partition separates `node` from `accused`, with `node` on the smaller side. Such a node accuses every
+ * member on the other side, so its accusations are merged into one line.
  */
 function isOnSmallerSide(view: View, node: NodeId, accused: NodeId): boolean {
   const countReached = (from: NodeId) => membersIn(view).filter((id) => canTalk(view, from, id)).length

@@ -1,5 +1,5 @@
-// What SWIM guarantees, and the rules that can be switched off. Sections refer to Das, Gupta and Motivala 2002.
-// Accuracy is not among the guarantees: no failure detector can tell a slow member from a crashed one.
+// SWIM's guarantees, and the rules that can be disabled. Section numbers refer to Das, Gupta and Motivala 2002.
+// Accuracy is not guaranteed, because no failure detector can tell a slow member from a crashed one.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import type { GossipSettings } from './settings.ts'

@@ -1,4 +1,4 @@
-// The gossip sandbox: suspicion timeout, indirect probes and client cache TTL.
+// The gossip sandbox, with controls for the suspicion timeout, indirect probes and the client cache TTL.
 
 import { disruptsNetwork, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { System } from './system.ts'

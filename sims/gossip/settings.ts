@@ -1,4 +1,4 @@
-// The settings, and the values that random runs draw from.
+// The settings, and their candidate values for randomized runs.
 
 import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { NumberSpec } from '../../src/kit/system/settings.ts'

@@ -21,7 +21,9 @@ export type ProbeFields = {
 export type Probe = ProbeFields & {
   type: 'Ping' | 'PingReq' | 'Ack'
   updates: readonly Entry[]
-  /** For display, because the trace does not store lists: the first update, such as "n4 dead". */
+  /**
+   * The first update as display text, such as "n4 dead". It is a separate field because the trace does not store lists.
+   */
   news: string | null
 }
 export type Sync = { type: 'Sync' | 'SyncReply'; entries: readonly Entry[] }
@@ -42,7 +44,7 @@ export interface MemberMemory {
   seq: number
   /** The probe targets that have not sent an ack in this period. */
   awaited: kit.NodeId[]
-  /** Whether the user started this period by ordering a probe. */
+  /** Whether this period was started by a user-requested probe. */
   isOrdered: boolean
   /** The targets that remain to be probed in the current round-robin pass. */
   upcoming: kit.NodeId[]

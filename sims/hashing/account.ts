@@ -1,4 +1,4 @@
-// The sharded store's text for the "What happened" panel.
+// Text that the "What happened" panel shows for the sharded store.
 
 import {
   type AccountEvent,
@@ -95,7 +95,10 @@ function hasCaches({ nodes }: View): boolean {
   return nodes.some(({ process }) => process === 'cache')
 }
 
-/** Describes the latest rebalancing. As in the outcome, a key counts as moved if its primary replica changed. */
+/**
+ * Describes the latest rebalancing. A key counts as moved if its primary replica changed, which is the definition that
+ * the run's outcome uses.
+ */
 function describeMove(view: View): AccountEvent | null {
   const { before, layout } = view.truth
   if (before === null || layout === null) return null

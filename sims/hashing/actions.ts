@@ -15,7 +15,9 @@ const isIn = ({ id, disk }: NodeView<'store'>) => {
 const MAX_WEIGHT = 10
 const MIN_WEIGHT = 0.25
 
-/** The current layout in this node's view, or null if the node is not a member of the store. */
+/**
+ * Returns the current layout according to this node's cluster map, or null if the node is not a member of the store.
+ */
 function layoutOf(node: NodeView): Layout | null {
   return node.process === 'store' && isIn(node) ? node.disk.view!.now : null
 }
@@ -25,8 +27,8 @@ function weightOf(node: NodeView): number {
 }
 
 /**
- * The split point for this node: the median partition key of the largest range that another node owns. Null if no range
- * can be split.
+ * Finds where to split a range so that this node can take part of it. Returns the median partition key of the largest
+ * range owned by another node, or null if no range can be split.
  */
 function findSplitPoint(node: NodeView): string | null {
   const layout = layoutOf(node)
@@ -76,7 +78,7 @@ const memberActions: readonly ActionSpec[] = [
   {
     id: 'remove',
     title: 'Remove from the cluster',
-    // This action is also offered for a node that is down, because it is the only useful one for such a node.
+    // This action is offered even if the node is down, because removal is the only useful action for a failed node.
     appliesTo: (node) => node.process === 'cache' || layoutOf(node) !== null,
     to: 'directory',
     order: ({ id }) => ({ name: 'remove', node: id }),

@@ -1,5 +1,5 @@
-// Operator commands for random runs, in addition to joins and leaves. Every placement configuration must be reachable
-// from every other, under load and under faults.
+// Operator commands for randomized runs, in addition to joins and leaves. The commands must be able to switch between
+// any two placement configurations, under load and under faults.
 
 import type { Command } from '../../src/kit/index.ts'
 import { postName } from './protocol/keys.ts'
@@ -8,7 +8,7 @@ import { SCHEMES } from './protocol/placement/schemes.ts'
 const set = (key: string, ...values: readonly (string | number | boolean)[]): Command[] =>
   values.map((value) => ({ kind: 'set', key, value }))
 
-/** Builds an order for the directory, whose id is 'dir' in every topology. */
+/** Builds a command for the directory, whose id is 'dir' in every topology. */
 const tell = (name: string, more: Readonly<Record<string, string | number>>): Command => ({
   kind: 'tell',
   node: 'dir',

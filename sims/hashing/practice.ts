@@ -22,7 +22,8 @@ function missShare(story: Story, fromMs: number, untilMs: number): number {
 }
 
 /**
- * The fullest node's share divided by its fair share. Measured on the ring's arcs, or on key counts for other schemes.
+ * The most loaded node's share divided by its fair share. Shares are measured by arc length on a ring, and by key count
+ * for other schemes.
  */
 function fullest(story: Story): number {
   const now = viewOf(story)?.now

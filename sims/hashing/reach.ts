@@ -1,11 +1,11 @@
-// How many replicas of a key a request can reach under the faults in effect.
+// Computes how many of a key's replicas a request can reach under the current faults.
 
 import { canTalk, haltedStatusOf, type NodeId } from '../../src/kit/index.ts'
 import type { PictureView } from './system.ts'
 
 type Faults = Pick<PictureView, 'faults'>
 
-/** The servers that at least one running client can reach. If no client is running, all running servers. */
+/** Lists the servers that at least one running client can reach. If no client is running, lists all running servers. */
 export function listEntryNodes(
   view: Faults,
   clients: readonly NodeId[],

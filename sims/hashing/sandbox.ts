@@ -1,4 +1,4 @@
-// The sharding sandbox: the placement scheme, virtual nodes and replicas.
+// The sharding sandbox, with controls for the placement scheme, virtual nodes and replicas.
 
 import { countControl, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { SandboxAction } from '../../src/kit/sandbox/sandbox.ts'

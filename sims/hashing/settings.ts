@@ -280,7 +280,7 @@ export type StoreSettings = SettingsFrom<typeof settings>
 /** Settings that turn on the automatic client workload. Used by sweeps. */
 export const traffic: Partial<StoreSettings> = { workloadEveryUs: 60 * MS, clientTimeoutUs: 100 * MS }
 
-/** Values that random runs draw from, chosen to cover edge cases. */
+/** Candidate values for each setting in randomized runs, chosen to cover edge cases. */
 export const swarm = {
   scheme: ['ring', 'ring', 'ring', ...SCHEMES.map(({ id }) => id)],
   tokens: [1, 8, 64, 64],

@@ -1,5 +1,5 @@
-// The database's text for the "What happened" panel. Aborts and lock waits are routine, so they are reported only for
-// the user's own statements.
+// Text that the "What happened" panel shows for the database. Aborts and lock waits are routine, so they are reported
+// only for the user's own statements.
 
 import {
   type AccountView,

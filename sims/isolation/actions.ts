@@ -1,4 +1,4 @@
-// The statements that the page offers for a session, so that a user can interleave transactions by hand.
+// The statements that the UI offers for a session, so that a user can interleave transactions by hand.
 
 import type { ActionSpec, NodeAction, NodeActionsView, Order } from '../../src/kit/index.ts'
 import { parseOrder } from './orders.ts'
@@ -10,8 +10,8 @@ import type { NodeView, System } from './system.ts'
 const MAX_OFFERED_KEYS = 6
 
 /**
- * Whether the session is in a transaction. A BEGIN or COMMIT that is in flight or queued already counts, so that the
- * user can issue several statements at the same moment.
+ * Whether the session is in a transaction. A BEGIN, COMMIT or ROLLBACK that is still queued or in flight is treated as
+ * done, so that the user can issue several statements at once.
  */
 function isInTransaction({ memory }: NodeView<'client'>): boolean {
   const verbs = [memory?.query?.verb, ...(memory?.queue ?? []).map(({ statement }) => statement.verb)]

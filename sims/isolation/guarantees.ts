@@ -1,4 +1,4 @@
-// The guarantees of each isolation level and, for each guarantee, a rule that can be disabled to break it.
+// The guarantees of each isolation level. Each guarantee has a rule that can be disabled to break it.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { LEVEL_NAMES } from './protocol/sql.ts'

@@ -1,4 +1,4 @@
-// The orders that a user can give a session, and the errors for invalid ones.
+// The commands that a user can give a session, and the error messages for invalid ones.
 
 import { type Order, quoted, type ScenarioNode } from '../../src/kit/index.ts'
 import { nearest } from '../../src/kit/util/suggestions.ts'
@@ -8,8 +8,10 @@ import { ALL_KEYS, formatStatement, type Statement, statement, type Verb } from 
 export interface Task {
   readonly statement: Statement
   /**
-   * `retry` (on BEGIN): rerun the transaction after a serialization failure or deadlock. `addToRead`: add the value to the
-   * one that this transaction read. `ifEmpty`: run only if the previous SELECT found no rows.
+   * The application logic.
+   * `retry` (on BEGIN): rerun the transaction after a serialization failure or deadlock.
+   * `addToRead`: add the statement's value to the value that this transaction read.
+   * `ifEmpty`: run only if the previous SELECT found no rows.
    */
   readonly logic?: 'retry' | 'addToRead' | 'ifEmpty'
 }
@@ -17,7 +19,7 @@ export interface Task {
 const MAX_VALUE = 1_000_000_000
 const KEY_PATTERN = /^[a-z0-9][a-z0-9:_-]{0,15}$/
 
-/** The combinations of fields that each order accepts. A trailing ? marks an optional field. */
+/** The combinations of fields that each command accepts. A trailing ? marks an optional field. */
 const FORMS: ReadonlyMap<string, readonly string[]> = new Map([
   ['begin', ['retry?']],
   ['select', ['key forUpdate?', 'from to', '']],
@@ -73,7 +75,7 @@ function fieldProblem(field: string, value: unknown): string | null {
   return typeof value === 'boolean' ? null : `${is}: it must be true or false`
 }
 
-/** Converts an order to a task. The order must already have been validated. */
+/** Converts a command to a task. The command must already have been validated. */
 export function parseOrder(order: Order): Task {
   const { name, key = '', from = ALL_KEYS.key, to = ALL_KEYS.lastKey, value, add, addToRead } = order
   if (name === 'select' && key === '')

@@ -66,7 +66,8 @@ function measureLockWaitUs({ truth, nowUs }: View): number {
 }
 
 /**
- * Acknowledged commits that a crash lost. Each is dated at the crash, or at the acknowledgment if that arrived later.
+ * Finds the acknowledged commits that were lost in a crash. The time of each loss is that of the crash, or of the
+ * acknowledgment if it arrived later.
  */
 function findLostCommits({ truth, history }: View): NonNullable<Findings['lostWrites']> {
   const losses = truth.lost

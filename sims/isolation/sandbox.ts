@@ -1,4 +1,5 @@
-// The isolation sandbox: the level, the commit mode, and crashes on either side of a commit.
+// The isolation sandbox, with controls for the isolation level, the commit mode, and crashes just before or after a
+// commit.
 
 import { crashIf, isAimedAt, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { Level } from './protocol/sql.ts'

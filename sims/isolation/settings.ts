@@ -1,4 +1,4 @@
-// The settings of the database and its clients, and the table that they start with.
+// The settings of the database and its clients, and the initial contents of the table.
 
 import {
   commonSetting,

@@ -10,7 +10,10 @@ import type { Disk } from './protocol/store/wal.ts'
 import type { IsolationSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
-/** `n` numbers the request. `xid` and `bootUs` identify the transaction, since a crash can cause an xid to be reused. */
+/**
+ * `n` is the request number. The transaction is identified by both `xid` and `bootUs`, because an xid can be reused
+ * after a crash.
+ */
 type Header = { readonly n: number; readonly xid: number; readonly bootUs: number }
 export type Query = { readonly type: 'Query' } & Header & Statement
 export type Result = Header & {

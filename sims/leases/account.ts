@@ -1,4 +1,4 @@
-// The distributed lock's text for the "What happened" panel.
+// Text that the "What happened" panel shows for the distributed lock.
 
 import {
   type AccountEvent,

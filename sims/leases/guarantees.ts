@@ -1,5 +1,5 @@
-// The guarantees of the distributed lock. "Only one worker believes that it holds the lock" is not among them, because
-// no clock can enforce it. The metrics count double holders instead.
+// The guarantees of the distributed lock. They do not include "only one worker believes that it holds the lock",
+// because no clock can enforce that. Instead, the metrics count how often there are two holders at once.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import type { LeaseSettings } from './settings.ts'

@@ -1,4 +1,4 @@
-// The outcome for clients: each increment of an acknowledged job should be part of the file's value exactly once.
+// The outcome for clients. Every increment in an acknowledged job should be applied to the file's value exactly once.
 
 import {
   completionOf,
@@ -39,7 +39,7 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
     timeoutUs: lateAfterUs(view),
     lostWrites: incidentsAt(losses),
     duplicateWrites: incidentsAt([...kept.values()].flatMap((versions) => versions.find(isRepeat) ?? [])),
-    // Two simultaneous lock holders harm no client unless an update is lost, which fencing prevents.
+    // Having two lock holders at once harms clients only if an update is lost, and fencing prevents that.
     details: [
       { id: 'doubleHolders', title: 'double holders', value: overlap.count },
       {
@@ -75,8 +75,8 @@ function isRepeat({ entry }: Version, i: number, versions: readonly Version[]): 
 }
 
 /**
- * Returns the event at which a write counts as lost: the overwrite or crash that removed its version, or the
- * acknowledgement if that came later.
+ * Returns the event at which a write counts as lost. This is the overwrite or crash that removed its version, or the
+ * write's acknowledgement if that came later.
  */
 function lossOf(
   operation: Operation,
@@ -94,8 +94,8 @@ function lossOf(
 }
 
 /**
- * The latency above which a job counts as late. It is infinite in a healthy run, because the lock has no queue and
- * waits are therefore unbounded. A job that the client gives up on still counts as an error.
+ * The latency above which a job counts as late. There is no limit in a healthy run, because the lock has no queue, so
+ * waits are unbounded. A job still counts as an error if the client gives up on it.
  */
 function lateAfterUs({ truth, settings }: OutcomeView<Truth, LeasesSystem>): number {
   const isDisrupted = truth.ledger.isDisrupted || truth.grants.some(({ end }) => end === 'ranOut')

@@ -1,4 +1,4 @@
-// The protocol rules that can be disabled, each with the guarantee that disabling it breaks.
+// The protocol rules that can be disabled. Each entry names the guarantee that is violated when the rule is off.
 
 import { defineRules } from '../../src/kit/index.ts'
 

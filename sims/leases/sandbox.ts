@@ -1,4 +1,4 @@
-// The distributed lock sandbox: fencing, and a holder that pauses at the worst moment.
+// The distributed lock sandbox, with controls for fencing and for pausing the holder at the worst moment.
 
 import { isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { LeasesSystem } from './system.ts'

@@ -3,7 +3,10 @@
 import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Ctx } from './system.ts'
 
-/** The node's current time on the clock that is used for leases: wall or monotonic, depending on the setting. */
+/**
+ * The node's current time for lease purposes, from either the wall clock or the monotonic clock, depending on the
+ * setting.
+ */
 export function clockUs(ctx: Pick<Ctx<object>, 'settings' | 'now' | 'wallNow'>): number {
   return ctx.settings.clock === 'wall' ? ctx.wallNow() : ctx.now()
 }
@@ -119,9 +122,9 @@ export type LeaseSettings = SettingsFrom<typeof settings>
 export const traffic: Partial<LeaseSettings> = { workloadEveryUs: 120 * MS }
 
 /**
- * The values that random runs draw their settings from. Storage that does not validate writes is excluded, because it
- * guarantees nothing. Every TTL is longer than a read plus a write: with a shorter TTL and no renewal, no job would
- * ever finish.
+ * Candidate values for each setting in randomized runs. Storage that does not validate writes is excluded, because it
+ * guarantees nothing. Every TTL is longer than a read plus a write, because with a shorter TTL and no renewal, no job
+ * would ever finish.
  */
 export const swarm = {
   ttlUs: [400 * MS, 700 * MS, 1_200 * MS],

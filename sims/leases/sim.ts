@@ -42,7 +42,7 @@ const actions = forClients([
   },
 ])
 
-/** Settings under which the lock is granted every few milliseconds, with a network and disks fast enough for that. */
+/** Settings that make the lock change hands every few milliseconds, with a network and disks fast enough to keep up. */
 const QUICK = {
   ttlUs: 60_000,
   workUs: 4_000,

@@ -1,4 +1,4 @@
-// Text for the "What happened" account of the load system.
+// Text that the "What happened" panel shows for the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
 import { FAILED_REQUEST } from '../../src/kit/account/words.ts'
@@ -19,7 +19,7 @@ import type { LoadSystem, NodeView } from './system.ts'
 
 type View = AccountView<LoadSystem>
 
-/** The length from which a queue is reported. Shorter queues are normal in a healthy system. */
+/** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
 const LONG_QUEUE = 10
 
 const REJECTIONS: Readonly<Record<string, string>> = {

@@ -1,5 +1,6 @@
-// The guarantees, and the rules that can be disabled. Every guarantee is exact, so that it can be checked after every
-// event. Averages and percentiles are goals instead, and are drawn as lines in the charts.
+// The guarantees, and the rules that can be disabled. Every guarantee is an exact invariant, so that it can be checked
+// after every event. Targets for averages and percentiles are treated as goals instead, and are drawn as lines in the
+// charts.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 

@@ -1,4 +1,4 @@
-// Reads from the observer's ledger what the users of a design experienced over the whole run.
+// Computes the outcome for a design's users over the whole run, from the observer's ledger.
 
 import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { type Detail, type Findings, incidentsAt, type OutcomeView, pluralize } from '../../src/kit/index.ts'
@@ -16,8 +16,8 @@ import type { LoadSystem, NodeView } from './system.ts'
 type View = OutcomeView<Truth, LoadSystem>
 
 /**
- * A job is stalled once it is older than both `STALLED_US` and `STALLED_SERVICE_TIMES` service times of the slowest
- * downstream component.
+ * A job counts as stalled once its age exceeds two thresholds: `STALLED_US`, and the service time of the slowest
+ * downstream component multiplied by `STALLED_SERVICE_TIMES`.
  */
 const STALLED_US = 5_000_000
 const STALLED_SERVICE_TIMES = 10
@@ -61,7 +61,7 @@ function measuresWrites({ nodes }: View): boolean {
 }
 
 /**
- * Whether stale reads can be measured. They cannot with a write-back cache, because its dirty values have no version
+ * Whether stale reads can be measured. This is false with a write-back cache, because its dirty values have no version
  * yet, so a stale read could go undetected.
  */
 function measuresReads({ nodes, truth }: View): boolean {

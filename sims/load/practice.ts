@@ -7,8 +7,7 @@ import { degrade, enforceRule, heal, requestStatsOf, serverStatsOf } from './sce
 import type { Practice, Story } from './system.ts'
 
 /**
- * True if, between `fromS` and `toS`, at least `least` requests per second completed and at least `share` of them
- * succeeded.
+ * True if, between `fromS` and `toS`, throughput was at least `least` req/s and the success rate was at least `share`.
  */
 function meetsSuccessRate(story: Story, fromS: number, toS: number, share: number, least: number): boolean {
   const users = requestStatsOf(story, fromS, toS)

@@ -16,8 +16,8 @@ const LIMITERS = [
   'sliding log',
 ]
 /**
- * These limiters are used only with high limits. Under overload they delay every request past its timeout, even without
- * faults.
+ * These limiters are used only with high rate limits, because under overload they delay every request past its timeout,
+ * even without faults.
  */
 const DELAYING_LIMITERS = ['leaky bucket', 'leaky bucket, 2 undelayed']
 const HIGH_LIMIT_PER_S = 30

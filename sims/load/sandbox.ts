@@ -1,5 +1,5 @@
-// The sandbox of a system under load. The trade-offs are options in the design, so the sandbox controls work by
-// rewriting the design's text.
+// The sandbox for the load system. The trade-offs are expressed as options in the design, so the sandbox controls work
+// by rewriting the design's text.
 
 import {
   findComponent,
@@ -133,7 +133,8 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 
 export const sandbox: Sandbox<LoadSystem> = {
   guarantee: (_, nodes) => describeGuarantee(nodes),
-  // A grammar 1 design has no replicated database, but grammar 2 might parse its text as having one.
+  // A grammar 1 design never has a replicated database, although the same text could describe one if it were parsed as
+  // grammar 2.
   controls: ({ line }, nodes) => (nodes.some(({ plan }) => plan?.shard) ? listControls(String(line)) : []),
   requests: [
     { action: 'more', title: '10× load', icon: 'more' },

@@ -1,4 +1,4 @@
-// The system definition of load and resilience.
+// Defines the load and resilience system.
 //
 // To read the code, start with `defineService`, which handles a request inside a component, and `advanceJob`, which
 // makes a component's outgoing calls.

@@ -38,7 +38,7 @@ export interface Fields
   state: Breaker['state']
 }
 
-/** The notes of hosted protocols that this system reads. */
+/** The notes that this system reads from hosted protocols. */
 type ProtocolNotes = Record<
   'replication promotes(primary, epoch, members, previous)' | 'replication dropped',
   string

@@ -1,4 +1,5 @@
-// Exact figures for an interval of a run, such as a failure drill, computed as the difference between two marks.
+// Computes exact statistics for an interval of a run, such as a failure drill, from the difference between two
+// snapshots.
 
 import { boxPlan } from '../../src/design/plan.ts'
 import type { OutcomeView } from '../../src/kit/index.ts'
@@ -30,8 +31,8 @@ interface Totals {
 }
 
 /**
- * The statistics of an interval. A request is counted in the window in which it ends, and a write in the window in
- * which it is lost or duplicated.
+ * The statistics for an interval. A request is counted in the interval in which it ends. A lost or duplicated write is
+ * counted in the interval in which the loss or duplication occurs.
  */
 export interface Window extends Counts {
   readonly errorRate: number | null

@@ -1,4 +1,4 @@
-// Text for the "What happened" account of multi-leader replication.
+// Text that the "What happened" panel shows for multi-leader replication.
 
 import {
   type AccountView,
@@ -138,7 +138,7 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
     .filter(({ counts }) => hasSeen(counts, write))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
-  // Do not list copies of a lost write: a region may have seen the write but no longer holds it.
+  // Do not list the copies of a lost write, because a region that has seen the write may no longer hold it.
   if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
   return `${verb} while only ${listNodes(holders)} had it`

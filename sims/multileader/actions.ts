@@ -6,12 +6,14 @@ import { formatTask } from './protocol/text.ts'
 import { BALANCE, CART, type Task } from './protocol/writes.ts'
 
 export const ITEMS = ['tea', 'jam', 'rice', 'milk']
-/** The clock skew exceeds the usual interval between two writes, so that last write wins soon discards a write. */
+/**
+ * The skew is larger than the usual interval between two writes, so that last-write-wins (LWW) soon discards a write.
+ */
 const CLOCK_SKEW_S = 2
 const MAX_AMOUNT = 1_000_000
 const NAME_RULE = 'a name of up to 16 letters and digits that starts with a letter'
 
-/** The fixed key of each operation, or null if the operation accepts any key. */
+/** Maps each operation to the key that it requires, or to null if it accepts any key. */
 const KEYS: ReadonlyMap<string, string | null> = new Map([
   ['read', null],
   ['write', null],

@@ -1,4 +1,5 @@
-// The multi-leader sandbox: how conflicts are resolved, on which data, and who approves a withdrawal.
+// The multi-leader sandbox, with controls for the conflict resolution strategy, the kind of data, and which region
+// approves a withdrawal.
 
 import type { RequestTool, Sandbox, SettingControl } from '../../src/kit/index.ts'
 import type { OutcomeFigure } from '../../src/kit/sandbox/sandbox.ts'

@@ -1,4 +1,4 @@
-// Multi-leader settings, and the values that chaos testing picks from.
+// Multi-leader settings, and their candidate values for chaos testing.
 
 import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 

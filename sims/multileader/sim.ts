@@ -66,8 +66,8 @@ export const sim = kit.defineSim<System>({
     observer,
     outcome,
     isAnswer: ({ outcome }) => outcome === 'ok' || outcome === 'fail',
-    // The checkers give no verdict on a history with cart or balance updates, but would misjudge one that only reads
-    // those keys. Those reads are therefore excluded.
+    // The checkers skip a history that contains cart or balance updates, but they would give a wrong verdict on a
+    // history that only reads those keys. Those reads are therefore excluded.
     judged: {
       meant: (history) => history.filter(({ f, key }) => f !== 'read' || (key !== CART && key !== BALANCE)),
     },
@@ -163,7 +163,7 @@ export const sim = kit.defineSim<System>({
       ],
     },
     settings: { clientTimeoutUs: 600_000, workloadEveryUs: 500_000, antiEntropyUs: 500_000 },
-    // Without region boxes, as in the lessons, the stage has room for large nodes and labelled arrows.
+    // As in the lessons, no region boxes are drawn, which leaves room for large nodes and labelled arrows.
     sandbox: { line: 'EU + US + Asia + c*3', settings: { workloadEveryUs: 1_200_000 } },
   }),
 })

@@ -9,8 +9,8 @@ import type { Task, Value, Vector, Write } from './protocol/writes.ts'
 import type { MultiLeaderSettings, Resolution } from './settings.ts'
 
 /**
- * A client's request. `id` is the idempotency key. `isForHome` sends it to the home region for approval, and is the
- * same in all retries, so that only one region can execute the request.
+ * A client's request. `id` is the idempotency key. If `isForHome` is set, the request goes to the home region for
+ * approval. The flag is the same in all retries, so that only one region can execute the request.
  */
 export type Request = Task & { type: 'Request'; id: number; client: kit.NodeId; isForHome: boolean }
 type Reply = {
@@ -74,8 +74,8 @@ export interface RegionDisk {
   /** The last update request of each client, and whether it was approved. */
   executed: Readonly<Record<kit.NodeId, { readonly id: number; readonly isOk: boolean }>>
   /**
-   * The name under which the region counts its writes. Null on the original disk, where the region id is used. Empty on
-   * a replacement disk until the region boots.
+   * The actor id that the region uses for its own writes. It is null on the original disk, in which case the region id
+   * is used. On a replacement disk, it is empty until the region boots.
    */
   actor: string | null
 }
@@ -101,7 +101,7 @@ export interface System {
     leader: { disk: RegionDisk; memory: RegionMemory }
     client: {
       disk: { writes: number }
-      /** `seen` is the vector clock of the region at its latest reply. */
+      /** `seen` is the region's vector clock as of its latest reply to this client. */
       memory: kit.RetryingMemory<Task> & { region: kit.NodeId; isForHome: boolean; seen: Vector }
     }
   }

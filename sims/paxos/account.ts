@@ -21,8 +21,8 @@ import type { LogRecord, System } from './system.ts'
 type View = AccountView<System>
 
 /**
- * The number of rejections from which proposers are reported as duelling. One or two rejections between competing
- * writers occur in any run.
+ * Proposers are reported as duelling after this many rejections. One or two rejections are normal whenever writers
+ * compete.
  */
 const MIN_DUEL_REJECTIONS = 4
 
@@ -37,7 +37,7 @@ export const account: AccountWords<System> = {
       text: `${node} became the leader with ballot ${ballot}`,
       repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
     }),
-    // Adopting the value of a competitor that is still running is routine.
+    // It is routine to adopt a value from a competing proposer that is still running.
     adopts({ key, value, earlier }, node, view) {
       const proposers = idsOf(view, 'proposer')
       const owner = proposers[(earlier - 1) % proposers.length]!

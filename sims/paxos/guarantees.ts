@@ -1,4 +1,5 @@
-// What Paxos guarantees, and the rules that can be switched off. Sections refer to Lamport 2001, "Paxos Made Simple".
+// The guarantees of Paxos, and the rules that can be disabled. Section numbers refer to Lamport 2001, "Paxos Made
+// Simple".
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 

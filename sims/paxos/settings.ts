@@ -1,4 +1,4 @@
-// Paxos settings, and the values that chaos testing picks from.
+// Paxos settings, and their candidate values for chaos testing.
 
 import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 

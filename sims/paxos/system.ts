@@ -6,12 +6,14 @@ import type { Truth } from './observer/observer.ts'
 import type { PaxosSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
-/** Wildcard register key, with which a leader prepares all registers at once. */
+/** A wildcard register key. A leader uses it to run phase 1 for all registers at once. */
 export const ALL_KEYS = '*'
 
 export type Proposal = { readonly key: string; readonly ballot: number; readonly value: number }
 
-/** `n` numbers a client's requests, and is the same in every retry. A follower forwards a write with `n` = 0. */
+/**
+ * `n` is the client's request number, which stays the same across retries. A follower forwards a write with `n` = 0.
+ */
 type Write = { type: 'Write'; n: number; key: string; value: number }
 export type Read = { type: 'Read'; n: number; key: string }
 /** `value` is the register's chosen value, or null if it is empty. */
@@ -23,7 +25,10 @@ type Result = {
   status: 'written' | 'taken' | 'read'
 }
 export type Prepare = { type: 'Prepare'; key: string; ballot: number }
-/** `value` repeats the accepted value of a single register for display, because the trace does not store arrays. */
+/**
+ * `value` is a copy of the accepted value for a single register. It is used for display, because the trace does not
+ * store arrays.
+ */
 export type Promised = {
   type: 'Promised'
   key: string
@@ -61,19 +66,20 @@ export interface AcceptorMemory {
 /** A request that waits for a register's value. `value` is null for a read. */
 export type Waiter = { n: number; value: number | null }
 
-/** A proposer's attempt to get a value chosen for one register or, if `key` is `ALL_KEYS`, to become the leader. */
+/**
+ * A proposer's attempt to get a value chosen for one register. If `key` is `ALL_KEYS`, it is an attempt to become the
+ * leader instead.
+ */
 export interface Attempt {
   readonly key: string
-  /** The value to propose if no promise reports an accepted one. */
+  /** The value to propose if none of the promises reports an accepted value. */
   readonly preferred: number
   phase: 'prepare' | 'accept' | 'backoff' | 'forwarded' | 'queued'
   ballot: number
   value: number
   /** The acceptors that have replied in this phase. */
   replies: kit.NodeId[]
-  /**
-   * Maps each register to the proposal to adopt, which is the one with the highest ballot that the promises reported.
-   */
+  /** For each register, the highest-ballot proposal reported in the promises. This is the proposal to adopt. */
   reported: Record<string, Proposal>
   waiters: Record<kit.NodeId, Waiter>
   rejections: number
@@ -103,8 +109,8 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   /** The id of the last operation that got a reply, or -1. */
   finished: number
   /**
-   * Selects the register for automatic operations, after rounding down. It grows with time if clients compete for
-   * registers, and otherwise with each write.
+   * Determines which register the automatic workload uses, and is rounded down before use. It increases with time if
+   * clients compete for registers, and otherwise with each write.
    */
   position: number
   positionUs: number

@@ -65,8 +65,8 @@ function ringIn({ nodes }: View): readonly NodeId[] {
 }
 
 /**
- * Reports availability for the worst case: the client and key with the fewest replicas reachable through any one
- * coordinator.
+ * Reports worst-case availability. For each client and key, it counts the replicas that are reachable through the best
+ * coordinator, and then takes the minimum.
  */
 function conditions(view: View): readonly Condition[] {
   const ring = ringIn(view)

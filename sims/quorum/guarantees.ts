@@ -1,5 +1,6 @@
-// The guarantees of the quorum store. Each applies to operations served by full quorums of the N home replicas.
-// `unless` names the setting that waives a guarantee, so that the UI does not show it as holding.
+// The guarantees of the quorum store. Each applies to operations that were served by a full quorum of the N home
+// replicas. `unless` identifies the setting under which a guarantee does not apply, so that the UI does not show the
+// guarantee as holding.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'

@@ -1,5 +1,6 @@
-// Leaderless replication as the protocol of a database component in a design: strict quorums, last write wins and read
-// repair. A write first reads the key, as this system's own client does. The written value doubles as its timestamp.
+// Adapts leaderless replication for use as a database component in a design, with strict quorums, last-write-wins (LWW)
+// and read repair. A write first reads the key, as this system's own client does. The written value doubles as its
+// timestamp.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
 import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'
@@ -10,7 +11,7 @@ import { settings } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
-/** Last write wins needs no version vector. */
+/** Last-write-wins (LWW) does not need a version vector. */
 const EMPTY_VECTOR: VersionVector = Object.freeze({})
 
 export const hosted: HostedProtocol<Disk, Memory> = {

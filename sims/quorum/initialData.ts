@@ -1,4 +1,5 @@
-// The values that the replicas hold before the first request. A node that lacks a key is ignored for that key.
+// Finds the values that the replicas hold before the first request. For each key, nodes that do not have the key are
+// ignored.
 
 import type { InitialState, Json } from '../../src/kit/index.ts'
 import type { Disk } from './protocol/state.ts'

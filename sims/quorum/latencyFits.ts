@@ -38,8 +38,8 @@ function latency({ paretoShare, minMs, shape, rate }: Shape, plusUs: number): Di
 const NONE: Distribution = { kind: 'constant', us: 0 }
 
 /**
- * The latency of each message type on a link that adds `plusUs`. As in the paper, there is no latency between a client
- * and its coordinator.
+ * Returns the latency of each message type, with `plusUs` of extra link latency. As in the paper, there is no latency
+ * between a client and its coordinator.
  */
 export function messageLatenciesOf(
   fit: LatencyFit,

@@ -7,7 +7,10 @@ import type { QuorumSystem } from './system.ts'
 /** The largest N offered, because more buttons would not fit in one row. The Inspect view offers the full range. */
 const MAX_COPIES = 5
 
-/** Turns write-back off for R = 1 and on otherwise, because a read that writes back needs W replicas. */
+/**
+ * Turns write-back off for R = 1, and on otherwise. With write-back, even a read with R = 1 would have to wait for W
+ * replicas.
+ */
 function withWriteBack(control: SettingControl): SettingControl {
   return {
     ...control,

@@ -171,7 +171,7 @@ export function network(settings: QuorumSettings): NetworkOptions {
   return latencies === 'uniform' ? even : { ...even, legs: () => messageLatenciesOf(latencies) }
 }
 
-/** The values that chaos testing picks from. No combination should violate a guarantee that applies to it. */
+/** The setting values that chaos testing picks from. The applicable guarantees should hold for every combination. */
 export const swarm = {
   workloadEveryUs: [20 * MS, 60 * MS, 250 * MS],
   asks: ['all', 'all', 'enough'],

@@ -1,5 +1,5 @@
-// The initial state implied by preloaded logs. Entries that all servers have count as applied. The others may or may
-// not ever be committed.
+// Derives the initial state from preloaded logs. Entries that are on every server count as applied. The remaining
+// entries may or may not be committed later.
 
 import type { InitialState, Json } from '../../src/kit/index.ts'
 import { execute, freshMachine, isWrite } from './protocol/machine.ts'

@@ -1,4 +1,4 @@
-// The Raft sandbox: how reads are served, and crashes around a write.
+// The Raft sandbox, with controls for the read mode and for crashes during a write.
 
 import {
   crashIf,

@@ -19,8 +19,8 @@ type NodeField = 'server' | 'leader' | 'follower' | 'candidate' | 'client' | 'ta
 type NodeListField = 'servers' | 'voters' | 'outgoing' | 'learners'
 
 /**
- * The fields of notes and violations that are not numbers.
- * @public The declaration build must be able to name it.
+ * The types of the non-numeric fields in notes and violations.
+ * @public Exported because the generated type declarations refer to it.
  */
 export interface Fields extends Record<NodeField, kit.NodeId>, Record<NodeListField | 'key' | 'order', string> {
   why: Reason

@@ -1,9 +1,12 @@
-// Explains why a lost disk blocks a failover. The outcome and "Why not?" share the sentence.
+// Explains why a lost disk blocks a failover. The same text is used in the run's outcome and in "Why not?".
 
 import { canKeepPrimary, countFenceReplies, fencedMembers, fenceRepliesNeeded } from './protocol/failover.ts'
 import type { NodeView } from './system.ts'
 
-/** Explains the wait if the master needs more fence replies because of a disk loss. Returns null otherwise. */
+/**
+ * Explains that the failover is waiting for more fence replies because a disk was lost. Returns null if that is not the
+ * case.
+ */
 export function explainBlockedFailover(nodes: readonly NodeView[]): string | null {
   const master = nodes.find((node) => node.process === 'master')
   const fenced = master?.memory?.change?.fenced

@@ -1,5 +1,5 @@
-// The guarantees of replication: what clients can rely on, and the replica invariants behind it. The observer checks
-// them after every event. Some apply only under certain settings.
+// The replication guarantees: what clients can rely on, and the underlying replica invariants. The observer checks them
+// after every event. Some apply only under certain settings.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import {

@@ -31,8 +31,8 @@ const server: typeof replica = {
 }
 
 /**
- * Handles an event, then sends any new commit index immediately. Otherwise a synchronous replica would hide a stored
- * write from its readers until the next write or heartbeat.
+ * Handles an event, then sends any new commit index immediately. Otherwise a write that a synchronous replica has
+ * already stored would stay invisible to reads there until the next write or heartbeat.
  */
 function announceCommits(state: State, ctx: ReplicaCtx, handleEvent: () => void): void {
   const { acks, reads } = ctx.settings

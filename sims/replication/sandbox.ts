@@ -1,4 +1,4 @@
-// The replication sandbox: when a write is acknowledged, and where reads go.
+// The replication sandbox, with controls for when writes are acknowledged and which replicas serve reads.
 
 import {
   crashIf,

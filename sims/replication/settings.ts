@@ -1,4 +1,4 @@
-// The settings for replicas, master, network, disks and clients, and the number of acks that a write needs under them.
+// Settings for the replicas, master, network, disks and clients. Also computes how many acks a write needs.
 
 import { commonSetting, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
@@ -10,7 +10,8 @@ export function acksFor(
 ): number {
   if (protocol === 'chain' || acks === 'all') return members - 1
   const wanted = acks === 'none' ? 0 : acks === 'one' ? 1 : acksNeeded
-  // With a semi-sync timeout, the required acks are capped by the current members rather than by all replicas.
+  // With a semi-sync timeout, the number of required acks is limited by the current group size rather than by the total
+  // number of replicas.
   return Math.min(wanted, (semiSyncTimeoutUs > 0 ? members : replicas) - 1)
 }
 

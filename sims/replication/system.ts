@@ -14,7 +14,7 @@ import type { notes, reasons } from './view/words.ts'
 
 export type Reason = kit.CodeOf<keyof typeof reasons>
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 interface Fields
   extends Record<'replica' | 'primary' | 'previous' | 'from' | 'client' | 'server' | 'hint', kit.NodeId>,
     Record<'key' | 'members' | 'write' | 'otherWrite' | 'reply' | 'order', string>,

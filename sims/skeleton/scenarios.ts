@@ -1,4 +1,5 @@
-// SKELETON: a lesson. A step appears only in runs where its `at` finds an event, and every claim is run as a test.
+// SKELETON: a lesson. A step is shown only if its `at` function finds a matching event in the run. Every claim is
+// checked by a test.
 
 import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'

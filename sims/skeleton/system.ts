@@ -25,7 +25,7 @@ export const notes = {
   'truth(key, value)': 'The register holds {value}',
 }
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 type Fields = { client: kit.NodeId; server: kit.NodeId; key: string; order: string }
 export type Task = { op: 'write' | 'read'; value: number }
 export type Disk = { value: number; version: number; lastWrite: Readonly<Record<kit.NodeId, number>> }

@@ -237,7 +237,7 @@ function findWaitingClients(view: View): readonly Condition[] {
   )
   if (waiting.length === 0) return []
   const { server } = waiting[0]!
-  // If a participant is in doubt because of this coordinator, that is more important and is reported instead.
+  // If this coordinator has left a participant in doubt, report that more important problem instead.
   const tasks = nodesRunning(view.nodes, 'participant').flatMap(({ memory }) =>
     Object.values(memory?.tasks ?? {}),
   )

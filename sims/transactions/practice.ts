@@ -13,7 +13,7 @@ function ended(story: Story, client: string, outcome: 'ok' | 'fail' = 'ok', nth 
   return one?.outcome === outcome ? one.completedRow : null
 }
 
-/** A goal that is met when the last of these clients gets an OK for its first request. */
+/** A goal that is met once each of these clients has received an OK for its first request. */
 function allOk(clients: readonly string[], missing: string, say: string): GoalPart {
   const at = (story: Story) => {
     const rows = clients.map((client) => ended(story, client))

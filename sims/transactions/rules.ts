@@ -1,4 +1,4 @@
-// The protocol rules that can be deliberately broken, each with the guarantee that then fails.
+// The protocol rules that can be deliberately broken. Each names the guarantee that depends on it.
 
 import { defineRules } from '../../src/kit/index.ts'
 

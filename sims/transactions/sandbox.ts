@@ -1,4 +1,4 @@
-// The transactions sandbox: 2PC, 3PC or a saga, and crashes in the middle of each.
+// The transactions sandbox, with controls for choosing 2PC, 3PC or a saga and for crashing nodes mid-transaction.
 
 import { crashIf, type RequestTool, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { TransactionSettings } from './settings.ts'

@@ -44,7 +44,9 @@ const actions = forClients([
   },
 ])
 
-/** Extra nodes for chaos runs, so that there are three acceptors or three Raft servers and one may fail. */
+/**
+ * Extra nodes for chaos runs. They bring the number of acceptors or Raft servers to three, which tolerates one failure.
+ */
 function chaosNodes({ protocol, place }: TransactionSettings): readonly ScenarioNode[] {
   if (protocol === 'paxosCommit' && place !== 'beside') return [{ id: 'k3', process: 'coordinator' }]
   if (protocol === 'twoPhase' && place === 'replicated')

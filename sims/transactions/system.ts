@@ -12,7 +12,7 @@ import type { rules } from './rules.ts'
 import type { TransactionSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
-/** The fields of notes and violations that are not numbers. */
+/** The types of the non-numeric fields in notes and violations. */
 interface Fields
   extends Record<
       'site' | 'client' | 'from' | 'to' | 'coordinator' | 'server' | 'leader' | 'missing',

@@ -1,5 +1,5 @@
 // Starts the page's workers and reports when one dies. Browsers fire no event when they kill a worker, so each worker
-// holds a Web Lock and the page waits for its release.
+// holds a Web Lock, and the main thread treats the release of that lock as the worker's death.
 
 import type { WorkerWire } from '../lab/tools/wire.ts'
 import { newWorker } from './newWorker.ts'

@@ -1,10 +1,13 @@
-// Definitions shared by the page and its workers for starting a worker.
+// Definitions that the main thread and the workers share for worker startup.
 
 /**
- * A worker's role: the displayed run, its possible futures, a spare copy of the run for slow queries, or a failure
- * search.
+ * A worker's role: simulating the displayed run, Monte Carlo runs with other seeds ('futures'), holding a spare copy of
+ * the run for slow queries, or searching for failures.
  */
 export type Task = 'run' | 'futures' | 'spare' | 'search'
 
-/** The message that a worker sends once it holds the Web Lock with its name. It keeps the lock until it terminates. */
+/**
+ * The message that a worker sends once it has acquired the Web Lock named after it. The worker holds the lock until it
+ * terminates.
+ */
 export const ALIVE = 'alive'

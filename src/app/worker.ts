@@ -1,6 +1,6 @@
 // Entry point of all workers, which keep simulation off the main thread. The worker's name selects its role: "futures"
-// computes one core's share of futures, "search" looks for failures, and any other holds a run. All roles share one
-// script so that it is downloaded only once.
+// simulates one core's share of the Monte Carlo runs, "search" looks for failures, and a worker with any other name
+// simulates a single run. All roles share one script so that it is downloaded only once.
 
 import { serveLab } from '../lab/remote/worker.ts'
 import { serveOdds } from '../lab/tools/batch/oddsWorker.ts'
@@ -23,10 +23,10 @@ navigator.locks
     wire.postMessage(ALIVE)
     return new Promise(() => {})
   })
-  // If locks are unavailable, the page is notified of errors only.
+  // If Web Locks are unavailable, the main thread is still notified of errors, but not when the worker is killed.
   .catch(() => {})
 
-// Rethrow unhandled rejections, because the page receives only error events.
+// Rethrow unhandled rejections, because only error events reach the main thread.
 self.addEventListener('unhandledrejection', ({ reason }) => {
   throw reason
 })

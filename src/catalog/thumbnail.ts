@@ -89,7 +89,7 @@ export interface StillBox {
   readonly x: number
   readonly y: number
   readonly form: 'users' | 'balancer' | 'service' | 'store'
-  /** One letter per queued request, with the next to be served last: f for a first attempt, s for a retry. */
+  /** One letter per queued request: f for a first attempt, s for a retry. The last letter is the head of the queue. */
   readonly waits?: string
   /** One letter per worker: b for busy, i for idle. */
   readonly workers?: string

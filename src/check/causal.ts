@@ -45,7 +45,7 @@ function isListOutOfCausalOrder({ isList, saw }: Event, past: Reach): boolean {
   return isList && saw.some((write, place) => saw.slice(0, place).some((before) => past.has(write, before)))
 }
 
-/** The ordering constraints implied by writes that causally precede the read but were not seen by it. */
+/** The ordering constraints that arise when a read misses writes that causally precede it. */
 function constraintsFromRead(read: Event, events: readonly Event[], past: Reach): Link[] {
   if (read.isWrite) return []
   const missed = events.filter(
@@ -63,8 +63,8 @@ function constraintsFromRead(read: Event, events: readonly Event[], past: Reach)
 }
 
 /**
- * Checks that each session's reads are consistent with a single order of the events that causally precede the session's
- * last completed operation. Returns the first cycle found, or null.
+ * Checks each session separately. All of its reads must be consistent with a single order of the events in the causal
+ * past of its last completed operation. Returns the first cycle found, or null.
  */
 function firstBrokenSession(
   events: readonly Event[],

@@ -36,7 +36,7 @@ export function causalChecker(name: Causality, claim: CheckMessageCode): Checker
     checkForCycle(history, setting, claim, (events) => findCausalViolation(events, name))
 }
 
-/** Links that chain the writes of each key in the order given by `setting.order`. */
+/** Builds links between consecutive writes to each key, following `setting.order`. */
 function givenOrder(events: readonly Event[], { order }: CheckContext): Link[] {
   const places = new Map(order.map((id, place) => [id, place]))
   const orderNumber = ({ operation }: Event) => places.get(operation.id)!
@@ -77,7 +77,10 @@ interface CycleViolation {
   readonly claim: CheckMessage | null
 }
 
-/** Checks a history repeatedly, each time treating a chosen subset of operations as completed and the rest as open. */
+/**
+ * Checks a history repeatedly. Each check treats a chosen subset of the operations as completed, and the rest as having
+ * unknown outcomes.
+ */
 class SubsetChecker {
   readonly budget: Budget
   private readonly operations: readonly HistoryOperation[]
@@ -128,7 +131,10 @@ function evidenceIn(
   return { key: keys.size === 1 ? [...keys][0]! : null, evidence }
 }
 
-/** Explains an operation by its first outgoing link in the cycle, or otherwise by the value that it read or wrote. */
+/**
+ * Explains an operation's role in the violation, using its first outgoing link in the cycle. If it has none, states the
+ * value that it read or wrote.
+ */
 function explainOperation(operation: HistoryOperation, { events, links }: CycleViolation): CitedOperation {
   const { id, f, input, output } = operation
   const idOf = (index: number) => events[index]!.operation.id

@@ -9,7 +9,7 @@ export interface CheckContext {
   readonly consistency: string
   readonly model: Model
   readonly initialOf: (key: string) => Value
-  /** Step budget for reaching a verdict. The same budget applies again to finding the evidence. */
+  /** Step budget for reaching a verdict. Finding the evidence gets a separate budget of the same size. */
   readonly steps: number
   /**
    * Operation ids in the order in which they took effect, if known (for example from a replicated log). Otherwise
@@ -17,8 +17,8 @@ export interface CheckContext {
    */
   readonly order: readonly number[]
   /**
-   * For the convergence check: `healedUs` is when the last fault ended, and `withinUs` is the grace period after that
-   * time or after the last write.
+   * Used by the convergence check. `healedUs` is when the last fault ended. `withinUs` is the grace period, counted
+   * from the last fault or the last write.
    */
   readonly healedUs: number
   readonly withinUs: number

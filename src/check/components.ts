@@ -2,7 +2,10 @@
 
 import type { Edge } from './cycle.ts'
 
-/** Lists each node after all nodes reachable from it (except within cycles), and otherwise in the order of `roots`. */
+/**
+ * Returns the nodes in depth-first postorder, visiting `roots` in the given order. Except within cycles, each node
+ * comes after all nodes reachable from it.
+ */
 export function postorder(roots: Iterable<number>, neighbors: readonly (readonly number[])[]): number[] {
   const nextNeighbor = new Int32Array(neighbors.length)
   const isVisited = new Uint8Array(neighbors.length)

@@ -10,7 +10,10 @@ export interface Edge {
 
 /** An ordering constraint between two events, with its reason. */
 export interface Link extends Edge {
-  /** Message code that describes `from`. Its parameters are `to`, followed by the supporting events in `because`. */
+  /**
+   * The code of the message that explains why `from` must come first. The message's parameters are `to`, followed by
+   * the supporting events in `because`.
+   */
   readonly why: CheckMessageCode
   readonly because: readonly number[]
 }

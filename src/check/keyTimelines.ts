@@ -26,8 +26,8 @@ export interface ObservedRead {
   /** The items of the list returned, or the single value returned. */
   readonly shows: ReadonlySet<string>
   /**
-   * The latest completion position among the writes of this value: -1 for the initial value, or Infinity if the
-   * completion is unknown.
+   * The position in the history at which the last write of this value completed. It is -1 for the initial value, and
+   * Infinity if the completion is unknown.
    */
   readonly writtenAt: number
 }
@@ -77,7 +77,7 @@ function changedTo({ f, input, output }: HistoryOperation): string | null {
 }
 
 /**
- * True if the read does not show the update and the update is certainly newer than the value read. For a list, it is
+ * True if the read missed the update, and the update is certainly newer than the value that was read. For a list, it is
  * enough that the item is absent.
  */
 export function isNewer(

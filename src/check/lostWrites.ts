@@ -54,8 +54,8 @@ function unappliedWrites(history: History, { order }: CheckContext): Loss[] {
 }
 
 /**
- * Finds writes that reads show to be lost. The evidence is the latest read that misses the write. The write does not
- * count as lost if a concurrent or later read returns it or a newer write.
+ * Detects lost writes from the results of later reads. The evidence is the latest read that misses the write. The write
+ * does not count as lost if another read, concurrent with that read or later, returns this write or a newer one.
  */
 function writesMissingFromReads(story: KeyTimeline): Loss[] {
   const { key, changes, sights } = story
@@ -86,7 +86,8 @@ function writesMissingFromReads(story: KeyTimeline): Loss[] {
 }
 
 /**
- * Finds lost updates, where more compare-and-sets succeeded on an expected value than there were writes of that value.
+ * Finds lost updates: cases in which successful compare-and-sets replaced a value more often than that value was
+ * written.
  */
 function replacedTooOften({ key, changes, initial }: KeyTimeline): Loss[] {
   const byExpected = new Map<string, HistoryOperation[]>()

@@ -1,5 +1,6 @@
-// Message templates for verdicts, which hold only codes and parameters. In a template, `{0}` is a plain parameter,
-// `{0:op}` is an operation id, `{0:ms}` is a duration in µs shown in ms, and `{0:versions}` and `{0:times}` are counts.
+// Message templates for verdicts. A verdict itself holds only template codes and parameters. In a template, `{0}` is a
+// plain parameter, `{0:op}` is an operation id, `{0:ms}` is a duration in µs shown in ms, and `{0:versions}` and
+// `{0:times}` are counts.
 
 import type { Scalar } from '../engine/json.ts'
 

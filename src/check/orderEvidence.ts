@@ -1,8 +1,9 @@
-// Builds the evidence that no legal order exists: the smallest set of operations that has no legal order, and the
-// longest legal prefix with the operations that cannot follow it.
+// Builds the evidence that no legal order exists. The evidence is the smallest set of operations that has no legal
+// order. It also includes the longest legal prefix, and the operations that cannot follow that prefix.
 //
 // Operations outside the set are treated as open: each may have taken effect at any time after its invocation, or
-// never, with any result. The set therefore proves the violation by itself, and no other operation could explain it.
+// never, with any result. The set therefore proves the violation by itself, and no other operation could explain the
+// results.
 
 import { Budget } from './checkContext.ts'
 import { type HistoryOperation, isOpen, withUnknownOutcome } from './history.ts'
@@ -17,8 +18,8 @@ import type { Trial } from './search/trial.ts'
 import type { Evidence } from './verdict.ts'
 
 /**
- * Step budget for the exhaustive search for the longest order. With more than MAX_TO_TRY operations, the search is
- * skipped because it could not finish.
+ * Step budget for the exhaustive search that finds the longest legal prefix. With more than MAX_TO_TRY operations, the
+ * search is skipped because it could not finish.
  */
 const EXHAUSTIVE_SEARCH_STEPS = 100_000
 const MAX_TO_TRY = 200
@@ -31,8 +32,8 @@ const PROOF_STEPS = 150_000
 const MAX_TO_PROVE = 200
 
 /**
- * Number of candidates tried around the operation that the trial could not place, before looking for a better starting
- * point.
+ * How many nearby operations to try as evidence, around the first operation that the trial could not place. If that
+ * fails, a better starting point is computed.
  */
 const MAX_NEARBY_SUSPECTS = 64
 
@@ -125,10 +126,7 @@ function minimizeEvidence(
   )
 }
 
-/**
- * Explains an operation's role in the violation. `order` is a legal order that exists when the operation is treated as
- * open.
- */
+/** Explains an operation's role in the violation. `order` is a legal order found by treating this operation as open. */
 function reasonFor(
   operation: HistoryOperation,
   order: readonly HistoryOperation[],

@@ -14,13 +14,16 @@ interface AttemptedWrite {
 export interface InitialReads {
   /** Maps each key to the read that shows its initial value. */
   readonly accepted: ReadonlyMap<string, HistoryOperation>
-  /** Reads that precede every write, but return a value that an operation in the history writes. */
+  /**
+   * Reads that precede every write but cannot be trusted to show the initial value, because some operation in the
+   * history writes that same value.
+   */
   readonly rejected: readonly HistoryOperation[]
 }
 
 /**
- * Infers initial values from reads that precede every write. A value that an operation in the history writes is never
- * accepted as initial, because that would hide an aborted read or a read from the future.
+ * Infers initial values from reads that precede every write. A value is never accepted as initial if some operation in
+ * the history writes it, because that would hide an aborted read or a read from the future.
  */
 export function findInitialReads(history: History): InitialReads {
   const accepted = new Map<string, HistoryOperation>()
@@ -42,8 +45,8 @@ export interface ImpossibleRead {
 }
 
 /**
- * Finds a read among `suspects` whose value was written only by operations that failed or that started after the read
- * completed.
+ * Finds a read in `suspects` that returned an impossible value: every write of that value either failed or started
+ * after the read completed.
  */
 export function findImpossibleRead(
   history: History,
@@ -75,8 +78,8 @@ function readsBeforeAnyWrite(history: History): HistoryOperation[] {
 }
 
 /**
- * Returns a lookup function that gives, for a read's value and each of its list elements, the operations that tried to
- * write it. Values and elements contained in `initial` are skipped.
+ * Returns a lookup function for reads. For a read's value, and for each element if the value is a list, the function
+ * returns the operations that tried to write it. Values and elements contained in `initial` are skipped.
  */
 function indexSources(
   history: History,

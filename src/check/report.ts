@@ -66,8 +66,8 @@ function requireSuccess(verdict: Verdict, history: History): Verdict {
 }
 
 /**
- * Identifies aborted reads and reads from the future in the evidence. The single-operation checkers ignore failed
- * writes, so their evidence cannot cite a failed write.
+ * Checks whether the evidence shows an aborted read or a read from the future, and labels the verdict accordingly. This
+ * is a separate step because the non-transactional checkers ignore failed writes, and so cannot cite them.
  */
 function diagnose(
   verdict: Verdict,

@@ -32,7 +32,7 @@ interface Dependence {
   readonly earlier: Event
   readonly later: Event
   readonly why: CheckMessageCode
-  /** The read through which the writer of `later` saw `earlier`, if any. */
+  /** The read in which the writer of `later` saw `earlier`, if any. */
   readonly by: readonly number[]
 }
 
@@ -174,7 +174,8 @@ function* ownWrites(session: readonly Event[]): Generator<VisibilityRequirement>
 }
 
 /**
- * Requires each read to see what the session's previous read of that key saw. Earlier reads are covered transitively.
+ * Requires each read to see the writes that were seen by the session's previous read of the same key. Earlier reads are
+ * covered transitively.
  */
 function* monotonicReadRequirements(
   session: readonly Event[],
@@ -188,7 +189,7 @@ function* monotonicReadRequirements(
   }
 }
 
-/** Requires a session to see a write's dependencies, starting from the first read that saw the write. */
+/** Requires a session that has seen a write to see that write's dependencies too, in that read and all later reads. */
 function* dependencyRequirements(
   session: readonly Event[],
   dependences: ReadonlyMap<number, readonly Dependence[]>,

@@ -1,6 +1,6 @@
-// Measures the staleness of reads: how many newer versions had certainly been acknowledged before each read, and how
-// long ago the earliest of them was acknowledged. Uses the order in which writes took effect if it is known. Otherwise
-// it uses real time alone, and the result is a lower bound.
+// Measures the staleness of each read: how many newer versions had certainly been acknowledged before the read, and how
+// long ago the earliest of them was acknowledged. If the order in which writes took effect is known, that order is
+// used. Otherwise only real time is used, and the result is a lower bound.
 
 import { type CheckContext, commonVerdictFields } from './checkContext.ts'
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
@@ -105,8 +105,8 @@ function isLater(
 }
 
 /**
- * Position in the known order of the latest write that the read may have seen: -1 for the initial value, or null if a
- * position is unknown.
+ * Finds the latest write that the read may have seen, and returns its position in the known order. Returns -1 for the
+ * initial value, or null if a position is unknown.
  */
 function latestPlace(
   { shows, value }: ObservedRead,

@@ -9,7 +9,7 @@ import type { CheckMessage } from './messages.ts'
 export type Verdict = Holds | Broken | Undecided
 
 export interface VerdictBase {
-  /** Names of the consistency model that was checked and of the data model. */
+  /** The name of the consistency model that was checked, and the name of the data model. */
   readonly consistency: string
   readonly model: string
   /** The number of operations that did not fail, and the number of keys. */
@@ -56,7 +56,7 @@ interface LegalOrder {
   readonly placed: readonly PlacedOperation[]
 }
 
-/** An operation of a legal order, and the state after it. An operation whose outcome is unknown may be missing. */
+/** One operation in a legal order, and the state after it. An order may omit operations whose outcome is unknown. */
 export interface PlacedOperation {
   readonly id: number
   readonly state: string
@@ -66,8 +66,8 @@ export interface Evidence {
   /** A one-sentence description of the violation. */
   readonly claim: CheckMessage
   /**
-   * The operations that prove the violation, each with its role, in invocation order. They contradict each other
-   * regardless of what the other operations returned, and of when or whether those operations took effect.
+   * The operations that prove the violation, each with its role, in invocation order. They contradict each other no
+   * matter what the other operations returned or when, if ever, those took effect.
    */
   readonly operations: readonly CitedOperation[]
   /** Ids of supporting operations, such as the writes whose values the operations above returned. */
@@ -80,10 +80,7 @@ export interface Evidence {
    */
   readonly isTight: boolean
   readonly isShortest: boolean
-  /**
-   * For consistency models defined by an order: the longest legal partial order, and the operations that cannot follow
-   * it.
-   */
+  /** For consistency models defined by an order: the longest legal prefix, and the operations that cannot follow it. */
   readonly longest: LongestOrder | null
 }
 

@@ -56,8 +56,8 @@ export async function runBreakCommand(source: string, options: BreakOptions): Pr
 }
 
 /**
- * Converts command-line options to a search request. The search itself validates targets and fault kinds, because they
- * depend on the subject.
+ * Converts command-line options to a search request. The search itself validates targets and fault kinds, because the
+ * valid values depend on what is being tested.
  */
 function toQuestion(options: BreakOptions): BreakQuestion {
   const { cluster, grammar, anyCluster, seed, target, faults } = options

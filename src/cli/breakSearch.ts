@@ -1,4 +1,4 @@
-// Searches for a failure on all cores, for the command line and for programs.
+// Runs a failure search on all CPU cores. Used by both the CLI and the programmatic API.
 
 import { SIMS } from '../app/registry.ts'
 import { findPlace, type RunDocument } from '../document/document.ts'
@@ -16,14 +16,17 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
   readonly cluster?: string | undefined
   /** The grammar version used to parse `cluster`. Defaults to the latest. */
   readonly grammar?: string | undefined
-  /** Vary the cluster and the other settings too. This is the default for a system with `rules` and no `cluster`. */
+  /**
+   * Vary the cluster and the other settings too. This is implied if the source is a system, `rules` is given and
+   * `cluster` is not.
+   */
   readonly anyCluster?: boolean | undefined
   readonly settings?: Readonly<Record<string, SettingValue>>
   /** Protocol rules to disable. */
   readonly rules?: readonly string[]
 }
 
-/** Searches a system, a scenario, a link or a file for a failure, and shrinks the first one that it finds. */
+/** Searches for a failing run and shrinks the first one found. `source` is a system, a scenario, a link or a file. */
 export async function findFailure(source: string, question: BreakQuestion = {}): Promise<SearchResult> {
   const { cluster, grammar, anyCluster, settings, rules, signal, onProgress, onFailure, ...rest } = question
   const request = { ...rest, subject: await resolveSubject(source, question), seed: seedFrom(rest.seed, '1') }

@@ -5,8 +5,8 @@ import { type Place, type RunDocument, specOfRun } from '../document/document.ts
 import { pluralize } from '../kit/system/words.ts'
 
 /**
- * Returns a warning for each capped setting that the user changed, or whose cap comes from a setting that the user
- * changed.
+ * Returns a warning for each setting that exceeds its cap, but only if the user changed that setting or the setting
+ * that caps it.
  */
 export function describeCappedSettings(place: Place, document: RunDocument): readonly string[] {
   const { settings } = specOfRun(place, document)

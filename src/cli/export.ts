@@ -75,8 +75,8 @@ function recordForExport(document: RunDocument, { until }: ExportOptions): Expor
 }
 
 /**
- * True if the run's fingerprint differs from the link's although no option changed the run. This means that a different
- * version of Netsplit created the link.
+ * True if the run's fingerprint differs from the one in the link even though no option changed the run. This means that
+ * a different version of Netsplit created the link.
  */
 function divergesFromLink(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
   const { cluster, grammar, seed, until, set, switch: rules } = options

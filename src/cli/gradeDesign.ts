@@ -1,4 +1,4 @@
-// Grades a design on all cores, for the command line and for programs.
+// Grades a design on all CPU cores. Used by both the CLI and the programmatic API.
 
 import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'
@@ -12,7 +12,7 @@ export interface GradeQuestion extends GradeControl {
   readonly cluster?: string | undefined
 }
 
-/** Grades a design. `source` is a challenge id, or a link or file of a challenge. Returns null if cancelled. */
+/** Grades a design. `source` is a challenge id, or a link or file that opens a challenge. Returns null if cancelled. */
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
   const { cluster, ...control } = question
   const document = await loadRunDocument(source, cluster === undefined ? {} : { cluster })

@@ -17,7 +17,10 @@ export interface OpenOptions {
   readonly browser: boolean
 }
 
-/** The built page. The relative path is the same from the sources and from the Node build. */
+/**
+ * The directory of the built web app. The relative path is the same whether this runs from source or from the Node
+ * build.
+ */
 const PAGE = join(dirname(fileURLToPath(import.meta.url)), '../../dist/page')
 const HOST = '127.0.0.1'
 const TYPES: Readonly<Record<string, string>> = {

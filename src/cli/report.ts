@@ -62,7 +62,7 @@ export function reportOf(sim: Sim, scenario: Scenario, seed: string, world: Worl
   }
 }
 
-/** Builds the "What happened" account that the page would show with its playhead at this world's current position. */
+/** Builds the "What happened" account up to the world's current position, exactly as the web app would show it. */
 export async function accountOf(sim: Sim, scenario: Scenario, world: World): Promise<Account> {
   const { spec, row, nowUs } = world
   if (spec.interventions.length === 0) return { actions: [] }

@@ -106,7 +106,7 @@ export function withChanges(
   return changed
 }
 
-/** The warnings about a document's custom topology text, and the assumptions made in parsing it. */
+/** Returns the warnings and assumptions that the parser reported for the document's custom topology text. */
 export function noticesOf(document: RunDocument): readonly Notice[] {
   const nodes =
     document.line === undefined
@@ -155,8 +155,8 @@ export function specOf(document: RunDocument) {
 }
 
 /**
- * Runs a fresh world to the document's playhead, or to the end of the scenario if there is none. Returns the marks
- * taken on the way.
+ * Runs a fresh world to the document's playhead, or to the end of the scenario if there is no playhead. Returns the
+ * intermediate fingerprints (marks) taken along the way.
  */
 export function runToPlayhead(world: World, document: RunDocument): readonly string[] {
   const row = document.at?.row ?? null

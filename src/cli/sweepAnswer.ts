@@ -1,6 +1,6 @@
 // The result of a sweep. It depends only on the seeds, not on the order in which they finished.
 
-/** The number of seeds in which clients suffered one kind of harm. */
+/** One kind of client-visible harm, and the number of seeds in which it occurred. */
 export interface SweepHarm {
   readonly kind: string
   readonly title: string
@@ -12,12 +12,12 @@ interface SweepViolation {
   readonly invariant: string
   readonly seeds: number
   readonly firstSeed: string
-  /** With `--any-cluster`, the topology generated for the first seed. */
+  /** With `--any-cluster`, the topology that was generated for the first failing seed. */
   readonly cluster?: string | undefined
   readonly sentence: string
-  /** A link to the violation in the first seed, or null if the run exceeds the limits of a link. */
+  /** A link to the violation in the first failing seed, or null if the run is too large for a link. */
   readonly link: string | null
-  /** The command that reruns the first seed. Set only by the command line. */
+  /** The command that reruns the first failing seed. Set only by the CLI. */
   readonly reproduce?: string | undefined
 }
 
@@ -40,7 +40,10 @@ export interface SweepAnswer {
   readonly answered: number
   /** The harms that clients suffered, whether or not a guarantee covers them. */
   readonly harms: readonly SweepHarm[]
-  /** For each kind of harm, a link to the end of the run with the lowest seed that showed that harm. */
+  /**
+   * Maps each kind of harm to a link to an example run. The link uses the lowest seed with that harm and opens at the
+   * end of the run.
+   */
   readonly harmLinks: Readonly<Record<string, string | null>>
   readonly violations: readonly SweepViolation[]
   /** Seeds in which no client received a reply after all faults were healed. */

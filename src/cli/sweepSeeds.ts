@@ -1,4 +1,4 @@
-// Runs many seeds on all cores, for the command line and for programs.
+// Runs many seeds on all CPU cores. Used by both the CLI and the programmatic API.
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'

@@ -1,4 +1,4 @@
-// Starts a worker thread, from the sources in a checkout or from the build in an installed package.
+// Starts a worker thread. A checkout runs the TypeScript source, and an installed package runs the built JavaScript.
 
 import { Worker } from 'node:worker_threads'
 

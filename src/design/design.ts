@@ -1,5 +1,5 @@
-// A design as plain data, holding only what its text specifies and no defaults. The canvas edits it, and the load
-// system compiles it.
+// A design as plain data. It holds only what the design text specifies, without defaults. The canvas edits it, and the
+// load system compiles it.
 
 import type { Distance } from '../kit/topology/topology.ts'
 import { groupSizeOf } from './database.ts'
@@ -18,8 +18,8 @@ export interface Component {
   readonly name: string
   readonly kind: Kind
   /**
-   * Number of servers. For an unreplicated database this is the number of shards, and for a replicated one the nodes
-   * per shard.
+   * Number of servers. For an unreplicated database this is the number of shards. For a replicated database it is the
+   * number of nodes per shard.
    */
   readonly count: number
   /**
@@ -50,7 +50,7 @@ export interface Design {
 }
 
 export const EMPTY_DESIGN: Design = { components: [], connections: [], distances: [], slice: 1 }
-/** The one-way latency between two regions, unless the design sets it. */
+/** The default one-way latency between two regions. */
 export const REGION_DISTANCE_US = 40_000
 /** The maximum server count before slicing. After slicing, the design is limited to `MAX_NODES`. */
 export const MAX_SERVERS = 1_000_000

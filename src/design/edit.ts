@@ -1,5 +1,5 @@
-// Edits of a design, as pure functions. An invalid edit returns an error message. The result need not be runnable,
-// because a design passes through incomplete states while it is drawn.
+// Pure functions that edit a design. An invalid edit returns an error message. The edited design need not be runnable,
+// because it passes through incomplete states while the user draws it.
 
 import { distanceBetween, MAX_DISTANCE_US } from '../kit/cluster/distances.ts'
 import { MAX_NODES, nameProblem } from '../kit/topology/topology.ts'

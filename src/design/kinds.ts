@@ -105,7 +105,7 @@ export function isCacheKind(kind: Kind): boolean {
   return kind === 'cache' || kind === 'cdn'
 }
 
-/** True for kinds that forward each request to one of their targets. */
+/** True for the component kinds that forward each request to one of their targets. */
 export function isRouterKind(kind: Kind): boolean {
   return kind === 'balancer' || kind === 'limiter'
 }
@@ -137,7 +137,7 @@ function lookUp(word: string): Kind | undefined {
   return find(word) ?? (word === 'logs' ? undefined : find(word.replace(/s$/, '')))
 }
 
-/** Words that are still recognized with one typo. No other English word is one edit away from any of them. */
+/** These words are recognized even with one typo. No other English word is one edit away from any of them. */
 const OFTEN_MISSPELLED = [
   'cache',
   'database',
@@ -165,11 +165,11 @@ export function kindOfName(name: string): Kind | null {
   const joined = lookUp(words.slice(-2).join('')) ?? lookUp(name.toLowerCase().replace(/[-_ ]/g, ''))
   const head =
     joined ?? lookUp(last) ?? lookUp(/.(db|cache)$/.exec(last)?.[1] ?? '') ?? lookUpMisspelled(last)
-  // A product name can override the last word: "kafka topic" is a log, and "redis primary" is a cache.
+  // A product name can take precedence over the last word: "kafka topic" is a log, and "redis primary" is a cache.
   if (head === 'queue' && product === 'log') return 'log'
   if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product
   if (head !== undefined) return head
-  // The first word decides for "redis-sessions" and "db-eu", but "cache-warmer" is a service.
+  // The first word determines the kind of "redis-sessions" and "db-eu", but "cache-warmer" is a service.
   const first = product ?? lookUp(words[0] ?? '')
   if (/(?:er|or|sync|job)s?$/.test(last) && !/^(?:user|order|customer|counter)s?$/.test(last)) return null
   return product ?? (first === 'service' || /^(?:db|cache|lb|queue)$/.test(words[0] ?? '') ? first! : null)

@@ -1,5 +1,5 @@
-// The editor's model of a design, with every kind, option and default, and any problems. It is plain data that the load
-// system fills in and `Lab.readDesign` returns.
+// The editor's model of a design: every kind, option and default, plus any problems. The load system fills in this
+// plain data, and `Lab.readDesign` returns it.
 
 import type { Notice } from '../kit/topology/grammar.ts'
 import type { Distance, Refusal, Span } from '../kit/topology/topology.ts'
@@ -20,7 +20,7 @@ export interface OptionField {
   readonly min: number
   readonly max: number
   readonly choices: readonly Omit<Choice, 'spellings'>[]
-  /** If the value 0 turns the feature off, the word shown for it. Otherwise null. */
+  /** The word to display for the value 0, if 0 turns the feature off. Otherwise null. */
   readonly zero: 'none' | 'unlimited' | null
   /** The value in effect, before slicing. Null for an option that is unset and has no default. */
   readonly value: OptionValue | null
@@ -60,7 +60,7 @@ export interface ConnectionModel {
 }
 
 export interface DesignModel {
-  /** The input for the edit functions, including automatically added components. */
+  /** The design to pass to the edit functions. It includes the automatically added components. */
   readonly design: Design
   readonly components: readonly ComponentModel[]
   readonly connections: readonly ConnectionModel[]
@@ -77,8 +77,8 @@ export interface ComponentTotal {
   readonly name: string
   readonly kind: Kind
   /**
-   * Attempts that reached any of the component's servers, including retries and jobs. For users, the requests that they
-   * made.
+   * The number of attempts that reached any of the component's servers, including retries and jobs. For the users
+   * component, it is the number of requests sent.
    */
   readonly requests: number
 }

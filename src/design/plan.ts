@@ -1,5 +1,5 @@
-// The configuration (plan) of each component, as its nodes read it. A topology's text states only what differs from the
-// defaults.
+// The per-component configuration (plan) that nodes read at run time. The topology text specifies only the values that
+// differ from the defaults.
 
 import type { NodeId, Plan, Settings } from '../kit/index.ts'
 
@@ -20,13 +20,13 @@ type CacheCall = {
 
 /** A component whose servers have roles: a replicated database, or a service that elects a leader. */
 export type GroupPlan = {
-  /** The index in the call's `to` at which this component's servers begin. They are listed shard by shard. */
+  /** The index of this component's first server in the call's `to` list. The servers are listed shard by shard. */
   readonly first: number
   readonly shards: number
   /** Servers per shard. */
   readonly size: number
   readonly routing: 'leader' | 'replicaReads' | 'any'
-  /** A call that takes longer than this makes the caller probe the servers for their roles. */
+  /** If a call takes longer than this, the caller probes the servers for their roles. */
   readonly probeUs: number
 }
 
@@ -35,7 +35,7 @@ export interface CallPlan {
   readonly to: readonly NodeId[]
   /** The number of servers that are running at the start. Defaults to all. */
   readonly on?: number
-  /** The servers that an autoscaler has not started yet. Used if the servers belong to several components. */
+  /** The servers that an autoscaler has not started yet. Used when `to` contains the servers of several components. */
   readonly off?: readonly NodeId[]
   /** The servers in the caller's region. Others are called only when none of these is healthy. */
   readonly local?: readonly NodeId[]
@@ -43,14 +43,18 @@ export interface CallPlan {
   readonly weights?: readonly number[]
   readonly groups?: readonly GroupPlan[]
   /**
-   * Set if the callee stores the caller's leader lease: `also` if it stores data as well, and `only` if it does not.
+   * Set if the callee stores the caller's leader lease. `also` means that it stores data too, and `only` means that it
+   * stores just the lease.
    */
   readonly lease?: 'also' | 'only'
   /** Restricts the call to reads or to writes. Omitted for both. */
   readonly only?: 'reads' | 'writes'
-  /** Set if the callee is a cache whose result determines which later calls are made. */
+  /** Set if the callee is a cache, in which case a hit or miss determines which later calls are made. */
   readonly cache?: CacheCall
-  /** A bitmask of lookaside caches. A hit in any of them skips this call, and this call's reply fills them. */
+  /**
+   * A bitmask of lookaside caches. This call is skipped on a hit in any of them. Otherwise its reply is used to fill
+   * them.
+   */
   readonly unlessHit?: number
   /** A bitmask of inline caches. This call is made only if one of them is down. */
   readonly onlyIfDown?: number
@@ -64,7 +68,8 @@ export interface CallPlan {
   readonly counts: boolean
   readonly choose: Choice
   /**
-   * Set if each server owns its keys, as in stores and logs. Routing by key then cannot fail over to another server.
+   * Set if each key lives on one specific server, as in stores and logs. A request that is routed by key then cannot
+   * fail over to another server.
    */
   readonly ownsKeys?: boolean
   readonly timeoutUs: number
@@ -127,7 +132,10 @@ export interface WorkPlan {
   readonly workers: number
   readonly workUs: number
   readonly spread: 'exponential' | 'constant'
-  /** The share of requests whose service time is resampled on each attempt instead of being fixed per request. */
+  /**
+   * The share of requests that draw a new service time on each attempt. The other requests have the same service time
+   * on every attempt.
+   */
   readonly luck: number
   /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
   readonly threads: number
@@ -162,7 +170,9 @@ export interface ShardPlan {
 export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly box: string
   readonly shard?: ShardPlan
-  /** Which repeated writes a database ignores. If omitted, a plain store ignores redelivered jobs, as in grammar 1. */
+  /**
+   * Controls how a database deduplicates writes. If omitted, a plain store ignores redelivered jobs, as in grammar 1.
+   */
   readonly dedupe?: 'requests' | 'none'
   /** Set if the component elects a leader. Only the server that holds the lease then accepts requests. */
   readonly election?: {
@@ -177,7 +187,7 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly calls: Readonly<Record<string, CallPlan>>
 }
 
-/** The options with which a component consumes a queue or log. */
+/** Consumer options for a component that reads from a queue or log. */
 export interface TakePlan {
   readonly from: readonly NodeId[]
   /** The interval at which a worker extends the visibility timeout of its jobs, or 0 for never. */
@@ -205,7 +215,10 @@ export interface QueuePlan {
   readonly sessionUs: number
   /** Enables cooperative rebalancing, in which members give up only the partitions that move. */
   readonly isCooperative: boolean
-  /** If true, jobs carry a `lineage`, because a downstream database uses idempotency keys. */
+  /**
+   * If true, each job carries a `lineage` tag that stays the same across retries. The tag is needed when a downstream
+   * database uses idempotency keys.
+   */
   readonly tagsJobs?: boolean
   /** The queue's consumers. */
   readonly calls: Readonly<Record<string, CallPlan>>
@@ -223,21 +236,24 @@ export interface CachePlan extends BoxPlan {
   /** Request coalescing: concurrent misses for a key share one fetch. */
   readonly oneFill: boolean
   /**
-   * The beta of probabilistic early expiration: the higher it is, the earlier reads refresh a value before it expires.
-   * 0 disables early refresh.
+   * The beta parameter of probabilistic early expiration. A higher beta makes reads refresh a value further ahead of
+   * its expiry. 0 disables early refresh.
    */
   readonly beta: number
   /** The delay before a write-back cache flushes a write. */
   readonly saveUs: number
   /** Broadcasts an invalidation to the other cache servers on each write. */
   readonly tellsOthers: boolean
-  /** For a lookaside cache, the origin nodes that its callers read on a miss before they fill the cache. */
+  /** The origin nodes of a lookaside cache. On a miss, the caller reads from the origin and then fills the cache. */
   readonly origins?: readonly NodeId[]
   /**
    * True if there is no database behind the cache. Responses then carry no version, and any successful one is cached.
    */
   readonly isUnversioned?: boolean
-  /** False if the cache stores a value fetched from the origin even when it already knows of a newer write. */
+  /**
+   * Set to false to disable the version check. The cache then stores a value fetched from the origin even if it already
+   * knows of a newer write.
+   */
   readonly versionCheck?: false
   /** An upper bound on the hit rate. */
   readonly hitRate?: number

@@ -37,9 +37,7 @@ export interface RunDocument {
   readonly scenario: string
   /** A custom topology as a line of text. Omitted if the run uses the scenario's nodes. */
   readonly line?: string
-  /**
-   * The grammar version of the topology text. Omitted for grammar 1, and if the version makes no difference to the run.
-   */
+  /** The grammar version of the topology text. Omitted if the version is 1 or makes no difference to the run. */
   readonly grammar?: 2
   readonly seed: string
   readonly dice: DiceVersion
@@ -54,7 +52,10 @@ export interface RunDocument {
   /** Ids of interventions that stay in the document but are not applied. */
   readonly disabled: readonly string[]
   readonly at: SavedMoment | null
-  /** The run's fingerprint at the playhead, used to detect that another engine version computes a different run. */
+  /**
+   * The run's fingerprint at the playhead. It is used to detect when a different engine version produces a different
+   * run.
+   */
   readonly fingerprint: string | null
   /** Intermediate fingerprints up to the playhead, used to locate where another engine version diverges. */
   readonly marks: readonly string[]
@@ -163,7 +164,7 @@ export function stockPlaceOf(sims: readonly Sim[], document: RunDocument): Place
   return place
 }
 
-/** The result for input that is not a run: the default scenario, plus the error message. */
+/** Builds the result for input that cannot be read as a run: the default scenario, plus the error message. */
 export function unreadableResult(sims: readonly Sim[], problem: string): DocumentReadResult {
   return { document: stockDocument(defaultPlace(sims)), problem, isUnread: true }
 }
@@ -294,7 +295,7 @@ function orderProblem(
     return 'the order names __proto__, which is not a valid key'
   const target = scenario.topology.find(({ id }) => id === node)
   if (target === undefined) return unknownNode(node, scenario)
-  // This order is always valid for a client, because the kit handles it rather than the system.
+  // START_WORKLOAD is valid for the clients of every system, because the kit handles it.
   if (target.process === 'client' && order.name === START_WORKLOAD.name) return null
   return sim.orderProblem?.(target, order, scenario.topology) ?? null
 }

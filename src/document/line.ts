@@ -58,7 +58,7 @@ export function placeOf(place: Place, { line, grammar: named }: LinePart): Place
   const scenario = inGrammar(place.scenario, grammar)
   if (line === undefined) return scenario === place.scenario ? place : { sim, scenario }
   if (line === scenario.line && grammar === (scenario.grammar ?? 1)) return { sim, scenario }
-  // Reuse the last result for the same line, because callers compare scenarios by identity.
+  // Reuse the last result if the line is unchanged, because callers compare scenarios by identity.
   const known = latest?.of === scenario ? latest.place : null
   if (known?.scenario.line === line && known.scenario.grammar === grammar) return known
   const nodes = sim.nodesOf?.(line, grammar)

@@ -1,5 +1,5 @@
-// A story that a user writes for a run without code: steps, one question and notes. It is plain data carried by links
-// and saved runs, and it does not affect the run.
+// A user-written story for a run, consisting of steps, one question and notes. It is plain data rather than code, is
+// stored in links and saved runs, and does not affect the run.
 
 import * as v from 'valibot'
 import type { Result } from '../kit/util/result.ts'
@@ -29,7 +29,7 @@ export type Probe =
   | { readonly kind: 'field'; readonly node: string; readonly path: readonly (string | number)[] }
 
 export interface OwnQuestion {
-  /** The point at which the question is asked. Later events are hidden until it is answered. */
+  /** The point at which the question is asked. Later events are hidden until the question is answered. */
   readonly at: StoryMoment
   readonly text: string
   readonly options: readonly string[]

@@ -6,8 +6,8 @@ import { normalizePastedText } from './links/pasted.ts'
 export interface Registry {
   readonly ids: readonly string[]
   /**
-   * Loads the system that a link or saved run names. If that system is unknown, loads all of them so that the error can
-   * suggest alternatives.
+   * Loads the system named in a link or saved run. If that system is unknown, loads all systems so that the error
+   * message can suggest alternatives.
    */
   of(text: string): Promise<readonly Sim[]>
   all(): Promise<readonly Sim[]>

@@ -171,7 +171,7 @@ export function parseIntervention(value: unknown): v.SafeParseResult<typeof inte
 
 // Compile-time check that the schemas' output types are assignable to the engine's types.
 type Accepts<Output extends Expected, Expected> = Output
-/** @public Unused at run time: it makes the compiler check the schema. */
+/** @public This type is unused at run time. It exists so that the compiler checks the schema. */
 export type SchemaMatchesCommand = Accepts<v.InferOutput<typeof commandSchema>, Command>
-/** @public Unused at run time: it makes the compiler check the schema. */
+/** @public This type is unused at run time. It exists so that the compiler checks the schema. */
 export type SchemaMatchesIntervention = Accepts<v.InferOutput<typeof interventionSchema>, Intervention>

@@ -19,7 +19,10 @@ export function copyFields(record: Record<string, unknown>, copy: (value: unknow
   return result
 }
 
-/** Copies a list, applying `copy` to its objects. Starts from `slice`, which copies numbers in bulk. */
+/**
+ * Copies a list, applying `copy` to each item that is an object. It calls `slice` first, which copies the numbers in
+ * bulk.
+ */
 export function copyItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
   const result = list.slice()
   for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])

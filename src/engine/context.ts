@@ -1,5 +1,5 @@
-// The context through which a handler acts on the world, bound to one node. It is a class because handlers call it many
-// times per event: all nodes share the same methods, so the JIT can inline them.
+// The per-node context that handlers use for all side effects. Handlers call it many times per event, so it is a class:
+// all nodes then share the same methods, and the JIT can inline them.
 
 import type { DiceVersion } from './dice.ts'
 import { appendItem, discardItems, putEntry, truncateLog, writeField } from './disk.ts'
@@ -62,7 +62,10 @@ export class NodeContext implements Ctx {
     return this.world.farthestUs
   }
 
-  /** Built lazily, so that a thousand clients that never use it do not each hold a list of a thousand ids. */
+  /**
+   * The peer list is built lazily. Otherwise a thousand clients would each hold a list of a thousand ids that they
+   * never use.
+   */
   get peers(): readonly NodeId[] {
     this.others ??= this.world.group(this.node.process).filter((id) => id !== this.id)
     return this.others

@@ -1,6 +1,6 @@
-// Handles queue entries that reach the head of the queue but do not run as events yet, or at all. These are cancelled
-// entries, timers that were reset, messages whose partition has healed, and entries that must wait for a paused node, a
-// slow node or a held link.
+// Handles entries that reach the head of the event queue but must be postponed or discarded instead of run. These are
+// cancelled entries, timers that were reset, messages whose partition has healed, and entries that must wait for a
+// paused node, a slow node or a held link.
 
 import { DELIVER, ORDER, SYNCED, TIMER, VOID, WALL } from './eventQueue.ts'
 import { countMessage, countTimer, faultOn } from './faultImpact.ts'
@@ -91,8 +91,8 @@ function park(world: World, slot: number, node: Node): void {
 }
 
 /**
- * Requeues the event for the end of its service time. A node with a service time handles one event at a time, and other
- * events queue behind it.
+ * Reschedules the event to run when its service time ends. A node with a service time handles one event at a time, so
+ * other events queue behind this one.
  */
 function serveLater(world: World, slot: number, atUs: number, node: Node): void {
   const startUs = Math.max(atUs, node.busyUntilUs)

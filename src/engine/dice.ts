@@ -1,6 +1,6 @@
 // Versions of the random stream algorithm. Every saved run records its version and always replays with it.
 
-/** In version 1, the first values of streams with similar names were not independent. */
+/** In version 1, streams with similar names produced correlated first values. */
 export type DiceVersion = 1 | 2
 
 /** The version used by all new runs. */

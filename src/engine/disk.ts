@@ -16,7 +16,7 @@ type Undo =
 export interface DiskState {
   /** Number of writes since startup or the last crash. */
   writes: number
-  /** Number of writes reported to the process as durable. */
+  /** Number of writes that the disk has reported to the process as durable. */
   synced: number
   /** Number of writes for which a sync has been requested. */
   asked: number
@@ -116,8 +116,8 @@ export function saveDisk(disk: DiskState): DiskState {
 }
 
 /**
- * Copies an initial disk, from a scenario or freshly formatted, into a record that the node may mutate. Log items are
- * frozen.
+ * Copies an initial disk into a record that the node may mutate. The disk either comes from the scenario or is freshly
+ * formatted. Log items are frozen.
  */
 export function copyDiskRecord(record: Json): Record_ {
   const own = clone(record) as Record_

@@ -9,7 +9,7 @@ import type { World } from './world.ts'
 export interface FaultListener {
   /** A message was lost, delayed, held or duplicated. `id` is its number within the run. */
   readonly message: (fault: string, id: number) => void
-  /** A message was lost on its sender before it was transmitted. */
+  /** A message was lost at the sender, before it was transmitted. */
   readonly unsent: (fault: string, from: Node, waiting: OutboxEntry) => void
   /** A timer was cancelled or will fire at a different time. */
   readonly timer: (fault: string, node: Node, name: string) => void

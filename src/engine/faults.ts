@@ -76,7 +76,8 @@ function endFaults(world: World, intervention: Intervention): void {
   if (over.length === 0) return
   for (const { command } of over) lift(world, command)
   refreshLinks(world)
-  // Run handlers last, so that their messages and timers are not affected by a fault that this same heal ends.
+  // Run node handlers last, once all the healed faults have been lifted, so that those faults cannot affect the
+  // handlers' messages and timers.
   for (const { command } of over)
     if (command.kind === 'degrade') refreshPlan(world, nodeOf(world, command.node))
   for (const node of world.nodes) if (node.hasPlanChanged) notifyOfPlan(world, node)
@@ -84,7 +85,7 @@ function endFaults(world: World, intervention: Intervention): void {
   for (const node of world.nodes) if (over.some(isOn('crash', node.id))) world.boot(node)
 }
 
-/** Ends every fault and releases the messages that the user holds individually. */
+/** Ends every fault, and also releases any individual messages that the user put on hold. */
 function healAll(world: World, intervention: Intervention): void {
   for (const slot of world.held) world.queue.flags[slot]! &= ~HELD
   endFaults(world, intervention)
@@ -166,7 +167,7 @@ function dropInbox(world: World, node: Node, id: string): void {
   node.inbox = []
 }
 
-/** Drops the messages that have arrived at a crashed node and are still queued for service. */
+/** When a node crashes, drops the messages that had already arrived and were queued for processing. */
 function dropServed(world: World, node: Node, id: string): void {
   const { queue } = world
   const come: number[] = []
@@ -323,8 +324,8 @@ function holdMessage(world: World, slot: number): void {
 }
 
 /**
- * Slot of the earliest in-flight copy of the message (queued, held or in a paused node's inbox), or -1 if there is
- * none.
+ * Returns the slot of the earliest in-flight copy of the message, or -1 if there is none. The copy may be queued, held
+ * or in a paused node's inbox.
  */
 function findMessage(world: World, ref: MessageRef): number {
   const { queue } = world
@@ -356,7 +357,9 @@ function takeOut(world: World, slot: number): number {
   return fresh
 }
 
-/** Sends a copy that arrives later than the original by half of the remaining flight time. */
+/**
+ * Sends a duplicate of the message. The duplicate trails the original by half of the original's remaining flight time.
+ */
 function duplicate(world: World, slot: number): void {
   const { queue } = world
   const remainingUs = Math.max(0, queue.dueUs[slot]! - world.nowUs)
@@ -370,7 +373,10 @@ function duplicate(world: World, slot: number): void {
   queue.push(meetsWall ? wallUs : dueUs, world.seq++, copy)
 }
 
-/** Releases the held messages whose link is no longer held, except those that the user holds individually. */
+/**
+ * Releases held messages once their link is no longer on hold. Messages that the user put on hold individually stay
+ * held.
+ */
 function releaseHeld(world: World): void {
   const { queue } = world
   const waiting = world.held

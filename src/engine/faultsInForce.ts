@@ -1,5 +1,5 @@
 // Computes how an intervention changes the set of active faults. The engine uses this during a run. Other code applies
-// it to a list of interventions to find when each fault started and what ended it.
+// it to a list of interventions to find when each fault started and which intervention ended it.
 
 import { type ActiveFault, type Command, type Intervention, PERSISTENT } from './intervention.ts'
 import { isSameFaultTarget } from './network.ts'

@@ -37,8 +37,8 @@ export class Fingerprint {
   }
 
   /**
-   * Hashes fractions and integers beyond 32 bits by their IEEE 754 bits. The low word comes first on all supported
-   * machines.
+   * Hashes a number by its IEEE 754 bits. Used for fractions and for integers that do not fit in 32 bits. The low word
+   * comes first on all supported machines.
    */
   bits(x: number): void {
     scratch[0] = x

@@ -36,7 +36,7 @@ export type Command =
   | { readonly kind: 'latency'; readonly links: Links; readonly latency: Distribution }
   | { readonly kind: 'loss'; readonly links: Links; readonly probability: number }
   | { readonly kind: 'duplicate'; readonly links: Links; readonly probability: number }
-  /** Delays each message, with the given probability, by up to `extraUs`, so that later messages can overtake it. */
+  /** With the given probability, delays a message by up to `extraUs`, so that later messages can overtake it. */
   | {
       readonly kind: 'reorder'
       readonly links: Links
@@ -111,7 +111,7 @@ export interface FaultImpact {
   timers: number
   /** Writes lost before they were synced, delayed, or falsely reported as synced. */
   writes: number
-  /** Reads of a skewed wall clock. Omitted while zero. */
+  /** The number of times a skewed wall clock was read. Omitted if zero. */
   readings?: number
 }
 

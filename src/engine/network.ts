@@ -1,7 +1,7 @@
 // Links between nodes: latency, loss, duplication, reordering and the faults applied to each link. The nth message on a
 // link always uses the nth draw of each of the link's four random streams, so a fault or a latency change does not
-// affect any other draw. A stream is not advanced while the probability of its anomaly is zero, and catches up when it
-// is next needed.
+// affect any other draw. The loss, duplication and reordering streams are not advanced while their probability is zero;
+// they skip ahead when they are next needed.
 
 import type { Distribution } from './distribution.ts'
 import type { ActiveFault, Command, Link, Links } from './intervention.ts'
@@ -117,8 +117,8 @@ function covers(links: Links, link: LinkState): boolean {
 }
 
 /**
- * Returns the random number that decides loss, duplication or reordering for the link's latest message. That message's
- * latency must already have been drawn.
+ * Returns the random number that decides whether the link's latest message is lost, duplicated or reordered. That
+ * message's latency must already have been drawn.
  */
 export function drawFor(mishap: LinkAnomaly, link: LinkState, streams: Streams): number {
   link.mishapStreams ??= {}

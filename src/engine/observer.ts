@@ -1,5 +1,5 @@
-// An observer inspects the global state after every event. Invariants and history variables (the leader of each term,
-// every entry ever committed) belong here, never in a node's state.
+// An observer inspects the global state after every event. Invariants and history variables (such as the leader of each
+// term, or every entry ever committed) belong in the observer, never in a node's state.
 
 import type { ActiveFault } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
@@ -57,7 +57,8 @@ export interface Operation {
   outcome: 'pending' | 'ok' | 'fail' | 'unknown'
   result: Json
   /**
-   * The time at which the client crashed. The operation stays pending, but the client is no longer waiting for a reply.
+   * The time at which the client crashed, if it did. The operation stays pending, but the client is no longer waiting
+   * for a reply.
    */
   abandonedUs?: number
 }
@@ -68,18 +69,21 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly row: number
   readonly nodes: readonly NodeOf<S>[]
   readonly history: readonly Operation[]
-  /** The current settings, on which guarantees may depend. */
+  /** The current settings. Some guarantees apply only under certain settings. */
   readonly settings: SettingsOf<S>
   /** Rule switches. True means that the rule is disabled. */
   readonly broken?: Readonly<Record<string, boolean>>
   /** The active faults. Liveness guarantees need not hold while a fault is active, or immediately afterwards. */
   readonly faults: readonly ActiveFault[]
-  /** Time of the last intervention other than a `tell`, such as a fault starting or ending. */
+  /**
+   * The time of the last disturbance, such as a fault starting or ending. Every intervention except `tell` counts as a
+   * disturbance.
+   */
   readonly disturbedUs: number
   /** For each log on the node's disk, the number of leading items that would survive a crash. */
   unsynced(id: NodeId): { readonly syncedLengths: Readonly<Record<string, number>> }
   inFlight?(): readonly { readonly to: NodeId; readonly message: Message; readonly doom: object | null }[]
-  /** The maximum one-way delay that distance adds to a message. Defaults to 0. */
+  /** The largest extra one-way delay caused by the distance between regions. Defaults to 0. */
   readonly farthestUs?: number
 }
 
@@ -94,13 +98,13 @@ export interface Observer<State = Json, S extends SystemTypes = AnySystem> {
   /** Returns the initial observer state. The state must be JSON, and is checkpointed with the world. */
   start(nodes: readonly NodeOf<S>[]): State
   /**
-   * Called after each event that ran one of a node's handlers, or crashed or restarted the node. `node` is an index
+   * Called after each event that runs one of a node's handlers, and after each crash or restart. `node` is an index
    * into `world.nodes`.
    */
   after(state: State, world: WorldView<S>, node: number, report: Report<S>): void
   /**
-   * Estimates the memory needed to compute the outcome, for systems where it can far exceed the size of the state. The
-   * estimate counts toward the size limit.
+   * Estimates the memory needed to compute the run's outcome. Implement it if that memory can far exceed the size of
+   * the state. The estimate counts toward the size limit.
    */
   outcomeBytes?(truth: State, nodes: readonly NodeOf<S>[]): number
 }

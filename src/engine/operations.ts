@@ -1,4 +1,5 @@
-// Records the invocation and completion of each client operation in the history that the checkers verify.
+// Records the invocation and completion of each client operation in the history. The consistency checkers verify this
+// history.
 
 import type { Json } from './json.ts'
 import type { Node } from './node.ts'
@@ -31,7 +32,7 @@ export function invoke(world: World, node: Node, { f, key, value, level }: Reque
   return id
 }
 
-/** Records the outcome of an operation that received a reply or was given up, then freezes the operation. */
+/** Records the outcome of an operation once the client receives a reply or gives up, and then freezes the operation. */
 export function complete(world: World, id: number, outcome: Outcome, result: Json): void {
   world.print.text(outcome)
   world.print.value(result)

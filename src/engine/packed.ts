@@ -17,8 +17,8 @@ export class Shapes {
   pack(message: Message, values: Scalars): number {
     const { shapes } = this
     const { type } = message
-    // The values to store do not depend on the shape, so write them only once, while comparing the first candidate
-    // shape.
+    // The stored values are the same whichever shape matches, so write them only once, during the comparison with the
+    // first candidate shape.
     let target: Scalars | null = values
     for (let i = 0; i < shapes.length; i++) {
       if (shapes[i]!.type !== type) continue

@@ -26,7 +26,7 @@ export class Pages<Page extends object> {
     return at < this.pages.length ? this.pages[at]! : this.grownTo(at)
   }
 
-  /** Returns the page that holds the row for writing, copying it first if it is shared. */
+  /** Returns the row's page so that it can be written to. A shared page is copied first. */
   own(row: number): Page {
     const at = row >> PAGE_BITS
     if (!this.isShared || this.shared[at] !== true) return this.of(row)

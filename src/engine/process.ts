@@ -17,7 +17,7 @@ import type {
 /** A node id must not look like an integer, because objects iterate over integer-like keys in numeric order. */
 export type NodeId = string
 
-/** Values that the user can change during a run. Times are in microseconds, and their keys end in `Us`. */
+/** Values that the user can change during a run. Time settings are in microseconds, and their keys end in `Us`. */
 export type Settings = Readonly<Record<string, number | boolean | string>>
 
 /**
@@ -86,8 +86,8 @@ export interface Ctx<
   /** The nodes running the named process that are nearest to this node. Without regions, returns all of them. */
   nearest(process: ProcessName<S>): readonly NodeId[]
   /**
-   * The maximum one-way delay that distance adds to a message, or 0 without regions. Use it to size timeouts that are
-   * not settings.
+   * The largest extra one-way delay caused by the distance between regions, or 0 if there are no regions. Use it to
+   * size timeouts that the user cannot configure.
    */
   readonly farthestUs: number
 
@@ -101,8 +101,8 @@ export interface Ctx<
   randomInteger(purpose: string, min: number, max: number): number
 
   /**
-   * Sends a message. If a requested sync is still pending, the message is held until it completes, so that a node never
-   * acknowledges state that is not yet durable.
+   * Sends a message. If a requested sync is still pending, the message is held until the sync completes, so that a node
+   * never acknowledges state that is not yet durable.
    */
   send(to: NodeId, message: M): void
   /**
@@ -136,8 +136,8 @@ export interface Ctx<
    */
   readonly isRecorded: boolean
   /**
-   * Records the reason for a decision in the trace, as a code with parameters rather than as text. Also use it for
-   * rejections and for actions not taken.
+   * Records the reason for a decision in the trace, as a code with parameters rather than as text. Also use it to
+   * record why the node rejected a request or chose not to act.
    */
   note<Code extends NoteCode<S>>(code: Code, ...params: S['notes'][Code]['params']): void
 
@@ -147,7 +147,10 @@ export interface Ctx<
   complete(operation: number, outcome: Outcome, result: Json): void
 }
 
-/** One kind of node. Handlers mutate the memory they are given and reach the world only through `ctx`. */
+/**
+ * The behavior of one kind of node. Handlers may mutate the memory they are given, and must perform all other side
+ * effects through `ctx`.
+ */
 export interface Process<Disk, Memory, M extends Message = Message, S extends SystemTypes = AnySystem> {
   readonly name: string
   /**
@@ -155,7 +158,7 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
    * a message with 0 is handled without queueing. If omitted, all messages are handled instantly.
    */
   serviceUs?(message: M, settings: SettingsOf<S>): number
-  /** Returns an empty disk, for the first boot or (`isReplacement`) to replace a lost disk. */
+  /** Returns an empty disk for the first boot. It is also called, with `isReplacement` set, to replace a lost disk. */
   format(isReplacement?: boolean): Disk
   /** Starts or restarts the node from its disk. Sets the initial timers and returns fresh memory. */
   boot(disk: Readonly<Disk>, ctx: Ctx<Disk, M, S>): Memory

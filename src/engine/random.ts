@@ -75,8 +75,8 @@ export class Streams {
   }
 
   /**
-   * Returns the nth number of stream `at`, where n is the number of draws made from stream `ahead`. Any earlier numbers
-   * that `at` has not drawn yet are skipped.
+   * Draws from stream `at` in lockstep with stream `ahead`. If `ahead` has made n draws, this returns the nth number of
+   * `at`, skipping any earlier numbers that `at` has not drawn yet.
    */
   inStepWith(ahead: number, at: number): number {
     const { table } = this

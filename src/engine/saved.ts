@@ -16,8 +16,8 @@ interface Chunk {
 }
 
 /**
- * Maps an item to the latest chunk that starts with it. Cache hits are verified before use, so the cache cannot affect
- * a run.
+ * Maps an item to the most recent chunk that starts with that item. Cache hits are verified before use, so the cache
+ * cannot affect a run.
  */
 const chunkFrom = new WeakMap<object, Chunk>()
 

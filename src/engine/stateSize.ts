@@ -1,5 +1,5 @@
-// Stops a run before it exhausts memory. The size is estimated from the state alone, never read from the host, so a run
-// that explodes stops at the same event on every machine.
+// Stops a run before it exhausts memory. The size is estimated from the simulation state rather than from the host's
+// memory usage, so a runaway simulation stops at the same event on every machine.
 
 import { TIMER, VOID } from './eventQueue.ts'
 import type { World } from './world.ts'
@@ -13,7 +13,7 @@ export interface StateSize {
 const MB = 1_000_000
 /** The limit is chosen so that two worlds of this size fit in a 512 MB heap. */
 const MAX_STATE_BYTES = 200 * MB
-/** A trace is stored outside the JavaScript heap, but takes gigabytes at this length. */
+/** A trace is stored outside the JavaScript heap, but at this many rows it takes gigabytes. */
 export const MAX_TRACE_ROWS = 50_000_000
 
 export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the queue sizes.'
@@ -56,8 +56,8 @@ const STEADY_BYTES_PER_EVENT = 400
 let ceilingBytes = MAX_STATE_BYTES
 
 /**
- * Sets the highest limit that a steadily growing run can reach. A host with a large heap can use this to let such runs
- * exceed `MAX_STATE_BYTES`.
+ * Sets the ceiling for the state size limit, which grows with the number of events. A host with a large heap can raise
+ * the ceiling to let long, steadily growing runs exceed `MAX_STATE_BYTES`.
  */
 export function setStateCeiling(bytes: number): void {
   ceilingBytes = bytes
@@ -152,7 +152,10 @@ class SizeEstimator {
   }
 }
 
-/** The sampling stride. It is a power of two, so that lists with the same items sample the same ones. */
+/**
+ * Returns the sampling stride. It is a power of two, so that the same items are sampled in every list that contains
+ * them.
+ */
 function strideFor(length: number): number {
   let stride = 1
   while (length > MAX_UNSAMPLED_ITEMS && stride * SAMPLES_PER_LIST < length) stride *= 2

@@ -1,6 +1,6 @@
-// Simulated fsync. One sync runs at a time and covers the writes for which a sync had been requested when it started.
-// Messages sent in the meantime wait for the sync that covers them, so that a node never acknowledges state that is not
-// yet durable.
+// Simulated fsync. Only one sync runs at a time, and it covers all sync requests made before it started. A message sent
+// after a sync request is held until that request completes, so that a node never acknowledges state that is not yet
+// durable.
 
 import { dropFirst, markDurable } from './disk.ts'
 import { sample } from './distribution.ts'

@@ -18,7 +18,10 @@ export interface SystemTypes {
   readonly truth: unknown
 }
 
-/** The parameters of a note or violation: positional in `params` (in recording order) and named in `fields`. */
+/**
+ * The parameters of a note or violation. `params` lists them by position, in the order in which they are recorded, and
+ * `fields` lists them by name.
+ */
 interface Signature {
   readonly params: readonly (Scalar | undefined)[]
   readonly fields: object

@@ -27,7 +27,10 @@ export interface TraceMessage {
   readonly ref: MessageRef
   readonly from: NodeId
   readonly to: NodeId
-  /** The recorded message. Scalars are as sent, arrays keep only their length, and records are null. */
+  /**
+   * The recorded message. Scalar fields are stored unchanged, arrays keep only their length, and nested records become
+   * null.
+   */
   readonly message: Message
   readonly sentRow: number
   readonly sentUs: number
@@ -102,8 +105,8 @@ export class Trace {
   }
 
   /**
-   * Records a message transmitted in `row`. `by` is the row that sent it, which is earlier if the message waited for a
-   * sync.
+   * Records a message that was transmitted in `row`. `by` is the row in which the handler sent it, which is earlier
+   * than `row` if the message waited for a sync.
    */
   sent(
     id: number,

@@ -1,5 +1,6 @@
-// Message transport, from sending to delivery or loss. A message's fate is decided when it is sent, except for
-// partitions: a cut sits at the midpoint of its link and drops the messages that reach it while it is active.
+// Message transport, from sending to delivery or loss. Whether a message is delivered is decided when it is sent,
+// except for partitions. A partition takes effect at the midpoint of a link, and drops any message that reaches that
+// point while the link is cut.
 
 import { fail } from './assert.ts'
 import { farUs } from './distance.ts'
@@ -32,7 +33,8 @@ export function send(world: World, node: Node, to: NodeId, message: Message, wai
 }
 
 /**
- * Puts the message on the link now. `cause` is the row that sent it, which is earlier if the message waited for a sync.
+ * Puts the message on the link now. `cause` is the row in which the handler sent it, which is earlier than the current
+ * row if the message waited for a sync.
  */
 export function transmit(world: World, from: number, to: number, message: Message, cause: number): void {
   const link = linkBetween(world, from, to)

@@ -63,7 +63,7 @@ export interface WorldOptions {
   readonly faultListener?: FaultListener | null
 }
 
-/** An order given to a paused node, to be handled when the node resumes. */
+/** An order that was sent to a paused node. It is handled when the node resumes. */
 export interface DeferredOrder {
   readonly id: string
   readonly order: Order
@@ -113,7 +113,9 @@ export class World {
   /** Time of the last intervention other than a `tell`. */
   disturbedUs = 0
   faultImpacts: Record<string, FaultImpact> = {}
-  /** Slots of messages held by a `hold` fault or individually by the user. */
+  /**
+   * The queue slots of held messages. A message is held either by a `hold` fault or because the user put it on hold.
+   */
   held: number[] = []
   isHolding = false
   history: Operation[] = []
@@ -193,7 +195,10 @@ export class World {
     return snapshotWorld(this)
   }
 
-  /** Restores a snapshot. This world's interventions up to that point must match those of the snapshot's run. */
+  /**
+   * Restores a snapshot. Up to the time of the snapshot, this world must have the same interventions as the run that
+   * the snapshot came from.
+   */
   restore(snapshot: Snapshot): void {
     restoreWorld(this, snapshot)
   }
@@ -207,7 +212,10 @@ export class World {
     return armed.map(({ name, setUs, dueUs }) => ({ name, setUs, dueUs }))
   }
 
-  /** The number of writes that a crash would lose, and for each log the number of leading items that would survive. */
+  /**
+   * Returns the number of writes that a crash would lose and, for each log, the number of leading items that would
+   * survive.
+   */
   unsynced(id: NodeId): {
     readonly writes: number
     readonly syncedLengths: Readonly<Record<string, number>>

@@ -71,8 +71,8 @@ function onAcknowledged(
 }
 
 /**
- * Classifies a read. A read is wrong if replaying the events that it reflects gives a different value, and stale if it
- * misses acknowledged events.
+ * Classifies a read. A read is wrong if its value differs from a replay of the log up to the offset that it reported.
+ * It is stale if it misses acknowledged events.
  */
 function judgeRead(
   truth: Truth,
@@ -103,7 +103,8 @@ function judgeRead(
 }
 
 /**
- * The numbers of the account's events that were acknowledged before the read began, but are missing from its result.
+ * Returns the numbers of the events on this account that the read missed, although they were acknowledged before it
+ * began.
  */
 function findMissedEvents(
   truth: Truth,

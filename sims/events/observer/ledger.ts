@@ -1,4 +1,4 @@
-// Records when each anomaly first occurred, and which command each client operation sent.
+// Records when each anomaly first occurred, and the command that was sent for each client operation.
 
 import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -15,7 +15,7 @@ export interface Ledger {
   readonly log: StampedEvent[]
   /** Events that a crash removed from the log, with the trace row and time of that crash. */
   readonly dropped: StampedEvent[]
-  /** The client's request number, by operation id. */
+  /** Maps each operation id to the client's request number. */
   readonly requestNumbers: number[]
   /**
    * When a read model first skipped an event (`skippedSince`) or applied one twice (`repeatedSince`). Null while no

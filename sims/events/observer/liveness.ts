@@ -12,7 +12,8 @@ const CHECK_INTERVAL_US = 100_000
 const SLACK_US = 1_000_000
 
 /**
- * How long a projector may make no progress: three fetch timeouts, two full batches, 20 messages and syncs, plus slack.
+ * The longest time that a projector may go without progress. It allows for three fetch timeouts, two full batches, 20
+ * messages and disk syncs, and some slack.
  */
 function maxStallUs(world: WorldView): number {
   const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = withMaxLatency(world).settings

@@ -33,7 +33,8 @@ export function watchModel(
 }
 
 /**
- * The state visible to readers may regress only when the model restarts from empty: on a rebuild, or after a lost disk.
+ * Checks that the state visible to readers does not go backwards. It may do so only when the model restarts from empty,
+ * after a rebuild or a lost disk.
  */
 function watchShown(
   memo: ModelMemo,
@@ -62,8 +63,8 @@ function watchRebuild(memo: ModelMemo, { nowUs }: WorldView, { isRebuilding, mod
 }
 
 /**
- * Records which unsafe settings have been in effect since the model was started. A guarantee that such a setting
- * suspends stays suspended until the next rebuild.
+ * Records which unsafe settings have been in effect since the model was started. Once an unsafe setting has suspended a
+ * guarantee, the guarantee stays suspended until the next rebuild.
  */
 function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }: ReadModel): void {
   const { commit, looksAtNumber } = settings
@@ -101,7 +102,7 @@ export function logIn({ nodes }: Pick<WorldView, 'nodes'>): readonly Event[] {
   return disk?.log ?? []
 }
 
-/** Called after the log has shrunk. No read model may contain an event that is no longer in the log. */
+/** Checks that no read model contains an event that the log has lost. Called after the log has been truncated. */
 export function checkNoneAhead({ models }: Truth, world: WorldView, length: number, report: Report): void {
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
@@ -135,8 +136,8 @@ function checkFlaws(
 }
 
 /**
- * Counts the skipped and duplicated events in a read model. Events of the batch in progress count as neither applied
- * nor skipped.
+ * Counts the skipped and duplicated events in a read model. Events in the batch that is being processed count as
+ * neither applied nor skipped.
  */
 export function flawsNow({ model, offset }: ProjectorDisk, memory: ProjectorMemory | null) {
   const first = memory?.pending[0]

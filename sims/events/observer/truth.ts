@@ -9,7 +9,7 @@ import type { Ledger } from './ledger.ts'
 export interface ModelMemo {
   generation: number
   made: readonly EventRange[]
-  /** The result of replaying the events that the model applied. The model's balances must equal this. */
+  /** The balances that the model must have, computed by replaying the events that it applied. */
   expected: Balances
   offset: number
   step: string
@@ -25,7 +25,10 @@ export interface ModelMemo {
   sawBlind: boolean
   /** The model contains events that the log has since lost. */
   hasOrphans: boolean
-  /** When this model began serving reads, and the highest event number that a reader has seen from it. */
+  /**
+   * `shownSinceUs` is when this model began serving reads. `shownUpTo` is the highest event number that its replies
+   * have reflected.
+   */
   shownSinceUs: number
   shownUpTo: number
   /** When the projector last made progress or had nothing to do. */
@@ -40,8 +43,8 @@ export interface ClientMemo {
   operation: number
   finished: number
   /**
-   * `own` is the last event acknowledged to this client since it booted. `floor` is the value of `own` when the current
-   * operation began.
+   * `own` is the number of the last event acknowledged to this client since it booted. `floor` is the value of `own`
+   * when the current operation began.
    */
   own: number
   floor: number
@@ -54,8 +57,8 @@ interface BadRead extends WrongAnswer {
 export interface Truth {
   readonly ledger: Ledger
   /**
-   * The log's length, the balances that result from replaying it, and each command's event number, under a key such as
-   * "c1.5".
+   * `length` is the length of the log, and `balances` is the result of replaying it. `commands` maps each command, such
+   * as "c1.5", to its event number.
    */
   length: number
   balances: Balances
@@ -65,9 +68,9 @@ export interface Truth {
    * position.
    */
   told: number[]
-  /** Acknowledged events that the writer's disk lost. */
+  /** The number of acknowledged events that were lost from the writer's disk. */
   lostAfterAck: number
-  /** The highest event number that a read at the writer has reflected. */
+  /** The highest event number reflected in any read that the writer has served. */
   shownUpTo: number
   models: Record<NodeId, ModelMemo>
   clients: Record<NodeId, ClientMemo>

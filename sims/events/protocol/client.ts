@@ -134,8 +134,8 @@ function send({ memory }: State, { f, key, amount }: Task, ctx: ClientCtx): void
 }
 
 /**
- * The node for a retry. A read with no fixed target moves to the next read model. A read-your-writes read also tries
- * the writer, which always has the client's writes.
+ * Picks the node for a retry. A read with no fixed target fails over to the next read model. With read-your-writes
+ * consistency, it also tries the writer, which always has the client's writes.
  */
 function nextServer({ server, level }: ClientMemory, { f, to }: Task, ctx: ClientCtx): NodeId {
   if (f !== 'read' || level === 'writer' || to !== null) return server

@@ -52,7 +52,7 @@ export function areBalancesEqual(a: Balances, b: Balances): boolean {
   return isIn(a, b) && isIn(b, a)
 }
 
-/** Text short enough for a log cell, such as "no x−20" for a refusal. */
+/** Formats an event compactly for a log cell, such as "no x−20" for a refusal. */
 export function shortText(event: Event): string {
   return event.kind === 'refused' ? `no ${eventText({ ...event, kind: 'withdrawn' })}` : eventText(event)
 }

@@ -46,7 +46,10 @@ export interface Fetch {
   readonly n: number
   readonly from: number
   readonly most: number
-  /** Requests an immediate reply, even an empty one, so that the projector learns the log's length. */
+  /**
+   * If true, the writer replies immediately even if it has no new events, so that the projector learns the length of
+   * the log.
+   */
   readonly isFirst: boolean
 }
 

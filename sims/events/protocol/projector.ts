@@ -130,7 +130,7 @@ function beginApplying({ memory }: State, ctx: ProjectorCtx): void {
   ctx.setTimer('apply', memory.pending.length * ctx.settings.applyUs)
 }
 
-/** Maps each commit mode to the text that says, in a note, when the offset is committed. */
+/** Maps each commit mode to a reason code, which the `applies` note uses to explain when the offset is committed. */
 const OFFSET = {
   before: 'offsetBefore',
   after: 'offsetAfter',

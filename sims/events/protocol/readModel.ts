@@ -1,5 +1,5 @@
-// A read model: the account balances, and the events that produced them. It is a single record on the projector's disk,
-// so the balances and the number of the last applied event are always written atomically.
+// A read model: the account balances, and the events that produced them. The model is a single record on the
+// projector's disk, so the balances and the number of the last applied event are always written atomically.
 
 import { type Balances, EMPTY_BALANCES, type Event, foldEvents } from './log.ts'
 

@@ -1,5 +1,5 @@
-// Serves reads from a read model. A read is answered immediately, unless it requires the client's own write. Then it
-// waits until the model has applied that event.
+// Serves reads from a read model. A read is normally answered immediately. A read that must include the client's own
+// write waits until the model has applied that write.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { balanceIn } from './log.ts'

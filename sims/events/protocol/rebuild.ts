@@ -1,6 +1,6 @@
-// Drops a read model and rebuilds it from the log: to repair it, to change its shape, or to see the state as of an
-// earlier event. During the rebuild, readers see the partial model or, in 'beside' mode, the old one until the new one
-// is ready.
+// Drops a read model and rebuilds it from the log, in order to repair it, change its schema, or see the state as of an
+// earlier event. During the rebuild, readers see the partially built model. In 'beside' mode, they see the old model
+// until the new one is ready.
 
 import { EMPTY } from './readModel.ts'
 import { releaseReads } from './reads.ts'
@@ -23,7 +23,10 @@ export function rebuild(state: State, stopAt: number | null, ctx: ProjectorCtx):
   Object.assign(memory, { pending: [], step: 'dropping', isAsking: false, isFirst: true, goal: -1 })
 }
 
-/** Whether the rebuild has reached its stop offset, or the length that the log had when the rebuild started. */
+/**
+ * Whether the rebuild is complete: it has reached either its stop offset or the end of the log as of the start of the
+ * rebuild.
+ */
 export function isRebuilt({ disk, memory }: State): boolean {
   if (!disk.isRebuilding) return false
   return isAtStop(disk) || (memory.goal >= 0 && disk.offset >= memory.goal)

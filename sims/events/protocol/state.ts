@@ -34,7 +34,9 @@ export interface ProjectorMemory {
   /** The batch being processed. `step` is its current stage. */
   pending: readonly Event[]
   step: 'idle' | 'committing' | 'applying' | 'storing' | 'dropping'
-  /** The commit mode of this batch, fixed even if the setting changes meanwhile. */
+  /**
+   * The commit mode for this batch. It stays the same even if the setting changes while the batch is being processed.
+   */
   commit: Commit
   /** The log's length, as last reported by the writer. */
   end: number

@@ -11,7 +11,7 @@ const BURST_END_MS = 800
 /** The latency limit for a fast write: one round trip plus one or two disk syncs. */
 const QUICK_US = 45 * MS
 
-/** The largest backlog, in events, that r1 had left after a fetch. */
+/** The largest number of events that r1 still had to fetch after receiving a batch. */
 function maxBacklog(story: Story): number {
   return story.notes
     .filter((note) => note.code === 'takes')

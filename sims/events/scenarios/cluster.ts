@@ -112,8 +112,8 @@ export function progressAt(story: Story, intervention: string, model: string) {
 }
 
 /**
- * Returns the note for the client request that an intervention triggered, or null if the request did not start on the
- * intervention's trace row.
+ * Returns the note for the client request that an intervention triggered. Returns null if the request did not start
+ * immediately.
  */
 export function requestNoteOf(
   story: Story,

@@ -1,6 +1,6 @@
-// The offset and the read model are two writes. A crash between them loses an event or applies it twice, depending on
-// which came first. One atomic record, or deduplication by event number, avoids both. Three stories show the same
-// crash.
+// The offset and the read model are written separately. A crash between the two writes either loses an event or applies
+// it twice, depending on which write came first. Writing both atomically avoids these problems, as does deduplicating
+// by event number. The three stories here show the same crash.
 
 import { type NarratedMoment, withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
@@ -28,8 +28,8 @@ import { balances, occurrences } from './tradeoffs.ts'
 const CRASH_MS = 180
 
 /**
- * A crash time that is too early for an atomic record to reach disk, but late enough for an offset that is committed
- * first.
+ * An earlier crash time. At this point an offset that is committed first is already on disk, but an atomic write of
+ * both the offset and the model is not.
  */
 const EARLY_MS = 165
 
@@ -60,8 +60,8 @@ const first: Beat = {
 }
 
 /**
- * Returns a query for the trace row of r1's crash. The query matches only if r1's disk then has this offset and this
- * last applied event.
+ * Returns a function that finds the trace row of r1's crash, provided that r1's disk had committed `offset` and applied
+ * events up to `upTo` at that time.
  */
 function crashWith(offset: number, upTo: number) {
   return (story: Story) => {

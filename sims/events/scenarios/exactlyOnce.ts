@@ -1,4 +1,4 @@
-// Two clients each lose a message: one a request, the other a reply. Both observe the same timeout.
+// One client's request is lost, and another client's reply is lost. Both clients see the same timeout.
 
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -19,8 +19,8 @@ import {
 import { occurrences, staleReads } from './tradeoffs.ts'
 
 /**
- * Returns c1's withdrawal request if the amount exceeds the stale balance that c1 read, but is covered by c2's deposit.
- * Otherwise returns null.
+ * Returns c1's withdrawal request if the amount is more than the stale balance that c1 read, but c2's deposit covers
+ * it. Otherwise returns null.
  */
 function findWithdrawalAboveStaleRead(story: Story): StoryNote | null {
   const withdrawal = requestNoteOf(story, 'take')

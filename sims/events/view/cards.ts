@@ -1,4 +1,5 @@
-// The cards of the writer and the read models: balances, the tail of the log, and each model's progress.
+// Draws the cards for the writer and the read models, which show balances, the tail of the log, and each model's
+// progress.
 
 import {
   counterPart,
@@ -20,10 +21,13 @@ import { type Role, roleOf } from './roleChart.ts'
 
 type Writer = PictureView['nodes'][number] & { readonly process: 'writer' }
 
-/** The writer's log. A read model keeps only the numbers of its events, so their text is looked up here. */
+/** The writer's log. A read model stores only event numbers, so the text of each event is looked up here. */
 interface Source {
   readonly log: readonly Event[]
-  /** Events that the writer lost. Their numbers are reused, so a model may hold either version. */
+  /**
+   * Events that the writer lost. Their numbers are reused, so a number in a read model may refer to either the lost
+   * event or its replacement.
+   */
   readonly dropped: readonly { readonly event: Event }[]
   /** How many events are on the writer's disk. */
   readonly durable: number
@@ -139,7 +143,7 @@ function drawApplied({ disk, memory, unsyncedWrites }: Projector, source: Source
   })
 }
 
-/** The accounts of the first skipped and the first repeated event. */
+/** Lists the accounts affected by the first skipped event and the first duplicated event. */
 function listWrongKeys({ disk, memory }: Projector, source: Source): string[] {
   const { lost, firstLost, twice, firstTwice } = flawsNow(disk, memory)
   return [...(lost > 0 ? [firstLost] : []), ...(twice > 0 ? [firstTwice] : [])].flatMap((n) => {

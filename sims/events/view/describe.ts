@@ -1,4 +1,4 @@
-// How each message is shown. Only messages that replicate the log have a hue.
+// Display formats for each message type. Only log replication messages are colored.
 
 import { describeMessages } from '../../../src/kit/index.ts'
 import type { EventsMessage } from '../protocol/messages.ts'

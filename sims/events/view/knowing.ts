@@ -1,4 +1,4 @@
-// Draws what a single node knows: its own card, without the annotations that depend on other nodes' state.
+// Draws a node's card from its local state only, without the annotations that depend on other nodes.
 
 import type { LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { EventsSystem } from '../system.ts'

@@ -1,5 +1,5 @@
-// The log table: the writer's log, with a row for each read model below it. A missing event is a gap, a duplicate is
-// tagged with its count, and a bar marks the committed offset.
+// The log table shows the writer's log, with a row for each read model below it. A missing event appears as a gap, a
+// duplicate is tagged with its count, and a bar marks the committed offset.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import { type Event, eventAt, shortText } from '../protocol/log.ts'

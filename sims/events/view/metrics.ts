@@ -52,7 +52,7 @@ function lagMetrics({ id, events, us }: Lag): readonly Metric[] {
   return [count(`${id} lag (events)`, events), duration(`${id} lag`, us)]
 }
 
-/** The longest rebuild across all read models. A rebuild in progress counts with its elapsed time. */
+/** The duration of the longest rebuild across all read models. For a rebuild in progress, the elapsed time is used. */
 function rebuild({ models }: Truth, nowUs: number): readonly Metric[] {
   const memos = Object.values(models)
   const open = memos.filter(({ rebuildSinceUs }) => rebuildSinceUs >= 0)

@@ -12,8 +12,8 @@ export interface RoleTransition {
   readonly to: Role
   readonly event: string
   /**
-   * The arrow's label, or null for a valid transition that is not drawn because an arrow from every state would clutter
-   * the chart.
+   * The arrow's label, or null if the transition is valid but not drawn. Drawing an arrow from every state would
+   * clutter the chart.
    */
   readonly label: string | null
 }

@@ -1,5 +1,5 @@
-// "Why not" explanations: a client with no reply, a read model that lacks an event, and a read that missed its client's
-// own write.
+// "Why not" explanations for three cases: a client has no reply, a read model is missing an event, or a read missed the
+// client's own write.
 
 import {
   type Fact,

@@ -1,5 +1,5 @@
-// The English text for the notes of the writer, projectors, clients and observer. The note for a decision gives its
-// reason.
+// Message templates for the notes emitted by the writer, projectors, clients and observer. A note about a decision
+// includes the reason.
 
 import {
   CLIENT_NOTES,

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../system.ts'
 import type { Truth } from './observer.ts'
 
-/** The first accusation of one incarnation of a member. */
+/** The first report that a given incarnation of a member is suspect or dead. */
 export interface Claim extends Entry {
   readonly by: NodeId
   readonly atUs: number
@@ -20,8 +20,8 @@ export interface Source {
 const MAX_CLAIMS_PER_MEMBER = 8
 
 /**
- * Records the origin of an accusation in `holder`'s list. Must be called before the holder's previous entry is replaced
- * in `truth`.
+ * Records where an accusation in `holder`'s membership list came from. Must be called before the holder's previous
+ * entry is replaced in `truth`.
  */
 export function traceEntry(
   truth: Truth,

@@ -1,5 +1,6 @@
-// Checks that no member keeps a wrong entry for longer than the protocol allows. Time counts from the last change to
-// that entry or the last intervention. The check is skipped while any fault other than a crash is active.
+// Checks that no member keeps an incorrect membership entry for longer than the protocol allows. The time is measured
+// from the last change to that entry or the last intervention. The check is skipped while any fault other than a crash
+// is active.
 
 import { nodesRunning, withMaxLatency } from '../../../src/kit/index.ts'
 import type { Report, World } from '../system.ts'

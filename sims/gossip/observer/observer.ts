@@ -17,7 +17,8 @@ interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodC
 }
 
 /**
- * A crash and its detection. The delays count from the crash, and are null until detection or dissemination completes.
+ * A crash and its detection. The two delays are measured from the crash, and are null until the crash has been detected
+ * and disseminated, respectively.
  */
 interface Crash {
   readonly member: kit.NodeId
@@ -166,7 +167,7 @@ function observeClient(
   report.note('misrouted', id, target)
 }
 
-/** Membership messages that one member sends in one protocol period, on average. */
+/** The average number of membership messages that a member sends per protocol period. */
 export function messageLoad({ messages, periods }: Truth): number | null {
   return periods === 0 ? null : Math.round((100 * messages) / periods) / 100
 }

@@ -31,7 +31,7 @@ export const member: Process<object, MemberMemory, Message, System> = {
     return {
       members: Object.fromEntries(everyone.map((id) => [id, createEntry(id, 'alive', 0)])),
       transmissions: {},
-      // Start from the clock, so that a late ack from before a crash cannot match.
+      // Initialize the sequence number from the clock, so that a late ack from before a crash cannot match a new probe.
       seq: ctx.now(),
       awaited: [],
       isOrdered: false,
@@ -64,7 +64,8 @@ export const member: Process<object, MemberMemory, Message, System> = {
       ctx.setTimer('sync', ctx.settings.syncEveryUs)
     } else onSuspicionTimeout(memory, timer.slice('suspect '.length), ctx)
   },
-  // A probe ordered by the user cuts the current period short, so the pending probe proves nothing and is dropped.
+  // A user-requested probe cuts the current period short. The pending probe has not had its full time to succeed, so it
+  // is dropped.
   onOrder({ memory }, { name, target }, ctx) {
     if (name === 'probe' && ctx.peers.includes(String(target))) startPeriod(memory, String(target), ctx)
     else ctx.note('orderUnknown', name)

@@ -65,8 +65,8 @@ function suspectedStatus(ctx: Ctx): Status {
 }
 
 /**
- * The updates to piggyback on one message, least transmitted first. An accused recipient always gets its own entry, so
- * that it can refute.
+ * Returns the updates to piggyback on a message, preferring those that have been sent the fewest times. If the
+ * recipient is listed as suspect or dead, its own entry is always included, so that it can refute the accusation.
  */
 export function takeUpdates(
   { members, transmissions }: MemberMemory,

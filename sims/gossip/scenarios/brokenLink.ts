@@ -1,4 +1,4 @@
-// Indirect probes: one link fails, and helpers show that the member behind it is still alive.
+// Indirect probes: a link fails, and probes through other members show that the target is still alive.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// The timing and the measurements that the gossip lessons share.
+// Timing settings and measurements shared by the gossip lessons.
 
 import * as kit from '../../../src/kit/index.ts'
 import { messageLoad } from '../observer/observer.ts'
@@ -13,7 +13,7 @@ export const LESSON = {
   press: { label: 'Next', does: 'next' },
 } satisfies Partial<Scenario>
 
-/** No full sync happens during a lesson, so all news travels by gossip. */
+/** No full sync happens during a lesson, so all membership updates spread by gossip. */
 export const TIMING = { ...kit.STEADY_LATENCY, syncEveryUs: 30_000 * kit.MS }
 
 /** Starts the first periods of n1, n2 and so on 20 ms apart, in place of their random offsets. */
@@ -25,7 +25,7 @@ export function staggerPeriods(size: number, firstMs: number): kit.Intervention[
   }))
 }
 
-/** Fixes the target of one of n1's probes, which is otherwise random. */
+/** Forces n1 to probe `target`, instead of a randomly chosen member. */
 export function probe(atMs: number, target: string): kit.Intervention {
   return kit.tell(`probe-${target}`, atMs, 'n1', { name: 'probe', target })
 }

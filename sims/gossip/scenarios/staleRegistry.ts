@@ -12,7 +12,10 @@ const isCaching = ({ settings }: Story) => Number(settings.cacheTtlUs) > 0
 const allKnow = (story: Story) =>
   firstFalsePositive(story) === null ? findNote(story, 'spreads', { member: 'n3', count: 2 }) : null
 
-/** The timeout of the first request sent to the crashed n3 after `fromUs`, or null. */
+/**
+ * Returns the timeout note for the first request that was sent to n3 after `fromUs`, while n3 was down. Returns null if
+ * there is none.
+ */
 function timesOut(story: Story, fromUs: number): kit.StoryNote | null {
   const sent = story.first('misrouted', ({ fields }) => fields.member === 'n3', fromUs)
   return sent && story.first('givesUp', ({ fields }) => fields.member === 'n3', sent.atUs)

@@ -1,4 +1,4 @@
-// Detection time and message load of SWIM at several cluster sizes, measured on the real members.
+// Measures SWIM's detection time and message load at several cluster sizes, by running the actual protocol code.
 
 import * as kit from '../../../src/kit/index.ts'
 import { member } from '../protocol/member.ts'
@@ -52,7 +52,10 @@ function createCluster(
   })
 }
 
-/** The number of periods until n1 is first suspected, if it crashes just as all members start a period. */
+/**
+ * The number of protocol periods until n1 is first suspected, assuming that it crashes just as all members start a
+ * period.
+ */
 function periodsUntilSuspected(size: number, seed: number): number {
   const nodes = kit.numberedNodes('n', size, 'member').map(({ id }) => id)
   const align: kit.Intervention = {

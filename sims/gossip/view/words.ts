@@ -1,4 +1,5 @@
-// The sentence for each note, and how each message is shown. Routine probes are background traffic unless they carry news.
+// Message templates for notes, and display formats for protocol messages. Routine probes are treated as background
+// traffic unless they carry membership updates.
 
 import { CLIENT_NOTES, defineWords, describeMessages, type Hue } from '../../../src/kit/index.ts'
 import type { Message, Probe, Status } from '../system.ts'

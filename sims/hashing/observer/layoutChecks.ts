@@ -1,5 +1,5 @@
-// Checks the guarantees of the placement scheme on every announced layout. The checks use the requested settings, not
-// the layout's own fields, which a disabled rule can change.
+// Checks the guarantees of the placement scheme on every announced layout. The checks use the requested settings rather
+// than the layout's own fields, because disabling a rule can alter those fields.
 
 import { FAIR_TOKENS } from '../guaranteeLimits.ts'
 import { copiesIn, keysOf, type Layout, ownersOf, placementOf, type View } from '../protocol/layout.ts'
@@ -11,7 +11,7 @@ import { schemeOf } from '../protocol/placement/schemes.ts'
 import type { Report } from '../system.ts'
 import type { PlacementSettings, Truth } from './truth.ts'
 
-/** The maximum share of a node of weight 1 or more, as a multiple of its fair share. */
+/** A node with a weight of 1 or more may own at most this multiple of its fair share. */
 const MAX_FAIR_SHARE_RATIO = 2
 
 export function checkLayout(truth: Truth, view: View, asked: PlacementSettings, report: Report): void {
@@ -92,7 +92,7 @@ function checkLoadLimits(now: Layout, asked: PlacementSettings, report: Report):
   })
 }
 
-/** Checks that a key's replicas are in different failure domains, as far as there are enough domains. */
+/** Checks that a key's replicas are in different failure domains, as far as the number of domains allows. */
 function checkFailureDomains(
   now: Layout,
   keys: readonly string[],

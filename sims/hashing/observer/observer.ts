@@ -64,7 +64,7 @@ export const observer: Observer = {
   },
 }
 
-/** Copies a node's counters, and moves them into `past` when it crashes, so that the totals survive the crash. */
+/** Tracks a node's counters. When the node crashes, they are added to `past`, so that the totals survive the crash. */
 function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tally> | null): void {
   const own = tallies[node]!
   for (const what of COUNTED) {
@@ -87,9 +87,9 @@ function isStore({ nodes }: Truth): boolean {
 // Views.
 
 /**
- * Records the settings that each layout was planned with, so that the layout is checked against those rather than the
- * current settings. A manual partition reassignment, the end of a rebalancing and the recovery of a view all reuse an
- * earlier plan. The directory applies newer settings only at its next tick.
+ * Records the settings that were used to plan each layout, so that the layout is checked against them rather than the
+ * current settings. The two can differ because the directory applies new settings only at its next tick. It also reuses
+ * an earlier plan when a partition is reassigned manually, when a rebalancing ends, and when it recovers a view.
  */
 function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'directory'>): void {
   const { view } = disk
@@ -147,7 +147,8 @@ function watchDepartures({ departures }: Truth, world: WorldView, map: View | nu
 }
 
 /**
- * Records the time at which a node discovers that it was removed without asking to leave. The node then asks to rejoin.
+ * Records when a node discovers that it was removed from the cluster without having asked to leave. The node then asks
+ * to rejoin.
  */
 function watchMembership(truth: Truth, nowUs: number, { id, disk }: NodeView<'store'>, memo: NodeMemo): void {
   const isIn = disk.view !== null && isMember(disk.view.now, id)
@@ -186,7 +187,7 @@ function printOf(view: View): number {
 
 /**
  * Whether write `a` is newer than write `b`. The comparison is deliberately reimplemented here, so that a bug in the
- * store's version cannot go undetected.
+ * store's own comparison cannot go undetected.
  */
 function isLater(a: Rec | null, b: Rec | null): boolean {
   if (a === null || b === null) return a !== null
@@ -209,8 +210,8 @@ function holdersOf({ nodes }: WorldView, key: string, rec: Rec): number {
 }
 
 /**
- * Records a lost write. The loss is not a violation if the number of disks lost is at least the number that held the
- * write when it was acknowledged.
+ * Records a lost write. The loss is not a violation if enough disks have been lost to destroy every copy that existed
+ * when the write was acknowledged.
  */
 function recordLostWrite(truth: Truth, world: WorldView, key: string, acked: Acked, report: Report): void {
   const { operation, rec, holders, wipes } = acked
@@ -244,7 +245,8 @@ function watchClient(
 }
 
 /**
- * Records the oldest write that a read may return. A salted key can lack writes that were made before it came into use.
+ * Records the oldest write that a read is allowed to return. If the read goes to a salted key, that key may lack writes
+ * from before it was first used.
  */
 function setFloor(
   { acked }: Truth,

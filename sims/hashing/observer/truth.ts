@@ -52,8 +52,8 @@ export type PlacementSettings = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsil
 
 export interface Truth {
   /**
-   * The observer's record of each storage node and each client, indexed by node. The entry is null for a node of
-   * another kind.
+   * The observer's record of each storage node and each client, indexed by node. The entry is null for other kinds of
+   * node.
    */
   nodes: (NodeMemo | null)[]
   clients: (ClientMemo | null)[]
@@ -67,13 +67,14 @@ export interface Truth {
   /** The hash of each epoch's view, keyed by "e" plus the epoch. */
   views: Record<string, number>
   /**
-   * The epoch on the directory's disk. `asked` holds the settings that each epoch was planned with, keyed by "e" plus
-   * the epoch.
+   * `planned` is the epoch on the directory's disk. `asked` holds the settings that were used to plan each epoch, keyed
+   * by "e" plus the epoch.
    */
   planned: number
   asked: Record<string, PlacementSettings & { readonly plan: string }>
   /**
-   * The last time at which the `meanwhile` setting was 'miss' (reads of moving keys return nothing), or -1 for never.
+   * The last time at which the `meanwhile` setting was 'miss', or -1 if it never was. With that setting, a read of a
+   * key that is being moved returns nothing.
    */
   missUs: number
   /** The latest epoch announced, and its layout. */
@@ -82,8 +83,8 @@ export interface Truth {
   /** The layout before the latest change; null if there has been none. */
   before: Layout | null
   /**
-   * Statistics for the latest layout change: the number of keys whose primary changed, the total number of keys, and
-   * the minimum fraction that had to move.
+   * Statistics for the latest layout change. `moved` is the number of keys whose primary changed, `keys` is the total
+   * number of keys, and `ideal` is the minimum fraction that had to move.
    */
   moved: number
   keys: number
@@ -91,7 +92,7 @@ export interface Truth {
   /** Keys that changed owner, summed over all changes. */
   totalMoved: number
   firstKeyLoss: EventRef | null
-  /** Keys that at some point had no replica left, even if a client has rewritten them since. */
+  /** Keys that lost all their replicas at some point, even if a client has rewritten them since. */
   everLost: Record<string, true>
   /** Nodes that have been in any cluster map. */
   everMember: Record<string, true>

@@ -86,8 +86,8 @@ function onView({ memory }: State, view: View, ctx: ClientCtx): void {
 }
 
 /**
- * Sends this client's view to a node with an older one. Skipped under the directory scheme, where clients lack the
- * partition table.
+ * Sends this client's view to a node whose view is older. Skipped under the directory scheme, because clients do not
+ * have the partition table.
  */
 function answerAskView({ memory }: State, from: NodeId, epoch: number, ctx: ClientCtx): void {
   const { view } = memory
@@ -127,8 +127,8 @@ function taskOf(order: Order, ctx: ClientCtx): Task | null {
 }
 
 /**
- * Builds a single-key task. If the key is salted, a read goes to one of the salted keys at random, and a write goes to
- * all of them.
+ * Builds a single-key task. If the key is salted, a read goes to one of its salted variants at random, and a write goes
+ * to all of them.
  */
 function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx): Task {
   const { salts, readFrom } = ctx.settings
@@ -193,7 +193,7 @@ function findCachedRead({ memory }: State, { f, key }: Task, ctx: ClientCtx): Ca
   return f === 'read' && isOn && known !== undefined && known.untilUs > ctx.now() ? known : null
 }
 
-/** Completes a read from the client-side cache, without a request. */
+/** Completes a read from the client-side cache, without sending a request. */
 function completeFromCache(state: State, { value, version, tag }: CachedRead, ctx: ClientCtx): void {
   ctx.note('remembers', state.memory.task!.key, value)
   end(state, 'ok', value, version, tag, ctx)
@@ -220,7 +220,7 @@ function sendTaskRequests(task: Task, memory: ClientMemory, ctx: ClientCtx): voi
 }
 
 /**
- * Scatter-gather: sends the query to every node that may hold matching keys. It completes when the slowest node
+ * Scatter-gather: sends the query to every node that may hold matching keys. The query completes when the slowest node
  * replies.
  */
 function sendScans(task: Task, view: View, n: number, ctx: ClientCtx): void {
@@ -234,8 +234,8 @@ function sendScans(task: Task, view: View, n: number, ctx: ClientCtx): void {
 }
 
 /**
- * Whether a query must use a single view, because counts made under different views cannot be summed. False for runs
- * recorded with random stream version 1, which predate this rule.
+ * Whether all parts of a query must use the same view, because counts from different views cannot be summed. False for
+ * older runs (random stream version 1), which were recorded before this rule was added.
  */
 function isQueryPinnedToView({ dice }: ClientCtx): boolean {
   return dice !== 1
@@ -311,7 +311,7 @@ function onScanned(state: State, from: NodeId, m: Scanned, ctx: ClientCtx): void
   end(state, 'ok', total, 0, '', ctx)
 }
 
-/** On timeout, retries at the key's next replica (or the same one), or gives up at the retry limit. */
+/** Handles a timeout by retrying on the key's next replica, which may be the same node. Gives up at the retry limit. */
 function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   const { task } = memory

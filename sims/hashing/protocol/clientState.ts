@@ -6,12 +6,15 @@ import type { View } from './layout.ts'
 
 export interface Task {
   readonly f: 'read' | 'write' | 'both' | 'query'
-  /** A post, a pair of posts such as "post:010+post:011", or a query subject such as "recent" or "user:07". */
+  /**
+   * The target of the operation: a post, a pair of posts such as "post:010+post:011", or a query such as "recent" or
+   * "user:07".
+   */
   readonly key: string
   readonly value: number
   /** The keys to read or write: `key` itself, or its salted variants. */
   names: readonly string[]
-  /** In a two-key write, the second key while the first is being written. Otherwise null. */
+  /** In a two-key write, holds the second key while the first key is being written. Otherwise null. */
   next: string | null
   /** 'get' reads the latest version or the value, 'put' writes, and 'scan' counts across nodes. */
   step: 'get' | 'put' | 'scan'
@@ -24,7 +27,7 @@ export interface Task {
   heard: Record<string, number>
   /** The nodes that a query is sent to, or null until they are chosen. */
   nodes: readonly NodeId[] | null
-  /** Selects the replica to try first, as a fraction of the replica count in [0, 1). */
+  /** A fraction in [0, 1) that selects which replica to try first. */
   readonly start: number
   attempts: number
   operation: number
@@ -48,7 +51,7 @@ export interface CachedRead {
 
 export interface ClientMemory {
   view: View | null
-  /** Partition owners looked up at the directory, keyed by "p" plus the partition number. */
+  /** Partition owners that were looked up in the directory, keyed by "p" plus the partition number. */
   located: Readonly<Record<string, NodeId>>
   /** Number of the latest operation. */
   n: number

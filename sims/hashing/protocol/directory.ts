@@ -18,7 +18,10 @@ export interface KnownNode extends Member {
 }
 
 export interface DirectoryDisk {
-  /** If empty, defaults to all storage and cache nodes, each on its own host. */
+  /**
+   * The nodes that the directory knows about. If the list is empty, it defaults to all storage and cache nodes, each on
+   * its own host.
+   */
   readonly seats: readonly KnownNode[]
   readonly view: View | null
 }
@@ -26,7 +29,7 @@ export interface DirectoryDisk {
 export interface DirectoryMemory {
   /** The latest epoch that each node and client has acknowledged. */
   seen: Record<NodeId, number>
-  /** The latest epoch for which each member has received all its keys. */
+  /** For each member, the latest epoch in which it has finished receiving its keys. */
   ready: Record<NodeId, number>
   /** When the last message from each node arrived. */
   heardUs: Record<NodeId, number>
@@ -140,8 +143,8 @@ function sendView({ disk }: State, to: NodeId, epoch: number, ctx: DirectoryCtx)
 const CLIENT_VIEWS = new WeakMap<View, View>()
 
 /**
- * The view as sent to clients. Under the directory scheme it omits the partition table, so clients must look up each
- * partition.
+ * Returns the view that is sent to clients. Under the directory scheme the partition table is omitted, so clients must
+ * look up each partition.
  */
 export function withoutTable(view: View): View {
   if (view.now.scheme !== 'directory') return view
@@ -165,8 +168,8 @@ function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): voi
 // Layout changes.
 
 /**
- * Announces a new layout. If a rebalancing is in progress, the layout that keys move from is kept, and only the target
- * layout changes.
+ * Announces a new layout. If a rebalancing is already in progress, its source layout is kept and only the target layout
+ * changes.
  */
 function change(state: State, now: Layout, ctx: DirectoryCtx): void {
   const { view } = state.disk
@@ -232,7 +235,7 @@ function onReady(state: State, from: NodeId, { epoch }: Ready, ctx: DirectoryCtx
   announce(state, { ...view, epoch: view.epoch + 1, was: null }, ctx)
 }
 
-/** Replies with the owner of a partition, from the table that only the directory has. */
+/** Replies with the owner of a partition, looked up in the directory's partition table. */
 function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: DirectoryCtx): void {
   const owner = disk.view?.now.deal?.owners[part]
   if (disk.view === null || owner === undefined) return ctx.note('noSuchPart', part, from)
@@ -240,7 +243,7 @@ function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: Director
   ctx.send(from, { type: 'Located', part, owner, epoch: disk.view.epoch })
 }
 
-// Periodic work and user orders.
+// Periodic work and user commands.
 
 function tick(state: State, ctx: DirectoryCtx): void {
   const { disk, memory } = state
@@ -282,7 +285,7 @@ function removeUnresponsiveMembers(state: State, view: View, ctx: DirectoryCtx):
   if (removeAfterUs === 0) return
   const wasAsking = ctx.now() - memory.lastPingUs < 2 * TICK_US
   memory.lastPingUs = ctx.now()
-  // If pings have only just started or resumed, reset the timeouts: members had no chance to reply.
+  // If pinging has only just started or resumed, reset the timeouts, because members have had no chance to reply.
   if (!wasAsking) for (const { id } of view.now.members) memory.heardUs[id] = ctx.now()
   const silentUs = (id: NodeId) => ctx.now() - (memory.heardUs[id] ?? 0)
   const silent = view.now.members.filter(({ id }) => silentUs(id) > removeAfterUs).map(({ id }) => id)

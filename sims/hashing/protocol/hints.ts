@@ -12,7 +12,7 @@ const TRY_EVERY_US = 250_000
 const MAX_HINTS = 200
 
 /**
- * Expires operations that are past their deadline. A completed write leaves a hint for each replica that did not
+ * Expires operations that are past their deadline. For a completed write, stores a hint for each replica that did not
  * acknowledge it.
  */
 export function onOpsTimer(state: State, ctx: StoreCtx): void {

@@ -37,7 +37,7 @@ export function pairOf(name: string): readonly string[] {
   return name.split('+')
 }
 
-/** The hot key, if the workload has one. */
+/** The key that is hot when the workload has a hot key. */
 export function celebrityKeyOf(posts: number): string {
   return postName(Math.floor(posts / 3))
 }
@@ -52,8 +52,8 @@ export function allKeys(posts: number): readonly string[] {
 export const NAMED_KEYS_PLAN = {
   keys: 'cherry mango kiwi clove kale banana mint wheat grape leek oat cumin'.split(' '),
   /**
-   * This seed was chosen so that, with nodes A to D, the labels do not overlap and a join moves the expected share of
-   * the keys.
+   * This seed was chosen so that, with nodes A to D, the key labels do not overlap and adding a node moves the expected
+   * share of the keys.
    */
   hashSeed: 569_834,
 }
@@ -79,12 +79,12 @@ export function regionOfUser(user: string): string {
   return last < 6 ? 'region:eu' : last < 9 ? 'region:us' : 'region:ap'
 }
 
-/** The day on which a post was written: one of ten, with today last. */
+/** The day on which a post was written. There are ten days, and the last one is today. */
 function dayOf(key: string, posts: number): string {
   return `day:${Math.min(DAYS - 1, Math.floor((postIndex(key) * DAYS) / posts))}`
 }
 
-/** The partition key: the string that is hashed, or sorted, to place a key. */
+/** Returns the partition key, which is the string that is hashed or sorted to decide where a key is stored. */
 export function partitionText(key: string, by: PartitionBy, posts: number): string {
   if (by === 'user') return userOf(key)
   if (by === 'region') return regionOf(key)
@@ -103,8 +103,8 @@ export function matchesQuery(key: string, query: QueryBy, of: string, posts: num
 }
 
 /**
- * Returns the start keys of `ranges` equally sized initial ranges, or of fewer ranges if there are not enough distinct
- * partition keys.
+ * Returns the start keys that divide the data into `ranges` ranges of equal size. Returns fewer if there are not enough
+ * distinct partition keys.
  */
 export function evenStarts(
   posts: number,

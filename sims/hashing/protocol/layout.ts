@@ -25,7 +25,7 @@ import type {
 import { rangeOf } from './placement/ranges.ts'
 import { schemeOf } from './placement/schemes.ts'
 
-/** How many of a key's replicas a write or a read waits for. */
+/** The number of replicas that must respond to a read or a write. */
 export type Policy = 'one' | 'majority' | 'all'
 
 export interface Layout {
@@ -38,9 +38,9 @@ export interface Layout {
   readonly starts: readonly string[]
   readonly deal: PartitionAssignment | null
   readonly copies: number
-  /** Whether replicas are placed in different failure domains, as far as there are enough domains. */
+  /** Whether replicas are placed in different failure domains, as far as the number of domains allows. */
   readonly isSpread: boolean
-  /** The failure domain level that replicas must not share. Defaults to 'host'. */
+  /** The level at which replicas must be in different failure domains. Defaults to 'host'. */
   readonly apart?: FailureDomainLevel
   readonly writes: Policy
   readonly reads: Policy
@@ -126,7 +126,10 @@ export function allOwners({ now, was }: View, key: string): readonly NodeId[] {
   return [...owners, ...ownersOf(was, key).filter((node) => !owners.includes(node))]
 }
 
-/** Counts the keys whose primary differs between two layouts, whatever setting or membership change caused it. */
+/**
+ * Counts the keys whose primary differs between two layouts, regardless of which setting or membership change caused
+ * the difference.
+ */
 export function movesOfLayouts(before: Layout, now: Layout): Moves {
   const keys = keysOf(now)
   return movesOf(
@@ -161,9 +164,9 @@ export function hasOverlappingQuorums(layout: Layout): boolean {
 }
 
 /**
- * The fencing quorum: how many of a key's previous replicas a new replica must hear from in the new epoch. Any set of
- * this size intersects every old read and write quorum. Its members therefore hold every acknowledged write between
- * them and, because they reject requests from the old epoch, no quorum can form in that epoch any more.
+ * The size of the fencing quorum: the number of a key's previous replicas that must reply to a new replica in the new
+ * epoch. Any set of this size intersects every old read and write quorum, so together its members hold every
+ * acknowledged write. They also reject requests from the old epoch, so no more quorums can form in that epoch.
  */
 export function fencingQuorumOf(was: Layout): number {
   const copies = copiesIn(was)
@@ -171,8 +174,8 @@ export function fencingQuorumOf(was: Layout): number {
 }
 
 /**
- * Whether replicas that keep a key must catch up too. True if the old write quorum allowed more stale replicas than the
- * new one does.
+ * Whether a key's existing replicas must also catch up, and not just its new ones. This is needed if the old write
+ * quorum tolerated more stale replicas than the new one does.
  */
 function mustAllCatchUp(was: Layout, now: Layout): boolean {
   const lacking = (layout: Layout) => copiesIn(layout) - quorumSizeOf(layout.writes, copiesIn(layout))
@@ -182,14 +185,14 @@ function mustAllCatchUp(was: Layout, now: Layout): boolean {
 // Queries over many keys.
 
 /**
- * Whether the layout is enough to locate keys. False for a client's copy under the directory scheme, which lacks the
- * partition table.
+ * Whether the layout has enough information to locate keys. False for a client's copy under the directory scheme,
+ * because that copy lacks the partition table.
  */
 export function canLocateKeys({ deal }: Layout): boolean {
   return deal === null || deal.owners.length > 0
 }
 
-/** The nodes that a query must be sent to in order to cover all matching keys. */
+/** Returns the nodes that must be queried to cover all matching keys. */
 export function nodesFor(layout: Layout, query: QueryBy, of: string): readonly NodeId[] {
   const everyone = layout.members.map(({ id }) => id)
   if (!canLocateKeys(layout)) return everyone
@@ -220,7 +223,7 @@ export function deepFrozenCopy<T>(value: T): T {
   return Object.freeze(Object.fromEntries(parts)) as T
 }
 
-/** Whether this node takes over any of the keys that the store was created with. */
+/** Whether this node takes over any of the store's initial keys. */
 export function isOwedKeys(was: Layout, now: Layout, id: NodeId): boolean {
   return keysOf(now).some((key) => takesOver(was, now, id, key))
 }

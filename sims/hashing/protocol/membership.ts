@@ -1,6 +1,6 @@
-// A node's handling of views (cluster maps). A view with a higher epoch replaces the current one, whoever sent it. A
-// message from a later epoch is held until that view arrives. A message from an earlier epoch is rejected, and the
-// sender gets the current view.
+// Handles views (cluster maps) on a storage node. A view with a higher epoch replaces the current one, regardless of
+// who sent it. A message from a later epoch is held until that epoch's view arrives. A message from an earlier epoch is
+// rejected, and the node sends back its current view.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View } from './layout.ts'
@@ -10,8 +10,8 @@ import { INITIAL_RECORD, type State, type StoreCtx, storeNewerRecords } from './
 /** The retry interval for membership requests. */
 const MEMBERSHIP_RETRY_US = 150_000
 /**
- * The maximum number of messages held for a view that has not arrived. Further ones are dropped, and their senders
- * retry.
+ * The maximum number of messages that a node holds while it waits for a newer view. Further messages are dropped, and
+ * their senders retry.
  */
 const MAX_PARKED = 100
 
@@ -45,15 +45,15 @@ function requestMembershipChange({ disk }: State, ctx: StoreCtx): void {
   ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
 
-/** Handles a user's order to join or leave. */
+/** Handles a user's command to join or leave. */
 export function onMembershipOrder(state: State, wants: 'in' | 'out', ctx: StoreCtx): void {
   ctx.write('hasLeft', wants === 'out')
   requestMembershipChange(state, ctx)
 }
 
 /**
- * Adopts the view if it is newer, and acknowledges it. Returns true if it was new, in which case the caller must
- * rebuild any state derived from the view.
+ * Adopts the view if it is newer than the current one, and acknowledges it. Returns true if the view was adopted, in
+ * which case the caller must rebuild any state derived from the view.
  */
 export function receiveView(state: State, view: View, ctx: StoreCtx): boolean {
   const { disk } = state
@@ -79,7 +79,7 @@ function adopt(state: State, view: View, ctx: StoreCtx): void {
     drop(state, view, hintUnclaimed(state, moving, view, ctx), ctx)
   const isIn = isMember(view.now, ctx.id)
   ctx.clearTimer('view')
-  // The node was removed as unresponsive without having asked to leave, so it asks to rejoin.
+  // The directory removed this node because it was unresponsive. The node never asked to leave, so it asks to rejoin.
   if (wasMember && !isIn && !state.disk.hasLeft) requestMembershipChange(state, ctx)
   else if (isIn === state.disk.hasLeft) ctx.setTimer('view', MEMBERSHIP_RETRY_US)
 }
@@ -98,9 +98,9 @@ function load(state: State, { origin }: View, ctx: StoreCtx): void {
 }
 
 /**
- * Stores hints for client-added keys that rebalancing would otherwise drop, and returns those keys so that they are
- * retained. A node pulls keys only if it takes over one of the initial keys, so the new owner of a client-added key may
- * never have pulled it.
+ * Prevents rebalancing from dropping keys that clients added during the run. A node pulls keys only if it takes over
+ * one of the initial keys, so the new owner of an added key may never have pulled it. Stores a hint for each such key,
+ * and returns the keys so that the caller retains them.
  */
 function hintUnclaimed(
   { disk }: State,
@@ -140,8 +140,8 @@ function drop({ disk }: State, view: View, unclaimed: readonly string[], ctx: St
 }
 
 /**
- * Whether a query or a message from another node carries this node's epoch. A message from a later epoch is held while
- * the node requests that view. A message from an earlier epoch is rejected, and the sender gets the current view. A
+ * Whether a query or a node-to-node message has the same epoch as this node. A message from a later epoch is held while
+ * the node requests that view. A message from an earlier epoch is rejected, and the node sends back its current view. A
  * quorum therefore never spans two epochs.
  */
 export function isOfEpoch(
@@ -162,7 +162,10 @@ export function isOfEpoch(
   return false
 }
 
-/** Holds the message until its view arrives, and requests that view from the sender, which must have it. */
+/**
+ * Holds a message from a later epoch until that epoch's view arrives. Requests the view from the sender, which is known
+ * to have it.
+ */
 export function park({ disk, memory }: State, from: NodeId, message: StoreMessage, ctx: StoreCtx): void {
   const epoch = disk.view?.epoch ?? 0
   if (memory.parked.length < MAX_PARKED) memory.parked.push({ from, message })

@@ -1,4 +1,4 @@
-// The messages of the store. Requests carry the epoch of the sender's view, which is how nodes detect that their views
+// The store's message types. Requests carry the epoch of the sender's view, which lets nodes detect that their views
 // differ.
 
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -94,7 +94,7 @@ export interface Done {
   readonly epoch: number
 }
 
-/** A query: counts the matching posts for which the recipient is the primary. */
+/** A query that counts the matching posts whose primary is the recipient. */
 export interface Scan {
   readonly type: 'Scan'
   readonly n: number

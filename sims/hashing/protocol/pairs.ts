@@ -5,7 +5,7 @@ import type { Operation } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
 import { pairOf } from './keys.ts'
 
-/** The abandoned two-key writes that were applied to exactly one of their keys. */
+/** Lists the two-key writes that the client gave up on after only one of the two keys was written. */
 export function listPartialWrites(
   nodes: readonly NodeView[],
   history: readonly Operation[],
@@ -22,7 +22,10 @@ export function listPartialWrites(
   })
 }
 
-/** The single-key operations on keys that no two-key write touched. Only these can be checked key by key. */
+/**
+ * Lists the single-key operations, excluding those on keys that a two-key write touched. Only these operations can be
+ * checked one key at a time.
+ */
 export function listSingleKeyOperations(history: readonly Operation[]): readonly Operation[] {
   const paired = new Set(history.flatMap(({ f, key }) => (f === 'both' ? pairOf(key) : [])))
   return history.filter(({ f, key }) => (f === 'read' || f === 'write') && !paired.has(key))

@@ -1,4 +1,4 @@
-// Builds the layout that the settings call for. Disabled placement rules take effect here.
+// Builds a layout from the settings. This is where disabled placement rules take effect.
 
 import type { Plan } from '../../../src/kit/index.ts'
 import type { StoreSettings } from '../settings.ts'
@@ -51,7 +51,8 @@ export function planLayout(
 }
 
 /**
- * The partition assignment. It builds on the previous one, unless the scheme, partition count or partition key changed.
+ * Computes the partition assignment. It starts from the previous assignment, unless the scheme, partition count or
+ * partition key changed.
  */
 function assignmentFor(layout: Layout, before: Layout | null): Layout['deal'] {
   const { deal } = schemeOf(layout.scheme)

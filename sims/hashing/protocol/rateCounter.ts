@@ -29,7 +29,9 @@ export function recentCountOf(pace: RateCounter, nowUs: number): number {
   return previousQuarterCount(pace, nowUs) + (pace.quarter === quarterOf(nowUs) ? pace.count : 0)
 }
 
-/** The number of requests that a node served recently. 0 if it is down, because a crash clears its memory. */
+/**
+ * The number of requests that a node served recently. Returns 0 if the node is down, because a crash clears its memory.
+ */
 export function recentlyServedCount(
   memory: { readonly servedPace: RateCounter } | null,
   nowUs: number,

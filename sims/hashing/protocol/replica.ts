@@ -1,5 +1,5 @@
-// A replica's handling of requests from the coordinator: it serves reads, and acknowledges writes once they are on
-// disk.
+// Handles requests from the coordinator on a replica. The replica serves reads, and acknowledges writes once they are
+// on disk.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isOfEpoch } from './membership.ts'

@@ -25,8 +25,8 @@ import {
 /** The limit on forwarding hops, so that nodes with different views cannot bounce a request between them forever. */
 const MAX_HOPS = 3
 /**
- * After this long, plus a round trip, the coordinator stops waiting for replicas and stores hints for those that missed
- * a write.
+ * The coordinator waits this long, plus a round trip, for replicas to respond. It then stores a hint for each replica
+ * that missed a write.
  */
 const LINGER_US = 80_000
 
@@ -91,11 +91,11 @@ function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx)
   if (owners.includes(ctx.id)) serveLocalReplica(state, op, ctx)
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
-  // One timer covers all pending operations, so it is set only for the first pending operation.
+  // All pending operations share one timer, so set it only if this is the only pending operation.
   if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US + 2 * ctx.farthestUs)
 }
 
-/** The replicas to contact: those of both the old and the new layout. */
+/** The replicas to contact, from both the old and the new layout. */
 function askedOwners(view: View, key: string, type: 'Get' | 'Put', ctx: StoreCtx): readonly NodeId[] {
   // With this rule disabled, writes during rebalancing do not reach the new owners.
   const isForgetful = ctx.broken.forgetsDuringMove === true && view.was !== null && type === 'Put'
@@ -141,7 +141,7 @@ function onAnswer(state: State, from: NodeId, m: ReadReply | Stored, rec: Rec | 
   progress(state, view, op, ctx)
 }
 
-/** Replies to the client once a quorum has responded, and removes the operation once all replicas have. */
+/** Replies to the client once a quorum has responded, and removes the operation once all replicas have responded. */
 function progress(state: State, view: View, op: Op, ctx: StoreCtx): void {
   if (!op.isAnswered && hasRequiredQuorums(view, op, ctx)) {
     op.isAnswered = true

@@ -1,5 +1,5 @@
-// Client-side routing: a request goes to a replica according to the client's view or, under the directory scheme, to
-// the node that the directory returned.
+// Client-side routing. A request goes to one of the key's replicas according to the client's view. Under the directory
+// scheme, it goes to the node that the directory lookup returned.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ClientCtx, ClientMemory, Task } from './clientState.ts'

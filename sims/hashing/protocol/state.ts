@@ -45,7 +45,7 @@ export interface Op {
    */
   heard: Record<NodeId, Rec | null>
   isAnswered: boolean
-  /** The deadline, after which replicas that have not acknowledged a write get a hint. */
+  /** The deadline. After it passes, a hint is stored for each replica that has not acknowledged the write. */
   dueUs: number
 }
 
@@ -65,7 +65,10 @@ export interface Pull {
   isReady: boolean
 }
 
-/** A message that is held until its epoch's view arrives, or a request that is held until its key arrives. */
+/**
+ * A message that is held until the view for its epoch arrives, or a request that is held until its key has been
+ * transferred.
+ */
 interface ParkedMessage<M = StoreMessage> {
   readonly from: NodeId
   readonly message: M
@@ -73,7 +76,7 @@ interface ParkedMessage<M = StoreMessage> {
 
 export interface Memory {
   ops: Op[]
-  /** The last operation id. It starts from the clock, so that ids exceed all those used before a crash. */
+  /** The last operation id. It is initialized from the clock, so that new ids exceed all those used before a crash. */
   lastOp: number
   pull: Pull | null
   parked: ParkedMessage[]
@@ -133,7 +136,7 @@ export function dataAt({ data }: Disk, key: string): Rec | null {
   return data[key] ?? null
 }
 
-/** Writes the records that are newer than the stored ones, and returns their number. */
+/** Stores each record that is newer than the one on disk, and returns how many were stored. */
 export function storeNewerRecords(
   { disk }: State,
   records: readonly { readonly key: string; readonly rec: Rec }[],

@@ -82,7 +82,7 @@ export const store: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     answerWaiting(state, ctx)
-    ctx.sync() // Also sync writes that no reply depends on.
+    ctx.sync() // Also sync any writes that no reply is waiting for.
   },
 
   onTimer(state, timer, ctx) {

@@ -3,7 +3,8 @@
 // are not fetched again.
 //
 // A node that has replied in the new epoch rejects requests from older epochs. So once enough of a key's previous
-// replicas have sent their digests, every acknowledged write is either on one of them or also goes to the new replicas.
+// replicas have sent their digests, every acknowledged write is either stored on one of those replicas or also sent to
+// the new replicas.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import {
@@ -29,8 +30,8 @@ import {
 } from './state.ts'
 
 /**
- * The base retry timeout. The round-trip time and the batch transfer time are added to it, and it backs off
- * exponentially.
+ * The base retry timeout. The actual timeout also includes the round-trip time and the batch transfer time, and backs
+ * off exponentially.
  */
 const PULL_RETRY_US = 200_000
 /** The timeout doubles on each retry, up to this factor. */
@@ -52,8 +53,8 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
 }
 
 /**
- * Sets the retry timer. The timeout includes the transfer time, because requesting a batch that is still in flight
- * would only delay that batch.
+ * Sets the retry timer. The timeout includes the transfer time, because requesting a batch again while it is still in
+ * flight would only delay it.
  */
 function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
@@ -129,7 +130,7 @@ function sourceOf({ memory }: State, from: NodeId, epoch: number): Source | null
   return memory.pull?.epoch === epoch ? (memory.pull.sources[from] ?? null) : null
 }
 
-/** The items in a source's digest that this node lacks or has in an older version. */
+/** Returns the items in a source's digest that are missing or outdated on this node. */
 function missing({ disk }: State, { items }: Source): readonly Item[] {
   return (items ?? []).filter((item) => isNewer(item, dataAt(disk, item.key)))
 }
@@ -147,7 +148,7 @@ function requestNextBatch(state: State, from: NodeId, source: Source, ctx: Store
   ctx.send(from, { type: 'Want', epoch: pull.epoch, count: keys.length, keys: source.asked })
 }
 
-/** Retries outstanding requests or, once this node is ready, resends Ready until the rebalancing ends. */
+/** Retries outstanding requests. Once this node has all its keys, resends Ready instead, until the rebalancing ends. */
 export function onPullTimer(state: State, ctx: StoreCtx): void {
   const { memory, disk } = state
   const { pull } = memory
@@ -188,7 +189,7 @@ function checkReady(state: State, view: View, ctx: StoreCtx): void {
   ctx.send(directoryOf(ctx), { type: 'Ready', epoch: view.epoch })
 }
 
-/** The number of previous members that may fail to reply without leaving any key short of a fencing quorum. */
+/** The maximum number of previous members that can fail to reply while every key still has a fencing quorum. */
 export function maxSilentSources(was: Layout): number {
   return copiesIn(was) - fencingQuorumOf(was)
 }

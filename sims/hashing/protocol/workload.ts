@@ -1,5 +1,5 @@
-// Key selection for the automatic workload: uniform, or skewed to hot keys for a share of operations. Every operation
-// makes the same number of random draws, whatever the traffic pattern.
+// Picks keys for the automatic workload, either uniformly or with a share of operations going to hot keys. Every
+// operation makes the same number of random draws, regardless of the traffic pattern.
 
 import type { ClientCtx } from './clientState.ts'
 import { celebrityKeyOf, firstRecent, namedKeys, postName } from './keys.ts'

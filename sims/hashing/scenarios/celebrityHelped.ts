@@ -17,8 +17,8 @@ function during(story: Story, remedy: number): number {
 }
 
 /**
- * Returns the trace row of the `next` intervention, which ends mitigation number `remedy`, and the busiest node's share
- * of requests during that mitigation.
+ * Returns the busiest node's share of requests during mitigation number `remedy`, along with the trace row of the
+ * `next` intervention, which ends that mitigation.
  */
 function afterRemedy(story: Story, remedy: number, next: string): NarratedMoment | null {
   const row = story.intervention(next)

@@ -51,7 +51,7 @@ function dataNodes(cluster: Cluster, process: string): ScenarioNode[] {
   return knownNodesOf(cluster).map((seat) => ({ id: seat.id, process, written: writtenOf(seat) }))
 }
 
-/** Converts a node to its region and options in the cluster notation. Domains are written as "a/rack 1/host 1". */
+/** Describes a node's region and options in the cluster notation. A failure domain has the form "a/rack 1/host 1". */
 function writtenOf({ id, weight, domain, isSpare }: KnownNode): NonNullable<ScenarioNode['written']> {
   const [host, rack, region = null] = domain.split('/').reverse()
   const options = [isSpare && 'spare', weight !== 1 && `weight ${weight}`, rack, host !== id && host]
@@ -92,7 +92,7 @@ export function slow(id: string, atMs: number, node: string, eachMs: number): In
   return { id, atUs: atMs * MS, do: { kind: 'slow', node, serviceUs: eachMs * MS } }
 }
 
-/** An order to the directory, such as removing a node, splitting a range or changing a weight. */
+/** Sends a command to the directory, such as removing a node, splitting a range or changing a weight. */
 export function orderDirectory(
   id: string,
   atMs: number,
@@ -125,7 +125,10 @@ export function latencies(
 
 const ANSWERS: ReadonlySet<string> = new Set(['hasIt', 'wroteIt', 'found', 'wrote', 'foundNothing'])
 
-/** The busiest node's share of all requests served in a time range, including those served from client caches. */
+/**
+ * The busiest node's share of all requests served in a time range. The total includes requests served from client
+ * caches.
+ */
 export function busiestShare({ notes }: Story, fromMs: number, untilMs: number): number {
   const counts: Record<string, number> = {}
   const now = notes.filter(({ atUs }) => atUs >= fromMs * MS && atUs < untilMs * MS)

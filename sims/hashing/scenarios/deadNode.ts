@@ -10,7 +10,7 @@ import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const DIE_MS = 400
 
-/** The flows of keys from `node` to their new primaries, largest first. */
+/** Returns how many of `node`'s keys moved to each new primary, largest count first. */
 function takeoverFlows(story: Story, node: string): readonly Flow[] {
   const { origin, now } = viewOf(story)
   return movesOfLayouts(origin, now).flows.filter(({ from }) => from === node)
@@ -27,7 +27,7 @@ function isPlain(story: Story): boolean {
   return scheme === 'ring' && tokens === 1 && copies === 3
 }
 
-/** The scenario in which `node`, one of six, crashes. The captions depend on how many keys it owned. */
+/** Builds a scenario in which `node`, one of six nodes, crashes. The captions depend on how many keys it owned. */
 function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'question'> {
   return {
     sim: 'hashing',

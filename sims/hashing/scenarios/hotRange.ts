@@ -32,7 +32,9 @@ function isHot(story: Story): boolean {
   )
 }
 
-/** Returns the note for the range split that an intervention caused. The note gives the split key and the new owner. */
+/**
+ * Returns the note for the range split triggered by an intervention. The note contains the split key and the new owner.
+ */
 function splitAt(story: Story, intervention: string): StoryNote<'splits'> | null {
   const row = story.intervention(intervention)
   return story.first('splits', (note) => note.row === row)

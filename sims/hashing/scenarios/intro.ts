@@ -37,7 +37,10 @@ const PHASES = {
 
 type Phase = keyof typeof PHASES
 
-/** The moment at which a phase's keys have finished moving. Null if this run has a different layout at that point. */
+/**
+ * The moment at which keys have finished moving in this phase. Null if the run does not have the expected layout at
+ * that point.
+ */
 function settled(story: Story, phase: Phase): (NarratedMoment & { readonly layout: Layout }) | null {
   const { fromMs, scheme, members, tokens } = PHASES[phase]
   const row = story.first('settles', undefined, fromMs * MS)?.row

@@ -1,5 +1,5 @@
-// Three shard keys, tried in sequence in one run. For queries by user, sharding by region is too coarse, sharding by
-// post is too fine, and sharding by user fits. A different query would need a different shard key.
+// Three shard keys, tried in sequence in one run. For queries by user, sharding by region is too coarse and sharding by
+// post is too fine, so user is the right shard key. A different query would need a different shard key.
 
 import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
@@ -24,7 +24,7 @@ function settledAt(story: Story, fromMs: number): number {
   return (story.first('settles', undefined, fromMs * MS)?.atUs ?? story.endUs) / MS
 }
 
-/** The fullest node's initial key count divided by the mean. */
+/** The highest initial key count of any node, divided by the mean. */
 function fullestAtStart(story: Story): number {
   const loaded = story.notes.filter((note) => note.code === 'loaded').map(({ fields }) => fields.count)
   return (Math.max(...loaded) * 6) / allKeys(POSTS).length

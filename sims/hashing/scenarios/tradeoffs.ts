@@ -38,7 +38,9 @@ export const VIRTUAL_NODES = {
   systems: 'Cassandra with vnodes',
 }
 
-/** What a client must store to route a request: ring positions, partitions, or just the members. */
+/**
+ * The number of entries that a client must store to route requests: ring positions, partitions, or just the members.
+ */
 export const routingEntries = {
   measure(story: Story) {
     const { now } = viewOf(story)

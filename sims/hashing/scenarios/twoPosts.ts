@@ -1,5 +1,6 @@
-// Two posts by one user should change together. If they are on different nodes, one write can succeed while the other
-// fails. If they are on the same node, and that node is either up or down throughout, both succeed or both fail.
+// Two posts by the same user should be updated together. If they are on different nodes, one write can succeed while
+// the other fails. If they are on the same node, both writes succeed or both fail, as long as that node stays up or
+// stays down.
 
 import type { Intervention } from '../../../src/kit/index.ts'
 import { count, crash, guaranteesHold, MS } from '../../../src/kit/index.ts'

@@ -11,7 +11,7 @@ import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const OPENS_MS = 100
 
-/** The fullest node's share of the ring divided by its fair share. */
+/** The most loaded node's share of the ring divided by its fair share. */
 function fullest(story: Story): number {
   const { now } = viewOf(story)
   const ring = placementOf(now)

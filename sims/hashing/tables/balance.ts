@@ -1,5 +1,5 @@
-// Ring balance and key movement, measured over many rings and compared with theory. The share of a node with v of nv
-// tokens is Beta(v, (n-1)v) distributed, and a new node's share is 1/(n+1) on average.
+// Measures ring balance and key movement over many rings, and compares the results with theory. With n nodes of v
+// tokens each, a node's share follows a Beta(v, (n-1)v) distribution, and a new node's share is 1/(n+1) on average.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { jump } from '../protocol/placement/jump.ts'
@@ -27,7 +27,7 @@ export const balance: Table = {
     return [
       ...POINTS.flatMap((points) => ringRows(points, rings)),
       row('busiest heir of a dead node, 1 point', sampleTakeoverShare(1, rings), 1, 0),
-      // The published figure is "about a fifth". The reference value here, 0.19, is a measurement.
+      // The published figure is only "about a fifth", so the reference value of 0.19 was obtained by measurement.
       row('busiest heir of a dead node, 100 points', sampleTakeoverShare(100, rings), 0.19, 0.015),
       moveRow('moved by modulo, 10 to 11 nodes', keys, modulo, 10 / 11),
       moveRow('moved by jump hash, 10 to 11 nodes', keys, jump, 1 / 11),
@@ -60,7 +60,7 @@ function ringRows(points: (typeof POINTS)[number], rings: number): TableRow[] {
       label: `sd over mean, ${each}`,
       measured: sd,
       published: Math.sqrt((NODES - 1) / (NODES * points + 1)),
-      // The error of a square root is the error of the square divided by twice the root.
+      // Error propagation: the error of sqrt(x) is the error of x divided by 2 * sqrt(x).
       allowed: (3 * squares.error) / (2 * sd),
       unit: '',
     },
@@ -71,14 +71,17 @@ function ringRows(points: (typeof POINTS)[number], rings: number): TableRow[] {
 }
 
 /**
- * Samples the largest fraction of a failed node's keys that one node takes over. With one token per node, it is always
- * 1.
+ * Samples the largest fraction of a failed node's keys that any single node takes over. With one token per node, this
+ * fraction is always 1.
  */
 function sampleTakeoverShare(points: number, rings: number): Sample {
   return overRings(rings, (salt) => takeoverShareOf(points, salt))
 }
 
-/** The largest takeover fraction on one ring. Each arc of the failed node goes to the owner of the next token. */
+/**
+ * Computes the largest fraction of a failed node's keys that any single node takes over, for one ring. Each arc of the
+ * failed node goes to the owner of the next token.
+ */
 function takeoverShareOf(points: number, salt: number): number {
   const before = ringWith(NODES, points, salt)
   const after = placeOnRing(before.members.slice(1), { ...DEFAULT_OPTIONS, ...before.options }, before)
@@ -90,7 +93,7 @@ function takeoverShareOf(points: number, salt: number): number {
 function moveRow(label: string, keys: Keys, { place }: Scheme, published: number): TableRow {
   const [before, after] = [NODES, NODES + 1].map((count) => place(nodes(count), DEFAULT_OPTIONS, null))
   const measured = movesBetween(before!, after!, keys).moved / keys.hashes.length
-  // Keys are independent, so the fraction that moves has a binomial error.
+  // Keys move independently, so the standard error of the moved fraction is that of a binomial proportion.
   const allowed = 3 * Math.sqrt((published * (1 - published)) / keys.hashes.length)
   return { label, measured, published, allowed, unit: '' }
 }
@@ -114,7 +117,7 @@ function sampleOf(values: readonly number[]): Sample {
   return { mean, error: Math.sqrt(squares / (values.length - 1) / values.length) }
 }
 
-/** The tolerance is three standard errors plus the rounding of the published figure. */
+/** The tolerance is three standard errors plus the rounding error of the published figure. */
 function row(label: string, { mean, error }: Sample, published: number, rounding: number): TableRow {
   return { label, measured: mean, published, allowed: 3 * error + rounding, unit: '' }
 }

@@ -1,4 +1,4 @@
-// Finds the keys that no request can read or write under the current faults.
+// Finds the keys that cannot be read or written under the current faults.
 
 import { listNodes, type NodeId, nodesRunning, pluralize } from '../../../src/kit/index.ts'
 import {

@@ -1,4 +1,5 @@
-// Metrics for the balance of keys and requests compared with theory, and for the keys moved by the latest change.
+// Metrics for how evenly keys and requests are spread, compared with theory, and for how many keys the latest change
+// moved.
 
 import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
 import { listLostKeys } from '../observer/lostKeys.ts'
@@ -48,7 +49,10 @@ export function evennessOf(layout: Layout): Evenness {
   return evenness([...counts.values()], layout.members)
 }
 
-/** The largest fraction of a departed node's keys that one node took over. Empty if no node left. */
+/**
+ * The largest fraction of a removed node's keys that any single node took over. Empty if the change did not remove a
+ * node.
+ */
 function takeoverMetrics({ before, now }: Change): readonly Metric[] {
   const went = (before?.members ?? []).filter(({ id }) => now.members.every((member) => member.id !== id))
   if (before === null || went.length === 0) return []
@@ -79,9 +83,9 @@ const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set([
 ])
 
 /**
- * The expected coefficient of variation (stddev/mean) of key counts. Its square is the sum of (n-1)/(nv+1), from the
- * Beta(v, (n-1)v) distribution of ring shares, and (n-1)/K, from sampling K keys. Null if shares are assigned rather
- * than random, or are uneven by design.
+ * The expected coefficient of variation (stddev/mean) of key counts. Its square is the sum of two terms: (n-1)/(nv+1)
+ * from the Beta(v, (n-1)v) distribution of ring shares, and (n-1)/K from sampling K keys. Returns null if shares are
+ * assigned rather than random, or are uneven by design.
  */
 function expectedSpread(
   { scheme, members, tokens, partitionBy }: Pick<Layout, 'scheme' | 'members' | 'tokens' | 'partitionBy'>,
@@ -105,7 +109,7 @@ export function transferMetrics({ nodes, truth }: PictureView, change: Change): 
   ]
 }
 
-/** The number of replicas placed on nodes that did not hold the key before, out of all replicas. */
+/** Reports how many of all the replicas were placed on a node that did not hold the key before. */
 function copiesMoved({ before, now }: Change): readonly Metric[] {
   if (before === null || Math.max(before.copies, now.copies) === 1) return []
   const keys = keysOf(now)
@@ -115,8 +119,8 @@ function copiesMoved({ before, now }: Change): readonly Metric[] {
 }
 
 /**
- * Counts the keys that are on no disk, and the keys without a majority of their replicas. During rebalancing it uses
- * the old layout.
+ * Counts the keys that are not on any disk, and the keys that lack a majority of their replicas. During rebalancing,
+ * the old layout is used.
  */
 export function lossMetrics({ nodes }: PictureView, { now, was }: View): readonly Metric[] {
   const stores = nodes.filter((node) => node.process === 'store')

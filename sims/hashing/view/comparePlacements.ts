@@ -1,5 +1,5 @@
-// Compares all schemes on the same keys and the same change, at cluster sizes and key counts beyond those of a run.
-// Every key is placed by the same functions that the simulated nodes use, so nothing is estimated.
+// Compares all schemes on the same keys and the same change, with more nodes and keys than a run can simulate. Every
+// key is placed by the same functions that the simulated nodes use, so nothing is estimated.
 
 import { hueOf } from '../../../src/kit/index.ts'
 import type {

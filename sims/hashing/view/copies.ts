@@ -1,4 +1,5 @@
-// Compares a store's disk with its cluster map: which keys it has and in what role, and which it should have but lacks.
+// Compares a storage node's disk with its cluster map, to find which keys it holds, its role for each key, and which
+// keys are missing.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { keysOf, type Layout, ownersOf, type View } from '../protocol/layout.ts'
@@ -24,7 +25,7 @@ export type CopyState = (typeof COPY_STATES)[number]
 export interface Copy {
   readonly key: string
   readonly state: CopyState
-  /** During rebalancing: the node that the key comes from, or goes to. */
+  /** During rebalancing, the node that is sending the key (`from`) or receiving it (`to`). */
   readonly from?: NodeId
   readonly to?: NodeId
 }
@@ -45,8 +46,8 @@ export function verdictsOf({ nodes, truth }: PictureView): Verdicts {
   return {
     mapForWiped: truth.wipes > 0 ? latestMap(nodes) : null,
     acked: truth.acked,
-    // A key counts as lost only if it has been acknowledged or the observer has recorded a key loss, because the
-    // initial keys are also on no disk until they are loaded.
+    // The initial keys are not on any disk until they are loaded, which must not count as a loss. So a key counts as
+    // lost only if a write to it was acknowledged or the observer has recorded a key loss.
     isLost: (key) =>
       (truth.firstKeyLoss !== null || Object.hasOwn(truth.acked, key)) &&
       disks.length > 0 &&
@@ -54,7 +55,9 @@ export function verdictsOf({ nodes, truth }: PictureView): Verdicts {
   }
 }
 
-/** The directory's map, or the newest one on a store if the directory has lost its disk. */
+/**
+ * Returns the directory's cluster map. If the directory has lost its disk, returns the newest map on any storage node.
+ */
 export function latestMap(nodes: readonly NodeView[]): View | null {
   const maps = nodes.flatMap((node) =>
     node.process === 'directory' || node.process === 'store' ? (node.disk.view ?? []) : [],
@@ -86,7 +89,7 @@ function describeHeld(id: NodeId, key: string, rec: Rec, { now, was }: View, { a
 function describeAbsent(id: NodeId, key: string, { was }: View, verdicts: Verdicts): Copy {
   if (verdicts.isLost(key)) return { key, state: 'lost' }
   if (was === null || ownersOf(was, key).includes(id)) return { key, state: 'missing' }
-  // If the key had several previous owners, any of them may send it, so no source is named.
+  // If the key had several previous owners, any of them may send it, so `from` is omitted.
   const [from, ...others] = ownersOf(was, key)
   return { key, state: 'incoming', ...(others.length === 0 && { from: from! }) }
 }

@@ -1,4 +1,4 @@
-// How each message is drawn and described.
+// Display formats for each message type.
 
 import { describeMessages, type NodeId, pluralize } from '../../../src/kit/index.ts'
 import type { Store, StoreMessage } from '../protocol/messages.ts'

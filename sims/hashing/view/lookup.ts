@@ -1,4 +1,4 @@
-// Explains how a layout finds a key's node: in general, and for the request in progress.
+// Explains how a layout locates the node for a key, both in general and for the request in progress.
 
 import { pluralize } from '../../../src/kit/index.ts'
 import type { RingPicture } from '../../../src/kit/pictures/ringPicture.ts'

@@ -35,7 +35,7 @@ function pairs({ nodes, history }: PictureView): readonly Metric[] {
     : []
 }
 
-/** Ordered by importance, because a narrow page shows only the first few inline. */
+/** The metrics are ordered by importance, because a narrow screen shows only the first few inline. */
 function placementMetrics(all: PictureView): readonly Metric[] {
   const view = viewIn(all)
   if (view === null) return [...queries(all), ...latencies(all)]
@@ -79,7 +79,9 @@ function hits({ nodes, nowUs, truth }: PictureView): readonly Metric[] {
   ]
 }
 
-/** Counts reads that returned "not found", although every key that is read exists from the start. */
+/**
+ * Counts reads that returned "not found". These are all wrong, because every key that is read exists from the start.
+ */
 function misses({ nodes, history }: PictureView): readonly Metric[] {
   if (nodes.every(({ process }) => process !== 'store')) return []
   const missed = history.filter((one) => one.f === 'read' && isDone(one) && one.result === null)

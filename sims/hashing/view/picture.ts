@@ -1,4 +1,5 @@
-// The cards of a sharded store or cache tier, and the table of how many keys each node has in each part of the ring.
+// Draws the cards of a sharded store or cache tier, and a table of how many keys each node has in each part of the
+// ring.
 
 import {
   CLIENT,
@@ -54,8 +55,9 @@ export function isDataNode<N extends { readonly process: string }>(
 }
 
 /**
- * The number of card lines reserved for listing keys. Keys are listed only if the scenario names them explicitly,
- * because other keys are too many and too long. With replication, one node may hold all the keys.
+ * The number of lines that a card reserves for listing keys. Keys are listed only if the scenario specifies them
+ * explicitly, because generated keys are too numerous and too long. More lines are needed with replication, because one
+ * node may hold all the keys.
  */
 export function countKeyLines(names: readonly string[] | undefined, settings: StoreSettings): number {
   if (names === undefined) return 0

@@ -1,4 +1,4 @@
-// Explains why a store, the directory or a client is in a lasting abnormal state.
+// Explains persistent abnormal states of a storage node, the directory or a client.
 
 import {
   canTalk,
@@ -58,7 +58,7 @@ function explainClientCut(
     : `${id}’s requests reach no node, so each one times out. The keys themselves are unaffected`
 }
 
-/** If replies are merely delayed or occasionally lost, a failure is explained by the client's timeout. */
+/** Attributes a failure to the client's timeout if replies are merely delayed or occasionally lost. */
 function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): string | undefined {
   if (memory === null || !view.faults.some(({ command }) => DELAYS.includes(command.kind))) return undefined
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
@@ -104,7 +104,7 @@ function explainMembership(
 ): string | undefined {
   if (disk.view === null) return undefined
   const { epoch, now } = disk.view
-  // Explain an outdated map only under a fault. Otherwise the new map is about to arrive.
+  // Explain an outdated map only while a fault is active. Otherwise the new map is about to arrive.
   if (epoch < map.epoch && isMember(now, id) && faults.length > 0) {
     if (!isMember(map.now, id))
       return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still has map ${epoch}`
@@ -158,7 +158,7 @@ function explainSlowness({ id, memory }: NodeView<'store'>, { faults }: PictureV
     : undefined
 }
 
-/** Explains how the faults affect requests. All members that no client can reach share one explanation. */
+/** Explains how the faults affect requests. Members that no client can reach are covered by a single explanation. */
 function explainFaults(view: PictureView, map: View): Map<NodeId, string> {
   if (view.faults.length === 0) return new Map()
   const members = map.now.members.map(({ id }) => id)

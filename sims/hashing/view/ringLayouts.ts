@@ -1,5 +1,5 @@
-// Derives the ring picture from the layouts before and after the latest change: arc ownership, moved keys, and how each
-// other scheme would handle the same keys and the same change.
+// Computes the ring picture from the layouts before and after the latest change. It shows arc ownership, moved keys,
+// and how each of the other schemes would handle the same keys and the same change.
 
 import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { evenStarts } from '../protocol/keys.ts'
@@ -115,7 +115,7 @@ const BY_TEXT: Readonly<Record<Layout['partitionBy'], string>> = {
   day: 'its day',
 }
 
-/** Describes a change that leaves the members and the scheme the same. */
+/** Describes a settings change that affects neither the members nor the scheme. */
 function settingChangeText(before: Layout, now: Layout): string {
   if (before.partitionBy !== now.partitionBy) return `${BY_TEXT[now.partitionBy]} is the shard key now`
   if (before.tokens !== now.tokens)

@@ -63,8 +63,9 @@ function locateKeys(
 }
 
 /**
- * The layout before the latest change. A cache tier's map does not include the previous layout, so it comes from the
- * observer: the observer's current layout if it has not seen this map yet, otherwise its previous one.
+ * Returns the layout before the latest change. A cache tier's map does not include the previous layout, so the
+ * observer's record is used instead. If the observer has not seen this map yet, its current layout is the one before
+ * the change.
  */
 export function previousLayoutOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was
@@ -94,7 +95,7 @@ function nodePicture(
   }
 }
 
-/** The clients and nodes whose outdated view routes at least one key differently. */
+/** Lists the clients and nodes that would route at least one key differently because their view is outdated. */
 function listOutdatedViews(
   { nodes }: PictureView,
   keepers: readonly DataNode[],
@@ -115,12 +116,15 @@ function viewOf({ process, disk, memory }: NodeView): View | null {
   return process === 'client' ? (memory?.view ?? null) : null
 }
 
-/** Whether this is a client's copy of a directory layout, which lacks the partition table and so locates no keys. */
+/**
+ * Whether this is a client's copy of a directory layout. Such a copy lacks the partition table, so it cannot locate
+ * keys.
+ */
 function lacksPartitionTable({ scheme, deal }: Layout): boolean {
   return scheme === 'directory' && deal?.owners.length === 0
 }
 
-/** The keys being transferred: in messages that are in flight or queued at the recipient. */
+/** Lists the keys that are being transferred, in messages that are either in flight or queued at the recipient. */
 function flightsOf(
   { inFlight }: PictureView,
   keepers: readonly DataNode[],

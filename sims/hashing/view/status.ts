@@ -1,4 +1,4 @@
-// The last line of each card: what the node is waiting for, or what is wrong with its data.
+// The status line at the bottom of each card, which says what the node is waiting for or what is wrong with its data.
 
 import { listNodes, type NodeId, pluralize } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/clientState.ts'

@@ -99,15 +99,16 @@ function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latest
 }
 
 /**
- * A member's role label: the attribute that most determines which keys it gets (shard, weight, domain or ring share).
+ * Returns a member's role label, which shows the attribute with the most influence on which keys it gets: its shard,
+ * weight, failure domain or ring share.
  */
 function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string {
   const index = layout.members.findIndex((member) => member.id === id)
   const { domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
   const [widest, , host] = domain.split('/')
-  // Show the failure domain only if keys are replicated. A full path has the form "zone/rack/host", in which the zone's
-  // name lacks the word "zone".
+  // Show the failure domain only if keys are replicated. A full path has the form "zone/rack/host" and contains only
+  // the bare zone name, so the word "zone" is added here.
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
   // Omit the ring share if the node's map is outdated, because the shares on all cards would not add up to 100%.

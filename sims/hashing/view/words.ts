@@ -1,5 +1,5 @@
-// The English text for the notes of nodes, clients, the directory and the observer. The note for a decision gives its
-// reason.
+// Message templates for the notes emitted by nodes, clients, the directory and the observer. A note about a decision
+// includes the reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { defineWords, noteReader, type Sim } from '../../../src/kit/index.ts'

@@ -1,14 +1,14 @@
-// Detects whether a commit completes an anomaly, that is, closes a cycle in the dependency graph (Adya 1999). Only a
-// window of recent commits is searched, so that the check can run at every commit. The tests compare it with the
-// whole-history checker in src/check.
+// Detects whether a commit completes an anomaly by closing a cycle in the dependency graph (Adya 1999). Only a window
+// of recent commits is searched, so that the check can run at every commit. The tests compare the results with those of
+// the whole-history checker in src/check.
 
 import { covers, type Level, type Range, type Row } from '../protocol/sql.ts'
 
 export type AnomalyKind = 'lost update' | 'non-repeatable read' | 'phantom read' | 'read skew' | 'write skew'
 
 /**
- * A read that saw the first `asOf` commits, not counting read-only ones. `rows` is the result of a SELECT, or null for
- * a write, which implicitly reads its key.
+ * A read whose snapshot includes the first `asOf` commits, not counting read-only transactions. `rows` is the result of
+ * a SELECT. It is null for a write, which implicitly reads its key.
  */
 export type Read = Range & {
   readonly asOf: number
@@ -22,13 +22,13 @@ export interface CommittedTransaction {
   readonly level: Level
   /** The trace row of the commit. Each read and write records its own row too. */
   readonly event: number
-  /** How many writing transactions had committed, including this one. */
+  /** The number of writing transactions committed so far, including this one. */
   readonly position: number
   readonly reads: readonly Read[]
   readonly writes: readonly Write[]
   /**
-   * The position of the earliest commit that this transaction missed, or its own position if it missed none. This
-   * transaction has no read-write dependency on any earlier commit.
+   * The position of the earliest commit whose writes this transaction missed, or the transaction's own position if it
+   * missed none. The transaction has no read-write dependency on any commit before this position.
    */
   readonly firstMissed: number
 }
@@ -45,13 +45,17 @@ interface ChangedRead {
   readonly key: string
   readonly first: Read
   readonly second: Read
-  /** The row's value in the first and in the second read. Undefined if that SELECT did not return the row. */
+  /**
+   * The row's value in the first read (`before`) and the second read (`after`). Undefined if that SELECT did not return
+   * the row.
+   */
   readonly before: number | undefined
   readonly after: number | undefined
 }
 
 /**
- * Whether `reader` missed a write of `writer`, and so must precede it in any serial order (a read-write dependency).
+ * Whether `reader` missed a write by `writer`. If so, `reader` must precede `writer` in any serial order (a read-write
+ * dependency).
  */
 export function misses(
   { reads }: Pick<CommittedTransaction, 'reads'>,
@@ -69,7 +73,10 @@ export function buildsOn(later: CommittedTransaction, earlier: CommittedTransact
   )
 }
 
-/** Two SELECTs of one transaction that disagree about a key, because `writer` committed between them. */
+/**
+ * Finds two SELECTs in the same transaction that returned different results for a key because `writer` committed
+ * between them.
+ */
 export function findChangedRead(
   { reads }: CommittedTransaction,
   writer: CommittedTransaction,
@@ -86,8 +93,8 @@ export function findChangedRead(
 }
 
 /**
- * Classifies a cycle with one read-write dependency. It is a phantom read if a row appears, or disappears from a range
- * query. It is a non-repeatable read if a row changes between two reads.
+ * Classifies a cycle with one read-write dependency. The anomaly is a phantom read if a row appears between two reads,
+ * or disappears from a range query. It is a non-repeatable read if a row's value changes between two reads.
  */
 function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
   if (changed === null) return 'read skew'
@@ -98,7 +105,7 @@ function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
 
 /**
  * Finds and classifies a dependency cycle through `last`. A cycle with one read-write dependency (G-single) is read
- * skew or a special case of it. A cycle with more is write skew (G2).
+ * skew or a special case of it. A cycle with more than one is write skew (G2).
  */
 export function findAnomaly(
   last: CommittedTransaction,
@@ -130,7 +137,10 @@ function findPath(
   return null
 }
 
-/** Drops the commits that no future cycle can reach. Open transactions see at least the first `oldestAsOf` commits. */
+/**
+ * Drops the commits that can no longer be part of a cycle. Every open transaction sees at least the first `oldestAsOf`
+ * commits.
+ */
 export function trimWindow(
   window: readonly CommittedTransaction[],
   oldestAsOf: number,

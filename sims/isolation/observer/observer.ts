@@ -49,7 +49,7 @@ interface ObservedTransaction {
   /** The transaction's net changes, or null until it has written. */
   writes: Write[] | null
   hasReusedKey: boolean
-  /** Another transaction whose update this one overwrote without having read it. */
+  /** Set if this transaction overwrote another transaction's update without having read it. */
   overwritten: { readonly xid: number; readonly key: string } | null
   /** The COMMIT request, once the transaction has a commit record. */
   commit: { readonly operation: number; readonly isSynchronous: boolean } | null
@@ -64,7 +64,7 @@ export interface Truth {
   step: number
   initial: readonly Row[]
   table: readonly Row[]
-  /** The transactions that wrote, in commit order. */
+  /** The committed transactions that wrote data, in commit order. */
   commits: Commit[]
   /** The open transactions. Those with a commit record come last, in log order. */
   open: ObservedTransaction[]
@@ -79,7 +79,7 @@ export interface Truth {
     readonly word: string
     readonly truth: string
     readonly explanation: string
-    /** Why the anomaly was allowed, or null if it violates the isolation level. */
+    /** Why the anomaly was allowed, or null if the anomaly violates the isolation level. */
     readonly cause: string | null
   }[]
   /** Explanations of the latest statements with unusual results. */
@@ -260,7 +260,7 @@ function applyWrites(table: readonly Row[], writes: readonly Write[]): readonly 
   return writes.reduce((rows, [key, value]) => withRow(rows, key, value), table)
 }
 
-/** The latest transaction to write the key after the first `asOf` commits. */
+/** Finds the latest transaction that wrote the key, ignoring the first `asOf` commits. */
 function findWriter({ commits }: Truth, key: string, asOf: number): number | null {
   return commits.slice(asOf).findLast(({ writes }) => writes.some((write) => write[0] === key))?.xid ?? null
 }
@@ -303,8 +303,8 @@ function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, rep
 }
 
 /**
- * Records an anomaly. An anomaly harms clients at any isolation level, but is a violation only if it is forbidden by
- * the weakest level among the transactions on the cycle.
+ * Records an anomaly. An anomaly harms clients at any isolation level. It counts as a violation only if even the
+ * weakest isolation level among the transactions in the cycle forbids it.
  */
 function onAnomaly(
   truth: Truth,
@@ -338,7 +338,10 @@ function onAnomaly(
   report.note('anomaly', client, kind, explanation, listEvents(finished, anomaly).join())
 }
 
-/** The disk has already lost its unsynced writes, so its commit records tell which commits survive. */
+/**
+ * Handles a crash. Unsynced writes have already been discarded from the disk, so the remaining commit records show
+ * which commits survive.
+ */
 function onCrash(truth: Truth, { checkpoint, wal }: Readonly<Disk>, world: WorldView, report: Report): void {
   const surviving = checkpoint.commits + listCommitted(wal).length
   for (const open of truth.open) {
@@ -351,7 +354,7 @@ function onCrash(truth: Truth, { checkpoint, wal }: Readonly<Disk>, world: World
     truth.lost.push(Object.freeze({ row: world.row, atUs: world.nowUs, isOnLostDisk, ...commit }))
     if (commit.isSynchronous) report.violate('durability', commit.xid)
   }
-  // A replacement disk lacks the initial rows too.
+  // If the disk was replaced, the initial rows are gone too.
   if (checkpoint.commits === 0) truth.initial = checkpoint.rows
   truth.table = applyWrites(
     truth.initial,

@@ -1,5 +1,5 @@
-// Explains why a statement aborted, waited or read an old version. The causes are gone once the transactions end, so
-// the observer records them when the statement runs.
+// Explains why a statement aborted, waited or read an old version. The causes cannot be reconstructed after the
+// transactions end, so the observer records them when the statement runs.
 
 import { covers, isWrite, nameRange, type Range, type SqlError, type Statement } from '../protocol/sql.ts'
 

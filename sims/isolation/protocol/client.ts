@@ -39,7 +39,7 @@ export interface ClientMemory {
   queue: Task[]
   query: Query | null
   retransmissions: number
-  /** How often the current transaction has been retried. */
+  /** The number of times that the current transaction has been retried. */
   retries: number
 }
 
@@ -93,7 +93,7 @@ function advance(memory: ClientMemory, ctx: ClientCtx): void {
   }
 }
 
-/** Recovers the statement from a history operation. The inverse of what `advance` records. */
+/** Reconstructs the statement from the history operation that `advance` recorded for it. */
 export function statementOf({ f, key, value }: Operation): Statement {
   if (f === 'select') return { verb: f, key, lastKey: String(value), value: 0 }
   return statement(f as Verb, key, Number(value))

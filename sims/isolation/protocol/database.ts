@@ -1,6 +1,6 @@
-// The database server: sessions, the write-ahead log and group commit around the store. Connections are modelled with
-// request numbers, so a retransmitted statement runs only once, and with the server's boot time, so no connection
-// survives a crash.
+// The database server, which adds sessions, the write-ahead log and group commit to the store. Connections are modelled
+// with two values. Request numbers ensure that a retransmitted statement runs only once, and the server's boot time
+// ensures that no connection survives a crash.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { DEFAULT_ROWS } from '../settings.ts'
@@ -18,7 +18,7 @@ import {
 } from './store/store.ts'
 import { type Disk, diskWith, listCommitted, redo } from './store/wal.ts'
 
-/** Far fewer than in a real database, so that the log stays readable. */
+/** Checkpoints happen after far fewer records than in a real database, so that the log stays readable. */
 const RECORDS_PER_CHECKPOINT = 32
 
 interface Session {
@@ -33,7 +33,7 @@ export interface DatabaseMemory {
   readonly bootUs: number
   readonly store: Store
   readonly sessions: Session[]
-  /** The commits that the running fsync covers; null if none is running. */
+  /** The commits covered by the fsync in progress, or null if there is none. */
   flushing: number[] | null
   /** The commits that wait for the next fsync. */
   unflushed: number[]
@@ -91,7 +91,7 @@ function recover(disk: Readonly<Disk>, ctx: DatabaseCtx): DatabaseMemory {
   }
 }
 
-/** Runs one event against the store, then writes the log records and sends the replies that result from it. */
+/** Runs one event against the store, then writes the resulting log records and sends the resulting replies. */
 function handle(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseCtx, run: () => void): void {
   const { store } = memory
   memory.step++
@@ -142,7 +142,8 @@ function commit(memory: DatabaseMemory, transaction: Transaction, ctx: DatabaseC
   if (transaction.writes.length === 0) return finishCommit(store, transaction)
   ctx.append('wal', { xid: transaction.xid, key: null, value: null })
   const { synchronousCommit, walWriterDelayUs } = ctx.settings
-  // Just after synchronous commit is turned off, a new commit must not overtake those still waiting for an fsync.
+  // If synchronous commit has just been turned off, a new commit must not overtake earlier ones that are still waiting
+  // for an fsync.
   const isBehindOthers = store.active.some((other) => other !== transaction && other.isCommitting)
   if ((synchronousCommit && !ctx.broken.commitsBeforeFlush) || isBehindOthers) {
     ctx.note('commitLogged', transaction.xid)

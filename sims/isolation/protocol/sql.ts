@@ -3,7 +3,7 @@
 export type Level = 'read-committed' | 'snapshot' | 'serializable'
 export type Row = readonly [key: string, value: number]
 
-/** `lock` is SELECT FOR UPDATE. `set` and `add` are UPDATE with a constant, and with `value + n`. */
+/** `lock` is SELECT FOR UPDATE. `set` is an UPDATE to a constant, and `add` is an UPDATE to `value + n`. */
 export type Verb = 'begin' | 'select' | 'lock' | 'set' | 'add' | 'insert' | 'delete' | 'commit' | 'rollback'
 
 /** A key range, inclusive at both ends. Only a `select` can span more than one key. */
@@ -30,7 +30,7 @@ export const ERRORS = {
 
 export type SqlError = keyof typeof ERRORS
 
-/** What the history records as the result of a statement. A write returns the row that it wrote or deleted. */
+/** The result of a statement, as recorded in the history. A write returns the row that it wrote or deleted. */
 export type Reply = {
   readonly xid: number
   readonly rows: readonly Row[]

@@ -1,4 +1,4 @@
-// The background transactions. Each kind is prone to one anomaly, or to deadlocks.
+// The background workload. Each kind of transaction is prone to a particular anomaly, or to deadlocks.
 
 import type { Task } from '../orders.ts'
 import { schemaOf } from '../settings.ts'

@@ -1,5 +1,5 @@
-// Shared parts of the lessons: Alice, Bob and a database, and helpers that show a caption only while the run follows
-// the script.
+// Shared setup for the lessons: Alice, Bob and a database. It also has helpers that show a caption only while the run
+// follows the script.
 
 import {
   count,
@@ -54,7 +54,10 @@ export function takeTurns(...turns: readonly (readonly [Client, ...Order[]])[]):
 /** Finds the trace row of a step, or null if the run diverged from the script. */
 export type Finder = (story: Story) => number | null
 
-/** Whether Alice and Bob both began at this level, with all rules that affect reads and writes enabled. */
+/**
+ * Whether Alice and Bob both began their transactions at this isolation level, and no rule that affects reads or writes
+ * is disabled.
+ */
 export function runsAt(story: Story, level: Level): boolean {
   const rules = ['readsUncommitted', 'noWriteConflictCheck', 'noRangeLocks'] as const
   const row = story.first('began', ({ fields }) => fields.client === 'bob')?.row ?? story.at(0)
@@ -69,8 +72,8 @@ function listStatements(story: Story, client: Client): Operation[] {
 }
 
 /**
- * Finds the step at which the client's nth statement, not counting BEGIN, completes. It must not come before
- * `previous`, and its result must match `expected`, such as "SELECT likes: 10".
+ * Finds the step at which the client's nth statement completes, not counting BEGIN. The step must not come before
+ * `previous`, and the statement's result must match `expected`, such as "SELECT likes: 10".
  */
 export function after(previous: Finder, client: Client, nth: number, expected: string): Finder {
   return (story) => {

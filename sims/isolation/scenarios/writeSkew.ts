@@ -1,4 +1,5 @@
-// Two clients check that a room is free and book it. They insert different rows, so only a lock on the range finds the conflict.
+// Two clients check that a room is free and book it. They insert different rows, so only a range lock can detect the
+// conflict.
 
 import { count, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'

@@ -1,4 +1,4 @@
-// Draws the system: the nodes for the cluster stage, and the sessions, row versions and log for the database figure.
+// Draws the system: the nodes in the cluster view, and the sessions, row versions and log in the database figure.
 
 import {
   CLIENT,
@@ -83,8 +83,8 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
 }
 
 /**
- * Lists the latest statements in the order they were sent, except that a commit is placed where it took effect.
- * Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
+ * Lists the latest statements in the order they were sent, except that a commit is listed at the point where it took
+ * effect. Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
  */
 function listStatements({ history, truth: { applied } }: PictureView): Operation[] {
   const sent = history.slice(-MAX_STATEMENTS)

@@ -1,4 +1,4 @@
-// The sentences for notes, and how messages are shown.
+// Message templates for notes, and display formats for protocol messages.
 
 import { CLIENT_NOTES, defineWords, describeMessages, hueOf } from '../../../src/kit/index.ts'
 import { ERRORS, formatStatement } from '../protocol/sql.ts'

@@ -1,5 +1,5 @@
-// Checks the file: each write must be based on the version it replaces and come from the newest holder, and
-// acknowledged writes must survive.
+// Checks the writes to the file. Each write must be based on the version it replaces and must come from the newest lock
+// holder. Acknowledged writes must not be lost.
 
 import { type Entry, fileValueOf } from '../protocol/storage.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -10,8 +10,8 @@ export function watchFile(truth: Truth, world: WorldView, node: NodeView<'storag
   const { log } = disk
   if (log.length < truth.toldVersion) {
     report.violate('noLostWrite', node.id, log.length, truth.toldVersion)
-    // Cap the count at the previous log length, because a worker's last acknowledgement may be for a version that an
-    // earlier disk loss already removed.
+    // Cap the count at the previous log length, because the last version acknowledged to a worker may already have been
+    // removed by an earlier disk loss.
     truth.lostByDisk += Math.max(0, Math.min(truth.toldVersion, truth.written) - log.length)
     truth.toldVersion = log.length
   }

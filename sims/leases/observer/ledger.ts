@@ -1,5 +1,5 @@
-// Records every version of the file and the version it was computed from, including versions that the disk has since
-// lost.
+// Records every version of the file along with its parent version, including versions that have since been lost from
+// disk.
 
 import type { EventRef, NodeView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -10,7 +10,7 @@ export interface Version extends EventRef {
   readonly entry: Entry
   /** The version's position in the storage's log, from 1. */
   readonly position: number
-  /** The index of the version it was computed from, or -1 for the empty file. */
+  /** The index of the version that this one was computed from, or -1 if it was computed from the empty file. */
   readonly parent: number
 }
 
@@ -18,7 +18,7 @@ export interface Ledger {
   readonly versions: Version[]
   readonly truncations: (EventRef & { readonly length: number })[]
   length: number
-  /** The client's job number, by operation id. */
+  /** Maps each operation id to the client's job number. */
   readonly jobNumbers: number[]
   /** Whether a fault or packet loss has occurred, in which case a long wait may have causes other than contention. */
   isDisrupted: boolean

@@ -1,5 +1,5 @@
-// The liveness check: after a long enough period without faults, a holder that has gone away must no longer block
-// workers that want the lock. The check is skipped during a fault and for a while afterwards.
+// The liveness check: after a long enough period without faults, a holder that has disappeared must no longer block
+// other workers from getting the lock. The check is skipped during a fault and for a while afterwards.
 
 import { withMaxLatency } from '../../../src/kit/index.ts'
 import type { LeaseSettings } from '../settings.ts'
@@ -11,8 +11,8 @@ const SLACK_US = 1_000_000
 const MAX_WRITES = 3
 
 /**
- * The longest acceptable wait for a grant: twice the sum of the lease TTL, the lock-delay, two polling intervals and a
- * whole job, plus message delays and slack.
+ * The longest acceptable wait for the lock. The lease TTL, the lock-delay, two polling intervals and one whole job are
+ * summed and doubled, and message delays and slack are added.
  */
 function maxGrantWaitUs(settings: LeaseSettings): number {
   const { ttlUs, lockDelayUs, askEveryUs, workUs, gapUs, retryUs, diskSyncUs } = settings

@@ -59,7 +59,7 @@ export const observer: Observer = {
   },
 }
 
-/** The newest token at the start. A run may begin with tokens already granted. */
+/** The newest token at the start of the run, since a run may begin with tokens already granted. */
 function firstToken(nodes: readonly NodeView[]): number {
   const tokens = nodes.filter((node) => node.process === 'lock').map(({ disk }) => disk.token)
   return Math.max(0, ...tokens)
@@ -81,7 +81,7 @@ function onWorker(
   // A worker in the 'works' phase has read the file, so the storage has accepted its token.
   if (memory.phase === 'works') truth.toldToken = Math.max(truth.toldToken, memory.held?.token ?? 0)
   const { refusal } = memory
-  // Count a refusal only in the event in which the worker gave up the refused token.
+  // Count each rejection only once, at the moment when the worker gives up the rejected token.
   if (refusal === null || refusal.token !== before || memory.held !== null) return
   truth.refused++
   const { why, token, newest } = refusal

@@ -75,7 +75,8 @@ function onGrant(
   if (truth.idle.sinceUs >= 0) truth.idle.us += world.nowUs - truth.idle.sinceUs
   truth.idle.sinceUs = -1
   recordGrant(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })
-  // With a slow disk, the lease may expire before its grant is sent, even if the clock has since been set back.
+  // With a slow disk, the lease may expire before the grant is sent. It stays expired even if the clock has since been
+  // set back.
   if (said.untilUs <= said.atUs || token <= truth.expiredToken) return
   truth.inForce.push({ worker, token, untilUs: said.untilUs })
   openSpan(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })

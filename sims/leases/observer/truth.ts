@@ -1,5 +1,5 @@
-// The observer's global state: which leases are valid, which workers believe they hold the lock, how long two workers
-// held that belief at once, and the resulting damage.
+// The observer's global state: which leases are valid, which workers believe they hold the lock, for how long two
+// workers believed so at once, and the resulting damage.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/storage.ts'
@@ -30,8 +30,11 @@ export interface Grant {
 }
 
 /**
- * 'asks': waiting for the lock. 'holds': the worker considers itself the holder. 'given': the server has granted the
- * lease. 'believes': the worker still considers itself the holder after the lease ended.
+ * The kinds of span.
+ * 'asks': the worker is waiting for the lock.
+ * 'holds': the worker considers itself the holder.
+ * 'given': the server has granted the lease.
+ * 'believes': the worker still considers itself the holder after the lease ended.
  */
 export type SpanKind = 'asks' | 'holds' | 'given' | 'believes'
 
@@ -66,16 +69,18 @@ export interface Truth {
   /** Whether any clock has jumped or drifted. From then on, clocks are not expected to agree. */
   areClocksApart: boolean
   inForce: ValidLease[]
-  /** Maps a worker to the token of its lease, if the server restarted and did not wait for that lease to expire. */
+  /**
+   * The leases that the server forgot in a restart without waiting for them to expire, as a map from worker to token.
+   */
   forgotten: Record<NodeId, number>
-  /** How many of the lock server's actions have been checked, or -1 while it is down. */
+  /** The number of lock server actions checked so far, or -1 while the server is down. */
   heard: number
   newestToken: number
   /** The latest token that was granted a second time; 0 for none. */
   reissuedToken: number
   /**
-   * The token of the latest lease that expired since the server started. The reply that grants it may still be waiting
-   * for a disk sync.
+   * The token of the most recent lease to expire since the server started. The reply granting that lease may still be
+   * waiting for a disk sync.
    */
   expiredToken: number
   /** When the lock was last granted. */
@@ -103,15 +108,15 @@ export interface Truth {
     readonly newest: number
     readonly atUs: number
   } | null
-  /** Overwritten writes, whether or not their job was acknowledged. */
+  /** The number of overwritten writes, whether or not their jobs were acknowledged. */
   lost: number
   /** The latest write that overwrote newer writes. `count` is the number that it overwrote. */
   lastOverwrite: (Pick<Entry, 'worker' | 'token' | 'value'> & { readonly count: number }) | null
-  /** Acknowledged writes that the storage's disk lost. */
+  /** The number of acknowledged writes that were lost from the storage's disk. */
   lostByDisk: number
   /** The highest file version that the storage has reported to a worker. */
   toldVersion: number
-  /** The newest token for which the storage has replied to a worker. */
+  /** The newest token in any request that the storage has replied to. */
   toldToken: number
   /** The number of storage log entries checked so far. */
   written: number
@@ -148,7 +153,7 @@ export function recordGrant(truth: Truth, grant: Pick<Grant, 'worker' | 'token' 
   if (truth.grants.length > MAX_GRANTS) truth.grants.shift()
 }
 
-/** The latest grant of that token. */
+/** Returns the most recent grant of this token. */
 export function grantOf(truth: Truth, token: number): Grant | undefined {
   return truth.grants.findLast((grant) => grant.token === token)
 }

@@ -1,5 +1,5 @@
-// Tracks which workers believe they hold the lock, since when, and whether two believe it at once. A worker keeps that
-// belief until it notices that its lease has expired, which it cannot do while paused.
+// Tracks which workers believe they hold the lock, since when, and whether two of them believe so at once. A worker
+// believes it holds the lock until it notices that its lease has expired, and a paused worker cannot notice.
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'

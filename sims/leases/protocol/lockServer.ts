@@ -24,7 +24,7 @@ export interface LockDisk {
 
 interface Lease {
   readonly worker: NodeId
-  /** The number of the request that this lease was granted for. */
+  /** The number of the lock request that resulted in this lease. */
   readonly n: number
   readonly token: number
   readonly ttlUs: number
@@ -33,8 +33,8 @@ interface Lease {
 }
 
 /**
- * An action of the lock server, recorded for the observer, which cannot read the server's clock. Times are on that
- * clock.
+ * An action taken by the lock server, with times on the server's clock. Actions are recorded for the observer, which
+ * cannot read that clock.
  */
 export interface ServerAction {
   readonly what: 'starts' | 'granted' | 'renewed' | 'released' | 'ranOut' | 'opens'
@@ -46,10 +46,11 @@ export interface ServerAction {
 
 export interface LockMemory {
   lease: Lease | null
-  /** The lock is not granted before this time on the server's clock. 0 if it may be granted. */
+  /** The server does not grant the lock before this time, on its own clock. 0 means that there is no waiting period. */
   closedUntilUs: number
   /**
-   * Why the lock is withheld: a lease from before a restart may still be valid, or the lock-delay follows an expiry.
+   * The reason for the waiting period. 'restart': a lease from before a restart may still be valid. 'delay': a lease
+   * has expired, and the lock-delay is in effect.
    */
   closedFor: 'restart' | 'delay' | null
   said: ServerAction[]
@@ -206,8 +207,9 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
 }
 
 /**
- * Restores a lease that was lost in a crash, or returns null. This is safe because a worker that presents the newest
- * token was the last holder, and the server grants no lease during its waiting period after a restart.
+ * Restores a lease that was lost in a crash, or returns null. This is safe for two reasons: a worker that presents the
+ * newest token must have been the last holder, and the server grants no new lease during its waiting period after a
+ * restart.
  */
 function restoreLease(
   { disk, memory }: LockState,

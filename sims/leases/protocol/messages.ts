@@ -1,5 +1,5 @@
-// The messages between clients, workers, the lock server and the storage. Replies echo the time in a worker's request,
-// so that the worker can count its lease from when it sent the request, not from when the reply arrived.
+// The messages between clients, workers, the lock server and the storage. Replies echo the timestamp of the worker's
+// request, so that the worker can time its lease from when it sent the request rather than from when the reply arrived.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 

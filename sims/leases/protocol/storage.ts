@@ -109,8 +109,8 @@ function recordToken({ memory }: State, token: number, ctx: StorageCtx): void {
 }
 
 /**
- * Acknowledges a write once it is on disk. The reply carries the current value and version because, if the write is a
- * duplicate, newer writes may have been applied since the original.
+ * Acknowledges a write once it is on disk. The reply carries the file's current value and version, because this write
+ * may be a duplicate and newer writes may have been applied since the original.
  */
 function acknowledgeWrite({ disk }: State, to: NodeId, { token, k }: Write, ctx: StorageCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()

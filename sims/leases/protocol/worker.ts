@@ -36,7 +36,7 @@ export interface WorkerMemory {
   version: number
   /** The storage's last rejection, or null if a write has succeeded since. */
   refusal: { readonly why: Refused['why']; readonly token: number; readonly newest: number } | null
-  /** For each client, its last finished job and the file's value at that time. */
+  /** For each client, its last finished job and the file's value when that job finished. */
   done: Record<NodeId, { readonly n: number; readonly value: number }>
 }
 
@@ -109,8 +109,8 @@ function onJob({ memory }: State, job: Job, ctx: WorkerCtx): void {
   const underWay = memory.job === null ? memory.queue : [memory.job, ...memory.queue]
   if (underWay.some(({ client, n }) => client === job.client && n === job.n))
     return ctx.note('jobKnown', job.client, job.n)
-  // A client waits for one job at a time, so any earlier job from this client was abandoned or forgotten in a crash,
-  // and can be dropped.
+  // A client waits for only one job at a time, so earlier jobs from this client can be dropped. The client has either
+  // given up on them or forgotten them in a crash.
   memory.queue = [...memory.queue.filter(({ client }) => client !== job.client), job]
   if (memory.phase === 'idle') ctx.setTimer('next', 0)
   ctx.note('takesJob', job.client, job.count)
@@ -187,8 +187,8 @@ function extendLease(
 }
 
 /**
- * The lease's expiry time on the worker's clock. It counts from when the request was sent, because the reply's delay is
- * unknown.
+ * The lease's expiry time on the worker's clock. The TTL is measured from when the request was sent, because the worker
+ * cannot know how long the reply was delayed.
  */
 function leaseExpiryUs({ atUs, ttlUs }: Granted | Renewed, ctx: WorkerCtx): number {
   return ttlUs + (ctx.broken.countsFromAnswer === true ? clockUs(ctx) : atUs)

@@ -139,8 +139,8 @@ export const lookAtTheClock: Scenario = {
 const SET_MS = 115
 
 /**
- * The moment at which w1's lease expires on the server before its TTL has elapsed, with the actual duration and the
- * TTL. Null if the lease does not expire early.
+ * Finds the moment at which the server expires w1's lease early, before the TTL has elapsed. The result includes the
+ * lease's actual duration and the TTL. Returns null if the lease does not expire early.
  */
 function earlyExpiry(story: Story): NarratedMoment | null {
   const over = noteAbout(story, 'runsOut', 'w1')

@@ -44,7 +44,7 @@ export function nodeCommand(
   return { id, atUs: atMs * MS, do: { kind, node } }
 }
 
-/** An intervention that re-enables, from time 0, a rule that the scenario disables. */
+/** An intervention that re-enables one of the scenario's disabled rules at time 0. */
 export function enforceRule(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
@@ -61,8 +61,8 @@ export function believesItHoldsLock(story: Story, worker: string, row: Row): boo
 }
 
 /**
- * The moment of a fault on a worker, with the worker's token. Null unless the worker believes that it holds the lock at
- * that time.
+ * Returns the moment at which a fault hits a worker, along with the worker's token. Returns null if the worker does not
+ * believe it holds the lock at that time.
  */
 export function faultOnHolder(story: Story, intervention: string, worker: string): NarratedMoment | null {
   const row = story.intervention(intervention)
@@ -82,7 +82,7 @@ export const incrementRequestBeat: Beat = {
   say: '{node} asks worker {worker} to add {count} to a counter in a shared file. {worker} needs the lock first.',
 }
 
-/** The first note with this code that the node `who` emitted, or that has `who` in its `worker` field. */
+/** Finds the first note with this code that was emitted by the node `who`, or has `who` in its `worker` field. */
 export function noteAbout<Code extends NoteCode>(
   story: Story,
   code: Code,

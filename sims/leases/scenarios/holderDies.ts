@@ -26,7 +26,7 @@ const w2WaitUs = (story: Story) => waitUs(story, 'w2') ?? 0
 const leasesLost = (story: Story) => story.count('leaseOut', by('w2')) + story.count('hearsLost', by('w2'))
 const hasLostLease = (story: Story) => leasesLost(story) > 0
 
-/** The first time the server refuses w2's request because w1, which is down, holds the lock. */
+/** Finds the first time that the server refuses w2's request because the crashed w1 still holds the lock. */
 function firstRefusal(story: Story): StoryNote<'isHeld'> | null {
   return story.first(
     'isHeld',

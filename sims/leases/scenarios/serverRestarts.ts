@@ -23,7 +23,10 @@ const BACK_MS = 160
 
 const releaseTimeUs = (story: Story) => noteAbout(story, 'isLetGo', 'w1')?.atUs ?? 0
 
-/** The row of the lock server's crash, or null unless the server has a lease for w1 at that time. */
+/**
+ * Returns the trace row of the lock server's crash, provided that w1 holds the lease at that time. Otherwise returns
+ * null.
+ */
 function serverCrash(story: Story): Row | null {
   const row = story.intervention('crash')
   return row !== null && story.node('lock', row - 1, 'lock').memory!.lease?.worker === 'w1' ? row : null

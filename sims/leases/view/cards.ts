@@ -30,7 +30,7 @@ interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
 }
 
 const WRITES_SHOWN = 2
-/** An overwritten write stays on the card as long as it is among this many most recent writes. */
+/** A card can show an overwritten write only if it is among this many of the most recent writes. */
 const WRITES_SEARCHED = 10
 
 /** Where two tokens on the cards would share a hue, the newer one keeps it. */
@@ -105,8 +105,8 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
     held !== null &&
     truth?.inForce.some(({ worker, token }) => worker === id && token === held.token) === false
   const copy = held !== null && memory?.phase !== 'reads' ? memory : null
-  // While the worker's write is in flight, a newer version in the storage may be that same write, so it does not make
-  // the worker's copy outdated.
+  // While the worker's write is in flight, a newer version in the storage may be the result of that same write. In that
+  // case the worker's copy is not outdated.
   const isOutdated =
     copy !== null && copy.version < (truth?.written ?? 0) && (isStale || copy.phase !== 'writes')
   return {

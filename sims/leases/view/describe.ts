@@ -1,4 +1,4 @@
-// How each message is shown. A message that carries a token has the hue of that token.
+// Display formats for each message type. A message that carries a token is drawn in that token's color.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
 import type { LeaseMessage } from '../protocol/messages.ts'

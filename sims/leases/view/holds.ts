@@ -1,5 +1,5 @@
-// Lock ownership as bars on the node lanes: the lock server's record, each worker's belief, and (stippled) the periods
-// in which a worker wrongly believes that it still holds the lock.
+// Draws lock ownership as bars on the node lanes, according to both the lock server and each worker. A bar is stippled
+// while a worker wrongly believes that it still holds the lock.
 
 import { type HoldPicture, hueOf } from '../../../src/kit/index.ts'
 import type { Span, SpanKind } from '../observer/truth.ts'

@@ -28,7 +28,10 @@ export function metrics(view: PictureView): readonly Metric[] {
   ]
 }
 
-/** The total duration of `times` periods. The last one may still be in progress. */
+/**
+ * Reports the total duration of a condition that has occurred `times` times. The last occurrence may still be in
+ * progress.
+ */
 function totalDurationMetric(
   title: string,
   times: number,
@@ -40,8 +43,8 @@ function totalDurationMetric(
 }
 
 /**
- * Completed lock waits, and the waits of workers that are still requesting the lock. A worker that crashed while
- * waiting is not counted.
+ * Returns the lock wait times, including those of workers that are still waiting. A worker that crashed while waiting
+ * is not counted.
  */
 function waitsIn({ waits, open }: Truth, nowUs: number): ResponseTimes {
   const asking = open.filter(({ kind }) => kind === 'asks').map(({ fromUs }) => nowUs - fromUs)

@@ -13,7 +13,7 @@ export interface Move {
   readonly to: Role
   readonly event: string
   /**
-   * The arrow's label, or null for a transition that is not drawn because an arrow from every state would add no
+   * The arrow's label, or null if the transition is not drawn. Drawing an arrow from every state would add no
    * information.
    */
   readonly label: string | null

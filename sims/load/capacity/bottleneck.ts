@@ -14,16 +14,16 @@ import type { Usage } from './resources.ts'
 type Symptoms = Pick<LoadPoint, 'errorRate' | 'backlog'>
 
 /**
- * Growth thresholds, as fractions of arrivals. Queue lengths fluctuate, so slight growth counts only in front of a
- * saturated resource.
+ * Backlog growth thresholds, as fractions of arrivals. Queue lengths fluctuate, so slight growth counts only if the
+ * queue feeds a saturated resource.
  */
 const CLEAR_GROWTH = 0.05
 const SLIGHT_GROWTH = 0.005
 const MIN_GROWTH_ITEMS = 10
 const SATURATED = 0.98
 /**
- * Optional dependencies rank lower by this factor. They can make a caller time out, but a busy required dependency is
- * the likelier cause.
+ * The ranking score of an optional dependency is multiplied by this factor. Optional dependencies can make a caller
+ * time out, but a busy required dependency is the more likely cause.
  */
 const OPTIONAL_WEIGHT = 0.6
 
@@ -69,8 +69,8 @@ export function rankComponents(
 }
 
 /**
- * Returns the ranking function. Errors are blamed on components that users wait for, and a backlog on the components
- * that drain it. All others rank last.
+ * Returns the ranking function. For errors, the suspects are the components that users wait for. For a backlog, they
+ * are the components that drain it. All other components rank last.
  */
 function weigherFor(nodes: readonly NodeView[], { errorRate, backlog }: Symptoms): (usage: Usage) => number {
   const isFailing = errorRate > MAX_ERROR_RATE

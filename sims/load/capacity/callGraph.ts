@@ -1,9 +1,12 @@
-// Which components depend on which.
+// Queries on the call graph between components.
 
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import type { NodeView } from '../system.ts'
 
-/** Returns the given components and every component reachable from them through calls that `follows` accepts. */
+/**
+ * Returns the given components and every component downstream of them, following only the calls for which `follows`
+ * returns true.
+ */
 export function downstreamOf(
   nodes: readonly NodeView[],
   from: readonly string[],

@@ -6,8 +6,8 @@ import type { NodeView } from '../system.ts'
 import type { Usage } from './resources.ts'
 
 /**
- * Fractions of the busiest server's utilization. A component is uneven if the other servers' mean is below
- * `UNEVEN_SHARE`. A server is hot if it reaches `HOT_SHARE`.
+ * Both thresholds are fractions of the busiest server's utilization. A component's load is uneven if the mean
+ * utilization of its other servers is below `UNEVEN_SHARE`. A server is hot if its utilization reaches `HOT_SHARE`.
  */
 const UNEVEN_SHARE = 0.75
 const HOT_SHARE = 0.9

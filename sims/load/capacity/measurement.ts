@@ -1,4 +1,5 @@
-// Measures a run over one window. Counters are read at both ends, and values without a counter are sampled.
+// Measures a run over one time window. Counters are read at the start and end of the window, and all other values are
+// sampled.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
@@ -20,7 +21,7 @@ interface Slots {
 
 export interface Occupancy extends Pick<Slots, 'box' | 'resource' | 'server'> {
   utilization: number
-  /** Share of the time in which no slot was free. */
+  /** The fraction of the time during which all slots were in use. */
   fullShare: number
 }
 
@@ -115,8 +116,8 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
 }
 
 /**
- * Measures a consumer's utilization. A worker idles for one round trip between two jobs, but while jobs are waiting
- * that time does not count as spare capacity.
+ * Measures a consumer's utilization. A worker is idle for one round trip between jobs, but that time does not count as
+ * spare capacity if jobs are waiting.
  */
 function consumerSlotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   const { box, workers: size, threads } = boxPlan(node)

@@ -1,4 +1,4 @@
-// How close each resource of each server came to running out.
+// Computes how close each server came to exhausting each of its resources.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { ComponentLoad } from '../../../src/kit/metrics/knee.ts'
@@ -11,7 +11,8 @@ export interface Usage extends Pick<ComponentLoad, 'box' | 'resource' | 'utiliza
   /** Set if each server of `box` has its own instance of the resource. */
   readonly server?: string
   /**
-   * The ranking score: the utilization, or a higher value for a resource that rejects bursts before it is fully used.
+   * The ranking score. It is normally the utilization, but is higher for a resource that rejects bursts before it is
+   * fully utilized.
    */
   readonly pressure: number
 }
@@ -40,8 +41,8 @@ function workerUsage(measured: Measurement, node: number, arrivals: number, busy
   const { box, workers, threads } = boxPlan(measured.nodes[node]!)
   if (!(workers > 0)) return { box, resource: 'queue', utilization: 0, pressure: 0 }
   const utilization = busyWorkers / workers
-  // `refused` also counts rejections by thread limits and rate limiters, here or downstream, so it indicates queue
-  // overflow only if there are none.
+  // `refused` also counts rejections by thread limits and rate limiters, here or downstream. It indicates queue
+  // overflow only if no such limits apply.
   const isOverflow = threads === 0 && !reachesLimiter(measured, box)
   const refusedShare = isOverflow ? measured.admissions[node]!.refused / arrivals : 0
   return { box, resource: 'workers', utilization, pressure: pressureOf(utilization, refusedShare) }

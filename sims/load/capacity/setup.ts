@@ -1,4 +1,5 @@
-// Prepares a design for a load test: its request rate, its size, and how long to warm up and measure.
+// Prepares a design for a load test, by choosing its request rate, its server counts, and the lengths of the warm-up
+// and the measurement.
 
 import { type ScalerPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
@@ -10,8 +11,8 @@ const MIN_WARM_UP_US = 5 * S
 const MIN_WINDOW_US = 10 * S
 const MAX_PHASE_US = 3600 * S
 /**
- * Enough requests to measure an error rate of 1%. Fewer are used if each request fans out into many jobs, which is
- * costly to simulate.
+ * A measurement window has enough requests to measure an error rate of 1%. It has fewer if each request fans out into
+ * many jobs, because those are costly to simulate.
  */
 const WINDOW_REQUESTS = 3000
 const MIN_WINDOW_REQUESTS = 100
@@ -38,7 +39,9 @@ export function scalersOf(nodes: Nodes): readonly ScalerPlan[] {
   return nodes.flatMap(({ process, plan = {} }) => (process === 'scaler' ? [scalerPlan({ plan })] : []))
 }
 
-/** Turns every server on. Waiting for the autoscaler would take simulated minutes at each load. */
+/**
+ * Turns every server on, because waiting for the autoscaler would take minutes of simulated time at each load level.
+ */
 export function scaleOut(nodes: Nodes): Nodes {
   return nodes
     .filter(({ process }) => process !== 'scaler')

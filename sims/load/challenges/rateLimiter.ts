@@ -1,4 +1,4 @@
-// The rate limiter: a per-client quota that holds across servers, without becoming a point of failure.
+// The rate limiter: enforcing a per-client quota across servers, without the limiter becoming a point of failure.
 
 import type { Challenge, Fault } from '../grade/challenge.ts'
 

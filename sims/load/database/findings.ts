@@ -40,8 +40,8 @@ export function databaseDetails(view: View): readonly Detail[] {
 }
 
 /**
- * The busiest shard's share of the requests to a sharded database, plain or replicated. With several such databases,
- * the most uneven one is used. Null if there is none.
+ * The busiest shard's share of all requests to a sharded database, whether or not it is replicated. If there are
+ * several sharded databases, the most uneven one is used. Returns null if there are none.
  */
 function findHottestShare({ nodes, truth }: View): number | null {
   const databases = new Map<string, Map<number, number>>()

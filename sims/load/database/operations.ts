@@ -1,5 +1,5 @@
-// Translates a request that a worker has processed into operations of the replication protocol, and translates the
-// protocol's replies into the response.
+// Translates requests into replication protocol operations once a worker has processed them, and translates the
+// protocol's replies into responses.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { NodeState } from '../../../src/kit/index.ts'
@@ -69,8 +69,8 @@ function submit({ memory, state, scope }: Host, operation: Operation): void {
 }
 
 /**
- * Checks the request's fencing token. The highest token is stored as an ordinary key, and is logged before the write,
- * so a failover cannot retain the write without the token.
+ * Checks the request's fencing token. The highest token is stored as an ordinary key and is logged before the write
+ * itself, so the write cannot survive a failover unless the token does too.
  */
 function checkFence(host: Host, job: Job): boolean {
   const fence = job.about!.tags?.fence
@@ -83,8 +83,8 @@ function checkFence(host: Host, job: Job): boolean {
 }
 
 /**
- * Submits a write to the replicated log. Each idempotency key is its own client session, so the protocol's
- * deduplication table recognizes it even after a failover.
+ * Submits a write to the replicated log. Each idempotency key gets its own client session, so the protocol's
+ * deduplication table recognizes a retry even after a failover.
  */
 function writeToLog(host: Host, at: number, key: string, value: number | null): void {
   const { memory, state, scope, ctx } = host
@@ -107,8 +107,8 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
 }
 
 /**
- * Submits a quorum write. Its version is a hybrid logical clock in milliseconds: greater than the version it replaces,
- * and unique to this coordinator.
+ * Submits a quorum write. The version comes from a hybrid logical clock in milliseconds. It is greater than the version
+ * that it replaces, and unique to this coordinator.
  */
 function writeToQuorum(host: Host, { job, key }: Operation, found: number): void {
   const { memory, scope, ctx } = host
@@ -160,8 +160,8 @@ function succeed(host: Host, operation: Operation, found: number): void {
 }
 
 /**
- * The version to report to the caller. A read at the leader reports a version higher than any from an earlier term,
- * because otherwise a cache would keep serving a write that a failover lost.
+ * Returns the version to report to the caller. A read from the leader reports a higher version than any write from an
+ * earlier term. Otherwise a cache would keep serving a write that was lost in a failover.
  */
 function versionOf(
   { memory, state, scope }: Host,

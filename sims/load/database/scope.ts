@@ -19,13 +19,13 @@ export function settingsOfShard(shard: ShardPlan): Settings {
 
 interface NoteSpec {
   readonly code: string
-  /** The positions of the values that are reason codes. */
+  /** The positions of the note's arguments that are reason codes. */
   readonly reasons: readonly number[]
 }
 
 /**
- * Lists the protocol's notes, except those that mention a client. The host emits its own notes for those events, which
- * name the request instead.
+ * Lists the protocol's notes, except those that mention a client. For those events, the host emits its own notes, which
+ * refer to the request instead.
  */
 function listNotes(protocol: Protocol): ReadonlyMap<string, NoteSpec> {
   const { notes, fields = {} } = protocol.words
@@ -111,7 +111,7 @@ export class Scope implements Ctx {
     return this.invoke()
   }
 
-  // The remaining members delegate to the node's own context.
+  // The remaining properties and methods delegate to the node's own context.
 
   get dice(): Ctx['dice'] {
     return this.host.dice

@@ -47,7 +47,10 @@ function highest<Node>(nodes: readonly Node[], termOf: (node: Node) => number): 
   )
 }
 
-/** The primary or leader of a database's shard (from 0), or the active server of a service with leader election. */
+/**
+ * Finds the primary or leader of a database shard (numbered from 0), or the active server of a service that uses leader
+ * election.
+ */
 export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): NodeId | null {
   const elected = nodes.filter((node) => boxPlan(node).box === box && boxPlan(node).election !== undefined)
   const leader =
@@ -113,7 +116,10 @@ export function countMatching({ protocol }: ShardPlan, source: Server, replica: 
   return index
 }
 
-/** Writes that an async primary has committed and that no replica has. `source` is the latest primary, even if it is down. */
+/**
+ * Counts the writes that an async primary has committed but has not yet replicated to any replica. `source` is the
+ * latest primary, even if it is down.
+ */
 export function countUnreplicated({ plan, members }: ShardStatus, source: Server): number {
   if (plan.settings.acks !== 'none') return 0
   const log = PROTOCOLS[plan.protocol].log!

@@ -1,4 +1,4 @@
-// Compiles a design in grammar 2 from text into runnable nodes, with its warnings and notes.
+// Compiles design text in grammar 2 into runnable nodes, along with warnings and notes.
 
 import {
   completeDesign,
@@ -27,7 +27,7 @@ import { wireDesign } from './wiring.ts'
 
 export interface Compiled {
   readonly parsed: ParsedDesign
-  /** The design after completion and before slicing. */
+  /** The completed design, before it is scaled down to a slice. */
   readonly wired: Wired
   readonly sliceLabel: string | null
   readonly notices: readonly Notice[]

@@ -1,4 +1,4 @@
-// The components of a run, with the requests that each has received.
+// Lists the components of a run, and the number of requests that each has received.
 
 import type { ComponentTotal } from '../../../src/design/index.ts'
 import type { Scenario } from '../../../src/kit/index.ts'

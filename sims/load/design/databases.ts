@@ -1,4 +1,4 @@
-// The nodes of a component, and the plan of each shard of a replicated database.
+// Builds the nodes of a component, and the plan for each shard of a replicated database.
 
 import { type Component, databaseOf, isElected, type Replication } from '../../../src/design/index.ts'
 import { idsOf } from '../../../src/design/legacy/grammar1/nodes.ts'
@@ -16,7 +16,7 @@ export function isReplicated(component: Component): boolean {
   return databaseOf(component).replication.protocol !== 'none'
 }
 
-/** The number of units that the component's capacity scales with: shards or active servers. */
+/** The number of units that provide the component's capacity: its shards or its active servers. */
 export function countUnits(component: Component): number {
   return isReplicated(component) ? databaseOf(component).shards : isElected(component) ? 1 : component.count
 }

@@ -131,7 +131,7 @@ const LONG_TTL_US = 3_600 * S
  */
 const INLINE_CACHE_CHECKS = { healthCheckUs: 200_000, unhealthyThreshold: 2 }
 const LOOKUP_TIMEOUT_US = 50_000
-/** A panic threshold so low that unhealthy servers get traffic only when none is healthy. */
+/** This panic threshold is so low that unhealthy servers get traffic only when no server is healthy. */
 const LAST_RESORT_PANIC = 0.005
 
 export interface Wired {
@@ -170,8 +170,8 @@ export function isAutoscaled({ options }: Component): boolean {
 }
 
 /**
- * The default workload for a group of users. Requests get keys if the design has caches, shards or replicas, which need
- * them.
+ * The default workload for a group of users. Requests are given keys if the design has caches, shards or replicas,
+ * because those components need keys.
  */
 function workloadDefaults(users: Component, { wires }: Wired): Options {
   const { options } = users
@@ -201,8 +201,8 @@ function workloadDefaults(users: Component, { wires }: Wired): Options {
 }
 
 /**
- * The default share of writes. Every write causes a miss, so writes are limited to half of the misses that the design's
- * hit rates allow.
+ * The default fraction of requests that are writes. Every write causes a cache miss, so the fraction is capped at half
+ * the miss rate implied by the design's stated hit rates.
  */
 function impliedWrites(reached: readonly Component[]): number {
   const missRate = reached.reduce((rate, { options }) => rate * (1 - Number(options.hitRate ?? 0)), 1)
@@ -247,7 +247,7 @@ export function regionCountOf({ targets }: Wire): number {
 }
 
 /**
- * The default routing options of a call. Health checks are enabled wherever there is something to fail over to: another
+ * The default routing options for a call. Health checks are enabled wherever there is a failover target: another
  * server, another region, or the origin.
  */
 export function routingDefaults(wire: Wire, design: Design): Options {

@@ -72,7 +72,7 @@ export class Estimates {
     return totalOf(demand) / Math.max(demand.writes, demand.reads / replication.replicas) || 1
   }
 
-  /** The component's total rate limit in req/s, or null if it has none or the limit is per user. */
+  /** The component's total rate limit in req/s, or null if there is no limit or the limit is per user. */
   limitOf(component: Component): number | null {
     const isShared = wiresFrom(this.wired.wires, component).some(
       ({ connections }) => connections[0]!.options.sharedLimit,
@@ -119,7 +119,7 @@ export class Estimates {
     return Math.min(reachable, Number(cache.options.hitRate ?? 1))
   }
 
-  /** The share of a sharded database's requests that its busiest shard gets. */
+  /** The fraction of a sharded database's requests that go to its busiest shard. */
   hottestShareOf(store: Component): number {
     const loads = new Map<number, number>()
     keyShares(this.demandOf(store).keys).forEach((share, i) => {
@@ -142,8 +142,8 @@ export class Estimates {
   }
 
   /**
-   * The latency of a write to a replicated database from the caller's worst region, or 0 if the call makes no such
-   * writes.
+   * The latency of a write to a replicated database, from whichever of the caller's regions has the highest latency.
+   * Returns 0 if the call makes no such writes.
    */
   writeLatencyUs(wire: Wire): number {
     const target = wire.targets[0]!

@@ -1,4 +1,4 @@
-// Finds words in a component's name that imply a topology or a protection which the design does not have.
+// Detects misleading component names: those that imply a topology or a safeguard that the design does not have.
 
 import { type Component, databaseOf, isCacheKind, isQueueKind, wordsOf } from '../../../src/design/index.ts'
 import { isAutoscaled } from './defaults.ts'

@@ -78,7 +78,10 @@ function hostNode(component: Component, index: number, isManager: boolean, plan:
   return { process, plan: mergeWithSharedShape(own, { shard }) as unknown as Plan }
 }
 
-/** In a quorum, N nodes work on each request. Only the coordinator's share is simulated, so it gets 1/N of the capacity. */
+/**
+ * With quorum replication, N nodes do work for each request. Only the coordinator's work is simulated, so each node is
+ * given 1/N of its capacity to compensate.
+ */
 function shareWorkers(plan: Plan, { settings: { n = 1 } }: ShardPlan): Plan {
   const share = Number(plan.workers) / Number(n)
   const workers = Math.ceil(share)
@@ -166,7 +169,8 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
   )
   const { operations = 'all' } = options[0]!
   const isWeighted = role === 'balanced' && connections.some((connection) => 'share' in connection.options)
-  // A single-region balancer spreads the load over all regions. Every other caller prefers its own region.
+  // A balancer that runs in a single region spreads the load over all regions. Every other caller prefers its own
+  // region.
   const prefersLocal =
     regionCountOf(wire) > 1 &&
     (!ownsKeys || groups.length > 0) &&

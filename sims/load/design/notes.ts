@@ -54,7 +54,10 @@ const explainCalls: Rule = ({ component, name, outgoing, wired: { wires } }) => 
   ]
 }
 
-/** Several arrows from the users are often meant to split the traffic, but every request follows all of them. */
+/**
+ * Authors often draw several arrows from the users in order to split the traffic, but every request actually follows
+ * all of the arrows.
+ */
 const explainPaths: Rule = ({ component, name, outgoing, estimates }) => {
   const isAlways = ({ role, connections: [call] }: Wire) =>
     role === 'call' && (call!.options.share ?? 1) === 1 && (call!.options.operations ?? 'all') === 'all'

@@ -103,7 +103,8 @@ function sliceComponent(component: Component, wired: Wired): Component {
   const count = keepsCount
     ? component.count
     : placement.reduce((sum, each) => sum + each.count, 0) || divide(component.count)
-  // A server that represents fewer than N real servers gets a proportionally smaller cache size and rate limit.
+  // If a simulated server stands for fewer than N real servers, its cache size and rate limit are reduced
+  // proportionally.
   const perServer = isReplicated(component) ? 1 : component.count / count / slice
   const { rate, rateLimit } = optionsInEffect(component, wired)
   const options: Record<string, OptionValue> = { ...component.options }

@@ -24,7 +24,7 @@ import { downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
 /** Below this hit rate, a cache only adds a hop. */
 const MIN_HIT_RATE = 0.1
-/** Warn if the expected miss rate exceeds the one that the design states by more than this factor. */
+/** Warn if the expected miss rate exceeds the design's stated miss rate by more than this factor. */
 const MAX_EXTRA_MISSES = 1.2
 const formatTime = (us: number) =>
   formatQuantity('time', us < 1_000 ? Math.round(us) : Math.round(us / 1_000) * 1_000)
@@ -116,7 +116,10 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
           ]
     })
 
-/** Timeouts that affect a smaller share of requests than this are negligible compared with other errors. */
+/**
+ * Timeouts are ignored if they affect less than this fraction of requests, because they are then negligible compared
+ * with other errors.
+ */
 const MIN_TAIL = 0.001
 
 /**

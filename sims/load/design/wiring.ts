@@ -16,7 +16,9 @@ import type { CallPlan } from '../../../src/design/plan.ts'
 
 export interface Wire extends Pick<CallPlan, 'cache' | 'unlessHit' | 'onlyIfDown'> {
   readonly from: Component
-  /** One component, or several for a balancer, which picks one server from among all of them. */
+  /**
+   * The target component. A balancer can have several targets, and picks one server from all of their servers combined.
+   */
   readonly targets: readonly Component[]
   /** One connection per target, supplying the call options. A fallback uses its cache's connection to the origin. */
   readonly connections: readonly Connection[]
@@ -44,7 +46,9 @@ export function wiresTo(wires: readonly Wire[], { name }: Component): Wire[] {
   return wires.filter(({ targets }) => targets.some((target) => target.name === name))
 }
 
-/** `starts` and all components reachable from them over the wires that `follows` accepts. */
+/**
+ * Returns `starts` and every component downstream of them, following only the wires for which `follows` returns true.
+ */
 export function downstreamOf(
   wires: readonly Wire[],
   starts: readonly Component[],
@@ -63,8 +67,8 @@ export function carriesRequests({ connections: [call] }: Wire): boolean {
 }
 
 /**
- * The wire to the database that holds a service's leader lease: the wire marked "lease only", or else the wire to the
- * service's first database.
+ * Finds the wire to the database that stores a service's leader lease. This is the wire marked "lease only" or, if
+ * there is none, the wire to the service's first database.
  */
 export function findLeaseWire(component: Component, wires: readonly Wire[]): Wire | undefined {
   const stores = isElected(component)
@@ -73,7 +77,7 @@ export function findLeaseWire(component: Component, wires: readonly Wire[]): Wir
   return stores.find(({ connections }) => connections[0]!.options.leaseOnly) ?? stores[0]
 }
 
-/** The wire that a lookaside cache's caller uses after a miss. */
+/** Returns the wire that the caller uses after a miss in a lookaside cache. */
 export function originOf(lookup: Wire, wires: readonly Wire[]): Wire {
   return wiresFrom(wires, lookup.from).find(
     ({ role, unlessHit = 0 }) => role === 'miss' && (unlessHit & lookup.cache!.bit) !== 0,
@@ -85,8 +89,8 @@ function callsOf({ connections }: Design, name: string): Connection[] {
 }
 
 /**
- * Finds the origin of a lookaside cache: the next database that the caller calls after the lookup, or else the last one
- * before it. If the caller calls no database, the origin is a service.
+ * Finds the origin of a lookaside cache. This is the first database called after the lookup or, if there is none, the
+ * last database called before it. If the caller uses no database, the origin is a service.
  */
 function findOrigin(lookup: Connection, design: Design): Connection | undefined {
   const kindOf = (name: string) => findComponent(design, name)!.kind

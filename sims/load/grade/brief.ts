@@ -37,9 +37,7 @@ export function describeLimit(limit: Limit): Figure {
   return { value, text: parts.filter(Boolean).join(' ') }
 }
 
-/**
- * Formats a measured value with enough precision that a value which misses its limit does not look equal to the limit.
- */
+/** Formats a measured value. If the value misses its limit, enough digits are shown to tell the two apart. */
 export function formatMeasured(limit: Limit, value: number): string {
   const { format } = METRICS[limit.metric]
   const [bound, isMissed] = 'max' in limit ? [limit.max, value > limit.max] : [limit.min, value < limit.min]

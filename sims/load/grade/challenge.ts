@@ -6,13 +6,15 @@ export interface Challenge {
   readonly task: string
   /** Design text that declares each group of users, and any distances between regions. */
   readonly workload: string
-  /** If set, all groups of users make the same calls as the first, so a design cannot tell them apart by its wiring. */
+  /**
+   * If set, all groups of users make the same calls as the first group, so a design cannot wire the groups differently.
+   */
   readonly sharesEntry?: true
   /** The default region for components that do not specify one. Needed only if the workload has regions. */
   readonly homeRegion?: string
   /** The scale factor: the real system is this many times larger than the simulated one. */
   readonly slice?: number
-  /** The options that every server of a kind gets, as design text. Omitted kinds use the defaults. */
+  /** The options applied to every server of each kind, as design text. Omitted kinds use the defaults. */
   readonly servers?: Readonly<Partial<Record<'service' | 'store' | 'cache', string>>>
   readonly givens?: readonly Given[]
   /** The system's functional requirement. It is checked against the wiring before anything runs. */
@@ -28,7 +30,10 @@ export interface Challenge {
   readonly hints: readonly string[]
   readonly notSimulated: readonly string[]
   readonly answers: readonly ModelAnswer[]
-  /** `metric` names the limit that the design misses in the first requirement listed in `fails`. */
+  /**
+   * Flawed designs. `metric` identifies the limit that the design misses, within the first requirement listed in
+   * `fails`.
+   */
   readonly mistakes: readonly (Mistake & { readonly metric?: Metric })[]
 }
 
@@ -38,8 +43,8 @@ export interface Given {
   readonly declaration: string
   readonly text: string
   /**
-   * Set if a third party runs the component. It then costs nothing, matches no role selector, and has a fixed count and
-   * fixed options, except that idempotency keys can be enabled.
+   * Set if a third party runs the component. Such a component costs nothing and matches no role selector. Its server
+   * count and options are fixed, except that idempotency keys can be enabled.
    */
   readonly isExternal?: true
 }
@@ -58,7 +63,9 @@ interface Requests {
   readonly only?: Operation
 }
 
-/** Every matching request must pass through these components in order, unless a cache on the way serves it. */
+/**
+ * Every matching request must pass through these components in order, unless a cache along the route serves it first.
+ */
 export interface Route extends Requests {
   readonly through: readonly Selector[]
   /** Allows a queue on the route, so that the user does not wait for the components after the queue. */
@@ -80,12 +87,12 @@ export interface Requirement {
   readonly limits: readonly Limit[]
 }
 
-/** A drill begins after the warm-up. Its times are relative to that point, in multiples of 0.5 s. */
+/** A drill begins after the warm-up. Its times are measured from the end of the warm-up, in multiples of 0.5 s. */
 export interface Drill {
   readonly text: string
   /**
-   * The length of the warm-up, 2 s by default, or 0 for a cold start. A design with an event log gets 6 s more, so that
-   * its consumer groups can form.
+   * The length of the warm-up: 2 s by default, or 0 for a cold start. For a design with an event log, 6 s are added so
+   * that its consumer groups can form.
    */
   readonly warmupS?: number
   readonly seconds: number
@@ -108,8 +115,8 @@ type FaultEffect =
   | { readonly kind: 'region' }
   | (ServerFault & {
       /**
-       * Each matching component is targeted in a separate run. The fault hits its leader, or else its busiest server,
-       * or all of its servers with `isWhole`.
+       * Each matching component is targeted in a separate run. The fault hits the component's leader, or its busiest
+       * server if it has no leader. With `isWhole`, the fault hits all of its servers.
        */
       readonly target: Selector
       readonly isWhole?: true
@@ -117,8 +124,8 @@ type FaultEffect =
 
 export type ServerFault =
   /**
-   * `destroy` is a crash that also loses the disk. As a drill's first fault, it is delayed until the server has just
-   * acknowledged a write.
+   * `destroy` is a crash that also loses the disk. If it is a drill's first fault, it is delayed until just after the
+   * server has acknowledged a write.
    */
   | { readonly kind: 'crash' | 'destroy' | 'pause' | 'isolate' }
   /** The server keeps running, but its outgoing messages are held until the fault ends. */
@@ -144,14 +151,17 @@ export type Metric =
   | 'orphanedWrites'
   | 'outdatedWrites'
 
-/** `users` and `only` apply to the error rate, latency and goodput. Shares run from 0 to 1. */
+/** `users` and `only` apply to the error rate, latency and goodput. Fractions range from 0 to 1. */
 export type Limit = Requests & {
   readonly metric: Metric
-  /** Time allowed for recovery: measuring starts this long into the drill. Counts always cover the whole run. */
+  /**
+   * The time allowed for recovery. Measurement starts this many seconds into the drill, except for counts, which always
+   * cover the whole run.
+   */
   readonly afterS?: number
   /**
-   * The component to measure, for `requestRate`, `activeServers`, and orphaned and outdated writes. If it is omitted,
-   * `degraded` covers all components that the challenge provides.
+   * The component to measure. Used for `requestRate`, `activeServers`, `degraded`, and orphaned and outdated writes. If
+   * it is omitted, `degraded` covers all components that the challenge provides.
    */
   readonly component?: string
 } & ({ readonly max: number } | { readonly min: number })

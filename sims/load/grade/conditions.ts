@@ -56,8 +56,8 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
 }
 
 /**
- * Scales down a design that is written at full size with the challenge's own slice factor. Any other slice factor is
- * removed.
+ * Scales the design down if it is written at full size and declares the same slice factor as the challenge. Any other
+ * slice factor is removed.
  */
 function resolveSlice({ slice = 1 }: Challenge, written: Wired, overrides: string[]): Design {
   const { design } = written
@@ -68,8 +68,8 @@ function resolveSlice({ slice = 1 }: Challenge, written: Wired, overrides: strin
 }
 
 /**
- * Returns the design with exactly the challenge's groups of users, renamed to match, or an error if they cannot be
- * matched.
+ * Renames the design's groups of users so that they exactly match the challenge's groups. Returns an error if they
+ * cannot be matched.
  */
 function matchUsers(
   challenge: Challenge,

@@ -58,7 +58,10 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
   return { graded, run, strikes, deadlineUs }
 }
 
-/** Advances the run until a write is acknowledged to a user, if possible at a moment when a write has only one copy. */
+/**
+ * Advances the run until a write is acknowledged to a user. If possible, it stops at a moment when some write has not
+ * been replicated yet.
+ */
 function awaitWrite(run: Run, database: string | undefined, world: World): void {
   const shards = listShards(run.nodes).filter(({ box }) => box === database)
   const { acks, w } = shards[0]?.plan.settings ?? {}

@@ -1,4 +1,5 @@
-// Metrics about the effects of requests: which servers did the work, what was written in which order, and what reads saw.
+// Metrics about the effects of requests: which servers did the work, the order in which writes were applied, and the
+// values that reads returned.
 
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
@@ -32,7 +33,7 @@ function countWrites(span: Span, writes: readonly Stored[], text: string, compon
   }
 }
 
-/** Counts the component's writes for requests that no other database has stored. */
+/** Counts orphaned writes: those that this component stored but no other database did. */
 export function measureOrphans(span: Span, { component = '' }: Limit): Measurement {
   const isOwn = ({ node }: Stored) => isSameName(boxPlan(span.run.nodes[node]!).box, component)
   const writes = listWrites(span)
@@ -43,8 +44,8 @@ export function measureOrphans(span: Span, { component = '' }: Limit): Measureme
 }
 
 /**
- * Counts writes that overwrote the result of a later request. It does not count a server of the component reordering
- * its own writes, as happens with a retry.
+ * Counts writes that overwrote the result of a later request. The write is not counted if both came from the same
+ * server of the component, as can happen with a retry.
  */
 export function measureOutdated(span: Span, { component = '' }: Limit): Measurement {
   const own = span.run.nodes.filter((node) => isSameName(boxPlan(node).box, component)).map(({ id }) => id)
@@ -74,8 +75,8 @@ export function measureActiveServers(span: Span, { component = '' }: Limit): Mea
 }
 
 /**
- * Measures how long reads kept returning a value after a newer write was acknowledged. A write counts as newer if it
- * began after a read had returned that value, so versions from different databases are never compared.
+ * Measures how long reads kept returning an old value after a newer write was acknowledged. A write counts as newer if
+ * it began after some read had returned the old value. This avoids comparing version numbers from different databases.
  */
 export function measureStalenessAge(span: Span): Measurement {
   const succeeded = span.run.requests.filter(({ endUs, why }) => endUs !== null && why === '')

@@ -100,7 +100,7 @@ export function explainErrors(span: Span, errors: readonly Request[]): Finding {
 
 function findRefuser({ run, from, to }: Span): string {
   const refused = run.nodes.map((_, i) => (to.totals[i]?.refused ?? 0) - (from.totals[i]?.refused ?? 0))
-  // Callers also count the rejections that they pass on, so the origin is the most downstream component with
+  // Callers also count the rejections that they propagate, so the source is the furthest downstream component that has
   // rejections.
   const refusers = run.nodes.filter((_, i) => refused[i]! > 0)
   const origin = refusers.find(
@@ -109,7 +109,7 @@ function findRefuser({ run, from, to }: Span): string {
   return origin === undefined ? 'a server' : boxPlan(origin).box
 }
 
-/** Explains why losing the faulted server caused errors. Null unless that server is still down. */
+/** Explains why the loss of the targeted server caused errors. Returns null if that server is no longer down. */
 function describeExposure({ strikes, run }: Span): string | null {
   const component = strikes[0]?.component
   const isDown = run.nodes.some((node) => !node.up && boxPlan(node).box === component?.name)
@@ -185,7 +185,7 @@ function describeSequence({ graded }: Span): string {
   return later === undefined ? '' : ` ${later.from.name} makes its calls in sequence, so their times add up.`
 }
 
-/** A backlog up to this size is explained as a few stuck jobs, while the other jobs are still being processed. */
+/** A backlog of at most this many jobs is attributed to a few stuck jobs rather than to a stalled queue. */
 const MAX_STUCK_JOBS = 5
 
 export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample): Finding {

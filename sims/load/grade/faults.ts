@@ -17,7 +17,7 @@ const ONE_KEY = ' on a single key'
 
 export interface InjectedFault {
   readonly commands: readonly Command[]
-  /** The commands that end the fault, if the ordinary heal command is not enough. */
+  /** The commands that end the fault. Set only if the ordinary heal command is not enough. */
   readonly undo?: readonly Command[]
   /** For example "api1 crashed". */
   readonly text: string
@@ -113,8 +113,8 @@ function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, comp
 }
 
 /**
- * Picks the server to target: the leader of the busiest shard or, with `followsWrite`, of the shard that had the latest
- * write. If there is no leader, picks the server with the most requests or the latest write.
+ * Picks the server to target. This is the leader of the busiest shard or, with `followsWrite`, the leader of the most
+ * recently written shard. If there is no leader, it is the busiest or the most recently written server.
  */
 function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
   const { nodes, truth, coordinator } = run

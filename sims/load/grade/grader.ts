@@ -97,8 +97,8 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
 }
 
 /**
- * Lists the runs for a requirement. Each fault target gets at least one run. A drill whose faults have no target in the
- * design is not run.
+ * Lists the runs for a requirement. Each fault target gets at least one run. The drill is skipped if the design has
+ * nothing for its faults to target.
  */
 function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement

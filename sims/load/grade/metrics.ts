@@ -97,7 +97,7 @@ function selectRequests({ run, from, to }: Span, { users, only }: Pick<Limit, 'u
       request.startUs >= from.atUs &&
       request.startUs < to.atUs &&
       request.users === (users ?? request.users) &&
-      // The type of a request that was rejected immediately is unknown, so it counts as both a read and a write.
+      // If a request was rejected immediately, its type is unknown, so it counts as both a read and a write.
       (only === undefined || request.isWrite === (only === 'writes') || request.endUs === request.startUs),
   )
 }
@@ -117,7 +117,10 @@ function measureErrors(span: Span, limit: Limit): Measurement {
   }
 }
 
-/** A latency percentile of the requests that did not fail. A pending request counts with its current age. */
+/**
+ * Measures a latency percentile over the requests that did not fail. For a pending request, the time elapsed so far is
+ * used.
+ */
 function measureLatency(span: Span, limit: Limit, share: number): Measurement {
   const endOf = ({ endUs }: Request) => endUs ?? span.run.nowUs
   const waitOf = (request: Request) => endOf(request) - request.startUs
@@ -180,8 +183,8 @@ function measureDeadLetters(span: Span, limit: Limit): Measurement {
 }
 
 /**
- * The share of degraded responses: those that lack the result of an optional call to the component, whether direct or
- * indirect.
+ * Measures the fraction of responses that are degraded. A response is degraded if it lacks the result of an optional
+ * call that leads to the component, directly or indirectly.
  */
 function measureDegraded(span: Span, { component }: Limit): Measurement {
   const { run, from, to, graded } = span

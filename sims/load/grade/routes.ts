@@ -36,8 +36,8 @@ interface Walk {
 }
 
 /**
- * Returns null if the design satisfies every route in one of the alternatives. Otherwise explains the first problem
- * with the alternative that comes closest.
+ * Returns null if the design satisfies every route in one of the alternative sets. Otherwise returns the first problem
+ * found in the set that the design comes closest to satisfying.
  */
 export function findBrokenRoute(graded: GradedDesign): string | null {
   const problems = graded.challenge.job.anyOf.map((routes) =>
@@ -84,8 +84,8 @@ function findMissing(graded: GradedDesign, through: readonly Selector[]): string
 type Test = (component: Component) => boolean
 
 function reaches(walk: Walk, start: Component, tests: readonly Test[]): boolean {
-  // Results are memoized by component and number of tests passed. A queue can be part of a cycle, so a visit that is
-  // still in progress counts as false.
+  // Results are memoized by component and by the number of tests passed so far. A queue can be part of a cycle, so
+  // revisiting a component that is still being visited returns false.
   const known = new Map<string, boolean>()
   const visit = (component: Component, passed: number): boolean => {
     const key = `${component.name} ${passed}`

@@ -60,7 +60,7 @@ export class Run {
   readonly samples: Sample[] = []
   readonly interventions: Intervention[] = []
   acknowledgedWrites = 0
-  /** The server of a leaderless database that holds the only copy of a write. */
+  /** In a leaderless database, the server that holds the only copy of a write. */
   coordinator: string | null = null
   private readonly world: World
   private readonly groups: readonly Group[]
@@ -85,8 +85,8 @@ export class Run {
   }
 
   /**
-   * Schedules a command and returns its intervention id. It takes effect in the next microsecond, so a replay does not
-   * depend on the order of simultaneous events.
+   * Schedules a command and returns its intervention id. The command takes effect one microsecond later, so that a
+   * replay does not depend on the order of simultaneous events.
    */
   inject(command: Command): string {
     const id = createDrillId(this.interventions.length)

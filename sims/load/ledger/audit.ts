@@ -22,7 +22,7 @@ export interface Write {
   isDuplicated: boolean
 }
 
-/** A path through the design. Retries of one delivery share a route, but the jobs of a fan-out do not. */
+/** A path through the design. Retries of the same delivery share a route, but each job of a fan-out has its own. */
 interface Route {
   readonly copies: Map<Write, Copy[]>
   readonly next: Map<string, Route>
@@ -61,12 +61,12 @@ interface Dirty {
 
 const REDELIVERED = 'Queues deliver at least once, and nothing deduplicates this job.'
 
-/** A queue that lost its disk reuses job ids, so the request is part of the key. */
+/** A queue reuses job ids after it loses its disk, so the key includes the request as well as the job id. */
 export function jobKey(delivery: Omit<Delivery, 'from'>): string {
   return `${requestKey(delivery)}/${delivery.job}`
 }
 
-/** A version of a key, and the first row at which it was both stored and acknowledged. */
+/** A version of a key, and the first trace row at which that version was both stored and acknowledged. */
 export interface Visible {
   readonly version: number
   readonly row: number
@@ -112,7 +112,7 @@ export class Audit {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(requestKey(fact)).acknowledged = entry
     else if (fact.kind === 'stored') this.store(entry, fact)
-    // A job that the store skips as a duplicate is lost unless the store already has a copy of it.
+    // If the store skips a job as a duplicate but has no copy of it, the job is lost.
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
     else if (fact.kind === 'enqueued') this.enqueue(entry, fact)
     else if (fact.kind === 'processed') this.finishJob(entry, fact)
@@ -125,8 +125,8 @@ export class Audit {
   }
 
   /**
-   * The highest version of a key that was both stored and acknowledged before a row. Duplicates do not count as new
-   * versions.
+   * Returns the highest version of a key that was both stored and acknowledged before `beforeRow`. Duplicates do not
+   * count as new versions.
    */
   newest(store: number, key: number, beforeRow = Number.POSITIVE_INFINITY): Visible | null {
     let newest: Visible | null = null
@@ -140,8 +140,8 @@ export class Audit {
   }
 
   /**
-   * Frees the audit's indexes, leaving only open jobs and destroyed copies. Returns the newest version of every key, by
-   * node.
+   * Frees the audit's indexes, keeping only open jobs and destroyed copies. Returns the newest version of every key on
+   * each node.
    */
   close(): readonly ReadonlyMap<number, Visible | null>[] {
     const newest = this.stored.map(
@@ -185,8 +185,8 @@ export class Audit {
   }
 
   /**
-   * Marks a job as processed. If no store or queue is downstream of the worker, the processing itself is the side
-   * effect that is checked for duplicates.
+   * Marks a job as processed. If there is no store or queue downstream of the worker, processing the job counts as its
+   * side effect, so processing it twice is a duplicate.
    */
   private finishJob(entry: LedgerEntry, fact: Delivery): void {
     const job = this.jobs.get(jobKey(fact))!
@@ -201,8 +201,8 @@ export class Audit {
   }
 
   /**
-   * Marks a key's dirty writes as sent. A flush from before a crash may still arrive, but a new flush does not include
-   * the writes that the crash destroyed.
+   * Marks a key's dirty writes as sent. A new flush does not include writes that were destroyed in a crash, although a
+   * flush sent before the crash may still arrive.
    */
   private startFlush({ node }: LedgerEntry, key: number): void {
     this.keepDirty(key, ({ copy }) => survives(copy))

@@ -26,8 +26,8 @@ export function backingStores(cache: NodeView, nodes: readonly NodeView[]): read
 }
 
 /**
- * The component that a call to `callee` is attributed to. A fallback call is attributed to the cache that it bypasses,
- * so that a write which arrives both through the cache and directly counts as a duplicate.
+ * Returns the component that counts as the caller of `callee`. A fallback call is attributed to the cache that it
+ * bypasses. That way, a write that arrives both through the cache and directly counts as a duplicate.
  */
 export function callerOf({ box, calls }: BoxPlan, callee: string): string {
   const bits = calls[callee]?.onlyIfDown ?? 0
@@ -56,13 +56,14 @@ export function countComponents(nodes: readonly NodeView[]): number {
   return new Set(nodes.map((node) => boxPlan(node).box)).size
 }
 
-/** The number of times that one request can reach the node's component by design, without retries. */
+/** The number of times that a single request is intended to reach the node's component, not counting retries. */
 export function countPathsTo(target: NodeView, nodes: readonly NodeView[]): number {
   const counts = new Map([[boxPlan(target).box, 1]])
   const pathsFrom = (node: NodeView): number => {
     const { box, calls } = boxPlan(node)
     if (!counts.has(box)) {
-      // A balancer's call reaches one of its targets, and a fallback replaces the call to a cache.
+      // A call from a balancer reaches only one of its targets. A fallback call replaces the call to a cache, so it is
+      // not counted.
       const paths = Object.values(calls)
         .filter(({ onlyIfDown = 0 }) => onlyIfDown === 0)
         .map(({ to }) => Math.max(...nodes.filter(({ id }) => to.includes(id)).map(pathsFrom)))

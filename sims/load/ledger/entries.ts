@@ -12,8 +12,8 @@ export type Fact =
   | Resend
   | (RequestId & { readonly kind: 'acknowledged' })
   /**
-   * A survey of what survived a crash or failover: the versions that a database still has, or the number of jobs on a
-   * queue's disk.
+   * A survey, which records the data that survived a crash or failover: the versions that a database still has, or the
+   * number of jobs on a queue's disk.
    */
   | {
       readonly kind: 'surveyed'
@@ -23,7 +23,9 @@ export type Fact =
       readonly explanation?: string
     }
 
-/** The name of a term's field in a survey. A survey of a replicated log records the log's last version in each term. */
+/**
+ * The name of the survey field for a given term. For a replicated log, a survey records the last version in each term.
+ */
 export function termField(term: number): string {
   return `t${term}`
 }
@@ -48,7 +50,7 @@ export interface Partition {
 }
 
 export interface Entries {
-  /** False if a write-back cache flushes into a queue, whose jobs then carry the writes of many requests. */
+  /** False if a write-back cache flushes into a queue, because one job can then carry the writes of many requests. */
   readonly isPartitioned: boolean
   /** Partitioned by request number. */
   readonly partitions: Partition[]
@@ -138,8 +140,8 @@ export function unpack({ texts }: Archive): LedgerEntry[] {
 }
 
 /**
- * Estimates the memory that the engine's own estimate omits: packed text and audit state. One entry can represent
- * 100,000 jobs.
+ * Estimates the memory used by packed text and audit state, which the engine's own estimate omits. One entry can
+ * represent 100,000 jobs.
  */
 export function estimateBytes({ partitions, shared, openJobs }: Entries): number {
   let bytes = Math.max(0, openJobs) * BYTES_PER_OPEN_JOB + shared.length * BYTES_PER_ENTRY

@@ -1,5 +1,6 @@
-// The observer's record of what was acknowledged to users and where their writes were stored. During a run it mostly
-// counts and appends frozen entries, which checkpoints share. The audit interprets them when the outcome is requested.
+// The observer's record of what was acknowledged to users and where their writes were stored. During a run, the ledger
+// mostly updates counters and appends frozen entries, which checkpoints can share. The audit interprets the entries
+// when the outcome is requested.
 
 import {
   asProcess,
@@ -50,8 +51,8 @@ export interface Ledger {
   readonly staleReads: Incidents
   firstDeadLetter: EventRef | null
   /**
-   * Outdated reads by request key, until the request ends. `outdatedNumbers` is a bitset of their request numbers, for
-   * faster lookup.
+   * Outdated reads, keyed by request and kept until the request ends. `outdatedNumbers` is a bitset of their request
+   * numbers, for faster lookup.
    */
   readonly outdatedReads: Record<string, OutdatedRead>
   readonly outdatedNumbers: number[]
@@ -62,7 +63,7 @@ export interface Ledger {
   readonly resendsSeen: number[]
   readonly feedsQueue: readonly boolean[]
   readonly homes: readonly number[]
-  /** The stores that assign the versions which a cache or replica serves. */
+  /** For each cache or replica, the backing stores that assign its version numbers. */
   readonly backingStores: readonly (readonly number[])[]
   /** The record of each replicated shard, at the index of its first server. */
   readonly shards: readonly (ShardRecord | null)[]
@@ -186,7 +187,7 @@ function checkStaleRead(
 ): void {
   const read = ledger.outdatedReads[requestKey(end)]
   delete ledger.outdatedReads[requestKey(end)]
-  // The read is not stale if a retry or a hedged request fetched a newer version in the end.
+  // The read is not stale if a retry or a hedged request eventually fetched a newer version.
   if (read === undefined || (ledger.hasOneStore && end.version > read.version)) return
   const { node, key, version } = read
   const isStale = (store: number) =>

@@ -13,7 +13,7 @@ export interface Outages {
   longestUs: number
   answeredUs: number
   failingUs: number | null
-  /** Earlier gaps that become an outage if a request that is still pending fails. Oldest first. */
+  /** Earlier gaps, oldest first, that would turn into an outage if a still-pending request fails. */
   gaps: Gap[]
 }
 

@@ -12,10 +12,12 @@ type Nodes = readonly NodeView[]
 
 interface Progress {
   readonly audit: Audit
-  /** The number of the partition's own entries, and of shared entries, that the audit has processed. */
+  /**
+   * The number of entries that the audit has processed: `own` from this partition, and `shared` from the shared list.
+   */
   own: number
   shared: number
-  /** The number of shared entries, counted from the start, that the audit's result depends on. */
+  /** The audit's result depends only on the first `needed` shared entries. */
   needed: number
 }
 
@@ -30,8 +32,8 @@ interface Summary {
 
 const designs = new WeakMap<Entries, ReturnType<typeof analyze>>()
 /**
- * The cache of audits in progress. It is keyed by the partition's list of recent entries, so packing the partition,
- * which replaces that list, invalidates the cached audit.
+ * Caches the audits in progress, keyed by each partition's list of recent entries. Packing a partition replaces that
+ * list, which invalidates the cached audit.
  */
 const progresses = new WeakMap<Partition['recent'], Progress>()
 const summaries = new WeakMap<Archive, Summary>()

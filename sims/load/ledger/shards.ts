@@ -1,5 +1,5 @@
-// Observes the shards of replicated databases: when a write takes effect, which server leads, and what survives a crash
-// or failover. It reads the servers' logs and disks instead of trusting acknowledgments.
+// Observes the shards of replicated databases: when a write takes effect, which server is the leader, and what survives
+// a crash or failover. It reads the servers' logs and disks instead of trusting acknowledgments.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
@@ -16,16 +16,16 @@ export interface ShardRecord {
   /** Writes that no server has applied yet. */
   proposals: Proposal[]
   /**
-   * The node index of the latest leader, or -1 before the first. `isLeading` is true while that node still believes it
-   * leads.
+   * The node index of the latest leader, or -1 if there has been none. `isLeading` is true while that node still
+   * believes it is the leader.
    */
   leader: number
   term: number
   isLeading: boolean
   failovers: number
   /**
-   * The node index of the leader that the latest failover replaced, or -1 before the first. `sinceUs` is the time of
-   * that failover.
+   * The node index of the leader that was replaced in the latest failover, or -1 if there has been no failover.
+   * `sinceUs` is the time of that failover.
    */
   previous: number
   sinceUs: number
@@ -86,8 +86,8 @@ export function watchShard(
 }
 
 /**
- * The status of a proposed write. If a deposed primary applies the entry, it counts as applied only if the new primary
- * has it too.
+ * The status of a proposed write. An entry applied by a deposed primary counts as applied only if the new primary also
+ * has it.
  */
 function statusInLog(
   log: Log,

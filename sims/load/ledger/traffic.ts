@@ -1,4 +1,5 @@
-// Counts every request of the run. The history holds only a sample, and a users node loses its own totals in a crash.
+// Counts every request in the run. This is needed because the history holds only a sample, and a load generator node
+// loses its own totals in a crash.
 
 import { usersPlan } from '../../../src/design/plan.ts'
 import {
@@ -24,7 +25,10 @@ export interface Tally {
   succeeded: number
   /** The pending requests, indexed by node and then by the request's slot in that node. */
   readonly pending: (Pending | null)[][]
-  /** The number of requests whose users node crashed. They are reported as pending, but no client waits for them. */
+  /**
+   * The number of requests whose load generator node crashed. They are reported as pending, but no client is waiting
+   * for them.
+   */
   abandoned: number
   readonly abandonedOverdue: EventRef[]
   readonly errors: Incidents
@@ -136,7 +140,10 @@ export function summarizeTraffic(tally: Tally, nowUs: number): Traffic {
 
 const timeoutsUs = new WeakMap<Plan, number>()
 
-/** The longest a request can take without a retry: steps run in sequence, the calls of one step in parallel. */
+/**
+ * The longest time that a request can take without a retry. Steps run in sequence, and the calls within a step run in
+ * parallel.
+ */
 function clientTimeoutUs(plan: Plan): number {
   const knownUs = timeoutsUs.get(plan)
   if (knownUs !== undefined) return knownUs

@@ -56,7 +56,7 @@ function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'stor
   times[latest.version - 1] = nowUs
 }
 
-/** Discards the writes that a crash lost before they reached the disk. None of them had been acknowledged. */
+/** Discards the writes that were lost in a crash before they reached the disk. None of them had been acknowledged. */
 function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeView): void {
   delete seen[id]
   if (process !== 'store') return
@@ -64,7 +64,7 @@ function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeVie
     times.length = Math.min(times.length, disk[name] ?? 0)
 }
 
-/** Returns the value that the cache has just served if that value was stale, or else null. */
+/** Checks the value that the cache has just served. Returns its details if it was stale, and null otherwise. */
 function findStaleHit(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!
@@ -92,7 +92,8 @@ function storesBehind(node: NodeView, nodes: readonly NodeView[]): readonly Node
         behind.add(nodes.find((other) => other.id === id)!)
   const stores = [...behind].filter(isDatabase)
   const boxes = new Set(stores.map((store) => boxPlan(store).box))
-  // Without routing by key, each server numbers a key's versions independently, so they cannot be compared.
+  // If requests are not routed by key, each server numbers a key's versions independently, so the versions cannot be
+  // compared.
   const isScattered = (cachePlan(node).origins === undefined ? [...behind] : nodes)
     .flatMap((one) => Object.entries(boxPlan(one).calls))
     .some(([box, { to, choose }]) => boxes.has(box) && to.length > 1 && choose !== 'key')

@@ -1,6 +1,6 @@
-// Checks the rate limit guarantee. Each limit has a leaky-bucket level that rises with every admitted request and
-// drains at the limit's rate. A level above the burst size means that too many requests were admitted in some interval.
-// Servers that share a limit share its level.
+// Checks the rate limit guarantee by modeling each limit as a leaky bucket. The bucket's level rises with every
+// admitted request and drains at the configured rate. A level above the burst size means that too many requests were
+// admitted in some interval. Servers that share a limit also share a bucket.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -9,7 +9,7 @@ import { S } from '../../../src/kit/util/time.ts'
 import type { Limits } from '../parts/limits.ts'
 
 export interface Level {
-  /** The node that admitted the latest request. Its crash resets the limiter. */
+  /** The node that admitted the latest request. The limiter is reset if this node crashes. */
   node: NodeId
   /** Null after a crash. A change of algorithm also resets the limiter. */
   kind: LimiterKind | null
@@ -27,7 +27,9 @@ export interface Excess {
 /** The algorithms that are checked. Window algorithms give a weaker guarantee. */
 const CHECKED_ALGORITHMS: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
 
-/** Counts one request that a node has just admitted, and returns the excess if there is any. */
+/**
+ * Counts a request that a node has just admitted. Returns the excess if the limit is now exceeded, and null otherwise.
+ */
 export function raiseLevel(
   levels: Record<string, Level>,
   node: NodeId,

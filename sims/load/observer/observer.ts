@@ -31,8 +31,8 @@ interface ObservedServer {
 export interface Truth {
   readonly ledger: Ledger
   /**
-   * For each node, the number of requests that it received or, for users, sent. Unlike a node's own totals, these
-   * survive a crash.
+   * The number of requests that each node has received, or sent in the case of a load generator. Unlike a node's own
+   * totals, these survive a crash.
    */
   readonly requests: number[]
   /** For each node, the total busy time of its workers. It also survives a crash. */

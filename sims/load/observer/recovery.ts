@@ -13,7 +13,7 @@ interface Count {
   readonly inTime: number
 }
 
-/** A measurement in progress: the totals and the system's configuration at its start. */
+/** A measurement in progress. It holds the totals and the system's configuration from when the measurement began. */
 interface OpenMeasurement {
   readonly from: Count
   readonly system: string
@@ -37,8 +37,8 @@ export interface Recovery {
   /** The measurement since the last change, or null while a fault is active. */
   faultless: OpenMeasurement | null
   /**
-   * A more recent baseline, measured between a change and the fault that followed it, if the system was healthy then.
-   * It is needed because the system may have grown since `before` was measured.
+   * A more recent baseline, measured between a change and the next fault, provided that the system was healthy then. It
+   * is needed because the system may have been scaled up since `before` was measured.
    */
   lately: Baseline | null
   stage: 'calm' | 'disturbed' | 'measured'
@@ -144,7 +144,7 @@ function measureBaseline(
   const { atUs, wanted, inTime } = countOf(users, world.nowUs)
   if (atUs - from.atUs < MIN_CALM_US || wanted === from.wanted) return null
   return {
-    // A limiter grants its burst once, so those requests do not show what the system can sustain.
+    // A limiter allows its burst only once, so requests from the burst are excluded from the sustainable success rate.
     share: (inTime - from.inTime - burst) / (wanted - from.wanted),
     rate: (wanted - from.wanted) / (atUs - from.atUs),
     // Use the configuration from before the fault, because the fault may have changed a component's capacity.
@@ -173,7 +173,7 @@ function compareWithBaseline(recovery: Recovery, world: WorldView, users: NodeVi
 /** The request rate may exceed the baseline's by this factor, to allow for random variation. */
 const MAX_RATE_GROWTH = 1.15
 
-/** A key for the system's configuration: all plans except the users' workload. */
+/** Returns a string that identifies the system's configuration. It covers all plans except the users' workload. */
 function systemOf({ nodes }: WorldView): string {
   const plans = nodes.map(({ process, plan }) => (process === 'users' ? plan.calls : plan))
   return JSON.stringify(plans)

@@ -9,7 +9,7 @@ export interface ObservedScaler {
   upUs: number
 }
 
-/** The window may be shorter by this factor, because the autoscaler's clock may run fast. */
+/** The check uses only this fraction of the stabilization window, because the autoscaler's clock may run fast. */
 const SHORTEST_WINDOW = 0.9
 
 export function afterScaler(

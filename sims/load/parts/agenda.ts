@@ -1,5 +1,5 @@
-// A time-ordered list of scheduled work. All entries share one timer, because a node keeps every timer name that it has
-// ever used in memory.
+// A time-ordered list of scheduled work. All entries share one timer, because every timer name that a node has ever
+// used stays in memory.
 
 interface Due {
   readonly atUs: number

@@ -25,7 +25,7 @@ export interface Job {
   why: FailureReason
   /** The version found for the request's key, or null. */
   found: FoundVersion | null
-  /** A bitmask of the lookaside caches that had the key, and of the inline caches that were down. */
+  /** A bitmask that records which lookaside caches had the key and which inline caches were down. */
   cacheBits: number
   /** The lookaside caches that missed and still need to be filled. */
   misses: Miss[] | null
@@ -74,7 +74,10 @@ export function jobOf(ask: Ask, from: NodeId, nowUs: number): Job {
   return createJob(ask.n, ask.size, metadataOf(ask), from, ask.c, callEpoch(ask), ask.try, nowUs, dueUs)
 }
 
-/** All jobs are created here so that they share one object shape, because servers handle thousands per second. */
+/**
+ * All jobs are created here so that they share one object shape. This matters for performance, because servers handle
+ * thousands of jobs per second.
+ */
 function createJob(
   n: number,
   size: number,

@@ -1,5 +1,5 @@
-// A latency histogram in which each bucket is one seventh wider than the last. Counts are cumulative over time, so the
-// percentiles of any interval follow from the difference of two small snapshots.
+// A latency histogram in which each bucket is one seventh wider than the previous one. Counts are cumulative over time,
+// so the percentiles for any interval can be computed by subtracting two small snapshots.
 
 import { firstWhere } from '../../../src/kit/index.ts'
 
@@ -24,7 +24,7 @@ export function latencyBucketOf(us: number): number {
   return firstWhere(BUCKET_COUNT - 1, (i) => bounds[i]! >= us)
 }
 
-/** The latency percentile for `share`, accurate to within one seventh, or null if the histogram is empty. */
+/** Returns the latency at quantile `share`, accurate to within one seventh, or null if the histogram is empty. */
 export function percentileUs(counts: ArrayLike<number>, share: number): number | null {
   let all = 0
   for (let i = 0; i < counts.length; i++) all += counts[i]!

@@ -1,4 +1,4 @@
-// A server's view of its component's leader election lease.
+// A server's view of the lease that its component uses for leader election.
 
 import type { BoxPlan } from '../../../src/design/plan.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'
@@ -23,7 +23,7 @@ export interface Lease extends Leadership {
   calls: number
 }
 
-/** Servers make their first attempt this far apart, so the first server normally wins the first election. */
+/** Servers stagger their first attempts by this interval, so that the first server normally wins the first election. */
 const STAGGER_US = 100_000
 
 export function startLease({ election }: BoxPlan, ctx: LoadCtx): Lease {

@@ -81,7 +81,10 @@ function leaky(limiter: Limiter, { limit, burst, undelayed = 0 }: LimitRule, now
   return Math.floor(Math.max(0, excess - undelayed * 1000) / limit) * MS
 }
 
-/** A window admits whole requests, so a fractional rate stretches it beyond one second: 0.1/s is 1 request per 10 s. */
+/**
+ * A window admits a whole number of requests, so a fractional rate makes the window longer than one second. For
+ * example, 0.1/s is 1 request per 10 s.
+ */
 function windowOf(limit: number): { readonly quota: number; readonly windowUs: number } {
   const quota = Math.ceil(limit)
   return { quota, windowUs: Math.floor((quota * S) / limit + 0.5) }

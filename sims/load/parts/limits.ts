@@ -14,7 +14,8 @@ export interface Limits {
   /** The latest admission: its limit key, its rule, and its time on this server's clock. */
   latest: (LimitRule & { readonly whose: string; readonly atUs: number }) | null
   /**
-   * The limit key of each request admitted at the time of `latest`. A consumer can admit several records in one event.
+   * The limit keys of all requests that were admitted at the same instant as `latest`. There can be several, because a
+   * consumer can admit several records in one event.
    */
   batch: string[]
 }
@@ -59,8 +60,8 @@ export function isCountedElsewhere({ calls }: BoxPlan): boolean {
 }
 
 /**
- * The rate limit key of a request: `who`, or "<user> at <who>" if limits are per user. If the request names no user,
- * the sender counts as the user.
+ * Returns the rate limit key for a request: `who`, or "<user> at <who>" if limits are per user. If the request does not
+ * specify a user, the sender counts as the user.
  */
 export function limitKeyOf(
   who: string,

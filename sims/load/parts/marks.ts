@@ -4,7 +4,7 @@ export function isMarked(word: number, n: number): boolean {
   return ((word >>> (n & 31)) & 1) === 1
 }
 
-/** The word with the bit for `n` set. */
+/** Returns `word` with the bit for `n` set. */
 export function withMark(word: number, n: number): number {
   return word | (1 << (n & 31))
 }

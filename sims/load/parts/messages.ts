@@ -1,5 +1,5 @@
-// The messages between components. Every message of a request carries its number, so the request can be traced through
-// all components.
+// The messages between components. Every message carries the number of the request that it belongs to, so the request
+// can be traced through all components.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { LogMessage } from '../protocol/queue/logMessages.ts'
@@ -41,7 +41,7 @@ interface Tags {
   /** Distinguishes the jobs that one request creates. Unlike a job id, it stays the same if the request is retried. */
   readonly lineage?: number
   readonly fence?: { readonly name: string; readonly token: number }
-  /** A compare-and-set. The response carries the value that is stored afterwards. */
+  /** A compare-and-set operation. The response carries the value that is stored after the operation. */
   readonly swap?: { readonly name: string; readonly expected: number; readonly next: number }
 }
 
@@ -76,7 +76,7 @@ export interface Ask extends RequestMetadata {
   /** The call number, which matches the reply to the call. */
   readonly c: number
   readonly try: number
-  /** 32 random bits that determine the request's service time, wherever it is served. */
+  /** 32 random bits that determine the request's service time on every server that handles it. */
   readonly size: number
   /** The time left until the request's deadline, or 0 if no deadline is propagated. */
   readonly leftUs: number

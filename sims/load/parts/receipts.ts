@@ -1,5 +1,5 @@
-// Receipts record what a node did with requests in its latest event. They are stored in its memory for the observer,
-// and no handler reads them.
+// Receipts record what a node did with requests during its latest event. They are stored in the node's memory for the
+// observer, and no handler reads them.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -31,8 +31,8 @@ export type UserReceipt =
 
 export type DataReceipt =
   /**
-   * `version` is 0 if a job writes no key in an unreplicated store. `epoch` is the job's epoch, or the term of the log
-   * entry in a replicated log.
+   * `version` is 0 if a job in an unreplicated store does not write a key. `epoch` is the job's epoch or, in a
+   * replicated log, the term of the log entry.
    */
   | (Delivery & {
       readonly kind: 'stored'
@@ -47,7 +47,7 @@ export type DataReceipt =
   | { readonly kind: 'flushing' | 'flushed'; readonly key: number }
   | (RequestId & { readonly kind: 'hit'; readonly key: number; readonly version: number })
 
-/** A write that a replicated database has begun. It is stored once a server applies it. */
+/** A write that a replicated database has started. It counts as stored once a server applies it. */
 export interface Proposal extends Omit<Extract<DataReceipt, { kind: 'stored' }>, 'kind'> {
   readonly kind: 'proposed'
   readonly session: string

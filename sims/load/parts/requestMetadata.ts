@@ -1,5 +1,6 @@
-// Optional request metadata that is passed from component to component: the key, whether it is written, and the user.
-// The reply carries the value that was found. Requests without metadata omit these fields, so they stay small.
+// Optional request metadata that is passed from component to component: the key, whether the request is a write, and
+// the user. The reply carries the value that was found. Requests without metadata omit these fields, so they stay
+// small.
 
 import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
@@ -7,15 +8,15 @@ import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
 import type { Answer, Ask, FailureReason, RequestMetadata } from './messages.ts'
 
-/** A key's version, and a time at which that version is known to have been current, on this node's clock. */
+/** A key's version. `asOfUs` is a time, on this node's clock, when that version was known to be current. */
 export interface FoundVersion {
   readonly version: number
   readonly asOfUs: number
 }
 
 /**
- * Draws the key and the user of the next request. Each uses its own random stream, so one draw does not shift the
- * others.
+ * Draws a random key and user for the next request. Each draw uses its own random stream, so that it does not affect
+ * the others.
  */
 export function drawRequestMetadata(
   { box, keys, writes: share, users }: UsersPlan,
@@ -99,7 +100,7 @@ export function answerTo({ n, c, about, found }: Served, why: FailureReason, now
   return { type: 'Answer', n, c, why, key, writes, askedUs, version, ageUs: nowUs - asOfUs }
 }
 
-/** The key's version according to a reply, or null if the reply carries none. */
+/** Returns the key's version from a reply, or null if the reply has no version. */
 export function foundVersionOf({ version, askedUs, ageUs }: Answer): FoundVersion | null {
   if (version === undefined || askedUs === undefined || ageUs === undefined) return null
   return Object.freeze({ version, asOfUs: askedUs - ageUs })

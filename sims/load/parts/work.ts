@@ -1,5 +1,5 @@
 // The worker pool and service times. A request's service time is derived from the request itself, so a slow request is
-// slow on every server and every retry. The `luck` option resamples the service time for a share of requests.
+// slow on every server and every retry. The `luck` option resamples the service time for a fraction of requests.
 
 import type { WorkPlan } from '../../../src/design/plan.ts'
 import { ln } from '../../../src/kit/index.ts'
@@ -7,7 +7,7 @@ import type { Ctx, Timer } from '../system.ts'
 import { hashOf, mix, unit } from './hash.ts'
 
 export interface Workers {
-  /** The index of each worker's job, or -1 if the worker is idle. */
+  /** The index of the job that each worker is running, or -1 if the worker is idle. */
   jobs: number[]
   idle: number[]
   busy: number

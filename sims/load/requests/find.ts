@@ -1,4 +1,5 @@
-// Finds the requests that can be inspected: those that ended in the last second, and the most recently started one.
+// Finds the requests that can be inspected: all requests that ended in the last second, and the request that started
+// most recently.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { RequestQueryContext } from '../../../src/kit/pictures/requestPicture.ts'

@@ -111,8 +111,8 @@ function isAnswerTo(
 }
 
 /**
- * The hop that caused this one: the latest attempt that is still open at the sender. Attempt numbers propagate
- * downstream, so an attempt with the same number is preferred.
+ * Finds the hop that caused this one, which is the latest attempt that the sender is still handling. Attempt numbers
+ * propagate downstream, so an attempt with the same number is preferred.
  */
 function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | null {
   if (from === users) return null
@@ -124,15 +124,15 @@ function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | n
 }
 
 /**
- * The processing interval that ended at `row`, or null if that row is not a worker's timer. The timer was set when
- * processing began.
+ * Returns the processing interval that ended at `row`, or null if that row is not a worker's timer firing. The interval
+ * starts when the timer was set.
  */
 function workBefore(trace: Trace, row: number): TimeInterval | null {
   if (trace.kind(row) !== 'timer' || !trace.label(row).startsWith('work ')) return null
   return { fromUs: trace.atUs(trace.cause(row)), untilUs: trace.atUs(row) }
 }
 
-/** The processing interval of a hop that a worker is still processing at the playhead, or null. */
+/** Returns the hop's processing interval if a worker is still processing it at the playhead. Otherwise returns null. */
 function workInProgress(
   { view }: RequestQueryContext,
   { node, ask, answer, arrivedUs, asks }: Hop,
@@ -148,7 +148,10 @@ function workInProgress(
   return worker < 0 || timer === undefined ? null : { fromUs: timer.setUs, untilUs: null }
 }
 
-/** Reads from a row's notes when callers stopped waiting, and when a database began to wait for its replicas. */
+/**
+ * Scans the notes of a trace row, and records the times at which a caller stopped waiting or a database began waiting
+ * for its replicas.
+ */
 function readNotes(
   { trace }: RequestQueryContext,
   row: number,

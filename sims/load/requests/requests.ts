@@ -46,7 +46,7 @@ function bySpeed(ended: readonly Request[]): readonly Request[] {
   return [...ended].sort((a, b) => latencyOf(a) - latencyOf(b) || a.n - b.n)
 }
 
-/** The failures that are rejections and not timeouts. */
+/** The failure reasons that count as rejections, as opposed to timeouts. */
 const REFUSALS: ReadonlySet<string> = new Set(['limit', 'full', 'open', 'pool', 'nobody'])
 
 function choose(
@@ -68,7 +68,7 @@ function choose(
   }
 }
 
-// The picture of a single request.
+// Builds the display data for a single request.
 
 function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): RequestPicture {
   const tries = hops.filter(({ from }) => from === users)
@@ -87,8 +87,8 @@ function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): Request
 }
 
 /**
- * Converts a hop and all of its downstream calls to the stops shown in a request trace. `endedUs` is when the upstream
- * caller stopped waiting.
+ * Converts a hop and all of its downstream calls into the entries shown in a request trace. `endedUs` is when the
+ * upstream caller stopped waiting.
  */
 function stopsOf(hop: Hop, endedUs: number | null): readonly RequestStop[] {
   const { node, sentUs, arrivedUs, answer, works, asks } = hop

@@ -140,7 +140,7 @@ export function heal(id: string, atS: number, fault: string): Intervention {
   return { id, atUs: atS * S, do: { kind: 'heal', fault } }
 }
 
-/** An intervention that re-enables, from `atS` on, a rule that the scenario disables. */
+/** An intervention that re-enables one of the scenario's disabled rules at `atS`. */
 export function enforceRule(rule: LoadSystem['rule'], atS = 0): Intervention {
   return { id: `${rule} in force`, atUs: atS * S, do: { kind: 'rule', rule, broken: false } }
 }

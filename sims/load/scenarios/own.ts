@@ -7,7 +7,7 @@ import { mostSucceed } from './measure.ts'
 
 const LINE = 'users(100/s) -> api -> db'
 
-/** The name is checked first, because an edited design may have no node named "users". */
+/** Check that the node exists first, because an edited design may have no node named "users". */
 const isHealthy = (story: Story) =>
   story.nodes.some(({ id }) => id === 'users') && mostSucceed(story, 1, 5, 0.99)
 

@@ -1,4 +1,4 @@
-// The sandbox starts with a typical web service, in which every component is worth breaking.
+// The sandbox starts with a typical web service, in which breaking any component has an interesting effect.
 
 import { lazyDesignNodes } from '../design/compile.ts'
 import type { Scenario } from '../system.ts'

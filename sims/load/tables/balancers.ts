@@ -1,5 +1,5 @@
-// Compares measured latency under each balancing policy with exact results for random routing, for two choices among
-// many servers, and for one shared queue.
+// Compares the measured latency of each balancing policy with exact theoretical results for three cases: random
+// routing, the power of two choices with many servers, and a single shared queue.
 
 import { power, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'

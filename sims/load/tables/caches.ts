@@ -40,7 +40,7 @@ function shares(): readonly number[] {
   return weights.map((weight) => weight / sum)
 }
 
-/** The share of requests whose key was requested within the previous `t` requests. */
+/** The fraction of requests whose key also appeared in the previous `t` requests. */
 function seenWithin(t: number): number {
   return shares().reduce((sum, p) => sum + p * (1 - exp(-p * t)), 0)
 }
@@ -78,7 +78,7 @@ function lruRow(size: number, seconds: number, allowed: number): TableRow {
   )
 }
 
-/** The hit rate of an initially empty cache around that second, averaged over many runs. */
+/** Measures the hit rate of an initially empty cache at the given second, averaged over many runs. */
 function coldRow(second: number, runs: number): TableRow {
   let [hits, reads] = [0, 0]
   for (let run = 1; run <= runs; run++) {
@@ -101,8 +101,8 @@ function percentRow(label: string, measured: number, published: number, allowed:
 const FILL_S = 0.5
 
 /**
- * The mean number of store requests per expiry of the only key. Requests within twice the fill time belong to the same
- * expiry.
+ * Measures the mean number of store requests caused by each expiry of a single key. Requests that arrive within twice
+ * the cache fill time are attributed to the same expiry.
  */
 function stampedeRow(
   label: string,

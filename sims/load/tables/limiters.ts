@@ -48,7 +48,10 @@ function exact(label: string, measured: number, published: number, unit = ''): T
   return { label, measured, published, allowed: 0, unit }
 }
 
-/** A world in which a gateway receives requests at these times, in ms. Its service time is one microsecond. */
+/**
+ * Builds a benchmark in which a gateway receives requests at the given times, in ms. The gateway's service time is one
+ * microsecond.
+ */
 function gatewayBench(limiter: string, burst: number, times: readonly number[]) {
   const text = `users(0/s, 10s timeout) -> gate(at most 10/s, ${limiter}, 1us, always the same, 100 workers)`
   return bench(text, '1', [

@@ -76,7 +76,7 @@ export function erlangC(workers: number, load: number): number {
   return term / (1 - load) / (sum + term / (1 - load))
 }
 
-/** The tail latency that is exceeded by the fraction `share` of requests, found by bisection. */
+/** Uses bisection to find the latency that a fraction `share` of requests exceed. */
 function slowest(workers: number, load: number, share: number): number {
   const rate = workers * (1 - load)
   const exceeds = (t: number) =>

@@ -51,7 +51,7 @@ function* tryRows(tries: number, count: number): Generator<TableRow> {
     label: `${label}: calls per request`,
     measured: requestsReceived(world, 'db') / (inTime + failed),
     published: answered / (1 - FAIL),
-    // The attempts per request range from 1 to `tries`, which bounds their standard deviation.
+    // Each request makes between 1 and `tries` attempts, which bounds the standard deviation of the attempt count.
     allowed: (3 * (tries - 1)) / 2 / Math.sqrt(count) + 10 / count,
     unit: '',
   }

@@ -20,7 +20,8 @@ export function timesOf(world: World, count: number, seen: () => void = () => {}
   return times
 }
 
-// Batch means: long batches of a run are nearly independent, while individual requests are not.
+// The number of batches for the batch means method. Long batches of a run are nearly independent, whereas individual
+// requests are not.
 
 const BATCHES = 20
 

@@ -1,4 +1,4 @@
-// Selects the cache entries to display: those of the hottest keys, with stale ones first.
+// Selects the cache entries to display. It picks the hottest keys, and lists stale entries first.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { PartValue } from '../../../src/kit/index.ts'
@@ -24,7 +24,7 @@ export interface ShownEntry {
  * law, so these are the hottest.
  */
 const HOT_KEYS = 24
-/** A small cache may hold none of the hot keys, so recently used keys are added until there are this many. */
+/** A small cache may hold none of the hot keys, so the list is padded to this length with recently used keys. */
 const RECENT_KEYS = 3
 
 /** Formats a version as "v12", or as "v2.12" for entry 12 of a replicated log in term 2. */
@@ -32,7 +32,10 @@ export function formatVersion(version: number): string {
   return termOf(version) > 1 ? `v${termOf(version)}.${indexOf(version)}` : `v${version}`
 }
 
-/** The key's version on a server. It is 0 if the server has no value, or holds its values in memory and is down. */
+/**
+ * Returns the key's version on a server. Returns 0 if the server has no value, or if it is down and keeps its values
+ * only in memory.
+ */
 export function versionOn(server: Server, key: number): number {
   const protocol = PROTOCOLS[boxPlan(server).shard!.protocol]
   if (protocol.log !== undefined && server.memory === null) return 0

@@ -1,4 +1,4 @@
-// The card that a server expands to when it is selected. It reads a bounded part of the state, so its cost is constant.
+// Draws the expanded card for a selected server. It reads only a bounded part of the state, so its cost is constant.
 
 import { boxPlan, queuePlan, usersPlan, workerPlan } from '../../../src/design/plan.ts'
 import {
@@ -95,7 +95,7 @@ function drawService(node: PictureNode<'service' | 'worker'>): Card {
   }
 }
 
-/** Lists a balancer's targets, with the unused ones first. */
+/** Lists a balancer's targets, starting with those that are out of rotation. */
 function drawTargets(node: PictureNode<'balancer'>): NodePart {
   const { calls } = boxPlan(node)
   const targets = (node.memory?.calls ?? []).flatMap(({ box, usable }) =>

@@ -1,4 +1,4 @@
-// Goodput, errors, latency, queue length and retries over the course of the run.
+// Charts of goodput, errors, latency, queue length and retries over the course of the run.
 
 import { milliseconds } from '../../../src/kit/index.ts'
 import type { RecoveryGoal, Samples, TimeChart, TimeLine } from '../../../src/kit/metrics/timeCharts.ts'
@@ -16,7 +16,7 @@ export function comeback(settings: LoadSettings): RecoveryGoal {
   return { invariant: 'comesBack', withinUs: settings.recoveryUs }
 }
 
-/** One chart point, covering the second before it. */
+/** A chart point, which summarizes the preceding second. */
 interface Point {
   readonly wanted: number
   readonly inTime: number
@@ -27,7 +27,7 @@ interface Point {
   readonly waiting: readonly number[]
   /** The hit rate across all caches, or null if there were no reads. */
   readonly hits: number | null
-  /** The first autoscaler's desired and serving server counts, or null if there is no autoscaler. */
+  /** The desired and the active server count of the first autoscaler, or null if there is no autoscaler. */
   readonly servers: readonly [wanted: number, serving: number] | null
 }
 
@@ -171,7 +171,7 @@ function hitShare(caches: readonly ReturnType<typeof cacheBetween>[]): number | 
   return reads === 0 ? null : hits / reads
 }
 
-/** The server with the longest queue of the run, or null if no request was ever queued. */
+/** Finds the server whose queue grew the longest during the run. Returns null if no request was ever queued. */
 function longestQueue(
   points: readonly Point[],
   nodes: readonly NodeView[],

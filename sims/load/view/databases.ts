@@ -1,4 +1,4 @@
-// Replicated databases in the flow picture: the role and lag of each server, and what is wrong.
+// Draws replicated databases in the flow picture, showing each server's role and lag, and any problems.
 
 import { canTalk, formatSeconds, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import type { FlowDatabase, ReplicaPicture } from '../../../src/kit/pictures/flowPicture.ts'
@@ -35,7 +35,7 @@ function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaP
   const latest = latestLeader(view, shard)
   const outOfSync = listOutOfSync(view.nodes, plan)
   const servers = members.map((node): ReplicaPicture => {
-    // A crashed primary keeps its title until another one takes over.
+    // A crashed primary keeps its role label until another server takes over.
     if (node === (leader ?? (latest?.up ? null : latest)))
       return { node: node.id, role: leaderTitle(plan), kind: 'leader', lag: null }
     const role = PROTOCOLS[plan.protocol].log?.role(node.memory?.protocol ?? null) ?? 'replica'
@@ -84,8 +84,8 @@ function describeLag(
 }
 
 /**
- * Describes a replica's lag as a number of missing writes. This is used while there is no primary, because the log then
- * does not grow and a lag in time would be meaningless.
+ * Describes a replica's lag as a number of missing writes. This is used while there is no primary, because the log does
+ * not grow then, so a time-based lag would be meaningless.
  */
 function describeMissing({ plan }: ShardStatus, source: Server, replica: Server): string | null {
   const missing =

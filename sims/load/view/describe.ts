@@ -1,4 +1,4 @@
-// How each message is shown. Only retries have a hue.
+// Display formats for each message type. Only retries are colored.
 
 import { describeMessages, hueOf, milliseconds, pluralize } from '../../../src/kit/index.ts'
 import { withProtocolMessages } from '../database/protocols.ts'

@@ -17,7 +17,7 @@ import { groupLagsOf } from './lag.ts'
 const LATENCY_BUCKETS = noLatencies().length
 const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const
 const BOX = { came: 0, served: 1, busyUs: 2, waiting: 3 } as const
-/** The offsets of a cache's gauges, which follow those that every server has. */
+/** The offsets of the cache-specific gauges, which come after the gauges common to all servers. */
 const CACHE = { hits: 4, misses: 5 } as const
 const WIRE = { asked: 0, again: 1, bad: 2 } as const
 const SIZES = { users: 3 + LATENCY_BUCKETS, box: 4, cache: 2, wire: 3, scaler: 2 } as const
@@ -52,7 +52,7 @@ function addCache(row: number[], memory: CacheMemory | null): void {
   row.push(memory?.hits ?? 0, memory?.misses ?? 0)
 }
 
-/** Adds the desired number of servers and the number that are serving. */
+/** Appends the desired server count and the number of servers that are serving traffic. */
 function addScaler(row: number[], { memory, plan }: NodeView<'scaler'>, nodes: readonly NodeView[]): void {
   const scaler = memory
   const { to } = scalerPlan({ plan })
@@ -69,7 +69,9 @@ function addQueue(row: number[], { disk, memory }: NodeView<'queue'>): void {
   row.push(jobs.length, done.length, 0, queue?.cells.waiting ?? 0)
 }
 
-/** Adds the numbers of records appended and processed by all groups, and the largest consumer lag. */
+/**
+ * Appends the number of records in the log, the number that all groups have processed, and the largest consumer lag.
+ */
 function addLog(row: number[], log: NodeView<'log'>, nodes: readonly NodeView[]): void {
   const { jobs } = log.disk
   const lag = Math.max(0, ...groupLagsOf(log, nodes).map(({ all }) => all))
@@ -134,7 +136,9 @@ export function requestGauges(nodes: readonly NodeView[]) {
 
 type Row = readonly number[]
 
-/** The increase of a total between two rows. If a crash has reset the total, it counts from 0. */
+/**
+ * Returns how much a counter increased between two rows. If a crash reset the counter, the increase is measured from 0.
+ */
 function increaseOf(before: Row, now: Row, at: number): number {
   const [from = 0, to = 0] = [before[at], now[at]]
   return to >= from ? to - from : to

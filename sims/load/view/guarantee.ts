@@ -14,7 +14,7 @@ export function describeGuarantee(topology: readonly ScenarioNode[]): string {
   )
 }
 
-/** The write guarantee, which the weakest part of the design determines. */
+/** Describes the write guarantee, which is determined by the weakest part of the design. */
 function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): string | null {
   if (nodes.some((node) => node.process === 'cache' && cachePlan(node).policy === 'back'))
     return 'A cache crash can lose acknowledged writes.'

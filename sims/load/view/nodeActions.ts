@@ -1,5 +1,5 @@
-// Menu actions for a component, in addition to those that every node has: faults specific to this system, which last
-// until healed, and useful option changes.
+// Menu actions for a component, beyond the standard node actions. They inject faults that are specific to this system
+// and last until healed, or make useful option changes.
 
 import { type BoxPlan, boxPlan, type UsersPlan, usersPlan } from '../../../src/design/plan.ts'
 import type { Command, NodeAction, Plan } from '../../../src/kit/index.ts'

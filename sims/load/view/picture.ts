@@ -23,7 +23,8 @@ import { isOff, powerText, scalerBox } from './scalerBox.ts'
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
 /**
- * The queue length or number of open calls that counts as a backlog. Smaller numbers are normal in a healthy system.
+ * A queue length or open call count of at least this value counts as a backlog. Smaller values are normal in a healthy
+ * system.
  */
 const BACKLOG = 10
 const SATURATED_LOAD = 0.97
@@ -67,7 +68,8 @@ export function picture(view: PictureView) {
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // A card without a role shows the first line of `says` in the role's place, so the detail uses the second line.
+    // A card without a role shows the first line of `says` instead of the role, so the detail text uses the second
+    // line.
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
@@ -185,7 +187,10 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: RecentG
   }
 }
 
-/** A crashed server keeps its empty workers, queue and bucket, so that the layout does not shift. */
+/**
+ * A crashed server is still drawn with its workers, queue and token bucket, all empty, so that the layout does not
+ * shift.
+ */
 function crashedServerParts(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucket'> {
   const isWorking = plan.workers > 0
   return {

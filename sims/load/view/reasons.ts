@@ -1,5 +1,5 @@
-// Explains each unusual state of a design. A run has too many events to derive reasons from its latest notes, so they
-// come from the current state and the rates of the last second.
+// Explains each unusual state of a design. A run has too many events for explanations to be based on the latest notes,
+// so they are based on the current state and the rates over the last second.
 
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
@@ -24,7 +24,10 @@ const HARM_SHOWN_US = 10_000_000
 /** Failure rates below this are not shown in the figure. */
 export const MIN_FAILING_SHARE = 0.05
 
-/** Each node gets the first reason that applies to it. A sentence shared by several servers is shown only once. */
+/**
+ * Assigns each node the first explanation that applies to it. If several servers have the same explanation, it is shown
+ * only once.
+ */
 export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<NodeId, string> {
   const incoming = new Map<NodeId, WirePicture[]>(view.nodes.map(({ id }) => [id, []]))
   for (const wire of flow.wires) incoming.get(wire.to)!.push(wire)
@@ -49,7 +52,7 @@ type Incoming = ReadonlyMap<NodeId, readonly WirePicture[]>
 const sumOf = (wires: readonly WirePicture[], field: 'perS' | 'failedPerS'): number =>
   wires.reduce((sum, wire) => sum + wire[field], 0)
 
-/** Returns at most one reason per component, from the first of its servers that has one. */
+/** Returns at most one explanation per component, taken from the first server that has one. */
 function explainServers(view: PictureView, { boxes }: FlowPicture, incoming: Incoming): Map<string, Reason> {
   const byComponent = new Map<string, Reason>()
   view.nodes.forEach((node, i) => {

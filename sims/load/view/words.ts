@@ -1,4 +1,4 @@
-// Sentences for notes, failure reasons, timers and requests.
+// Message templates for notes, failure reasons, timers and requests.
 
 import { defineWords, milliseconds, noteReader, type Operation } from '../../../src/kit/index.ts'
 import { withProtocolWords } from '../database/protocols.ts'

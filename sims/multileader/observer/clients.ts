@@ -41,8 +41,8 @@ function onAcknowledged(scope: Scope, id: number): void {
 }
 
 /**
- * Checks a read for conflicts and staleness. A lost write is counted only once, so reads that miss it do not count as
- * stale.
+ * Checks a read for conflicts and staleness. To avoid counting a lost write twice, reads that miss a lost write do not
+ * count as stale.
  */
 function checkRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector): void {
   const { truth, world } = scope

@@ -1,4 +1,5 @@
-// Application-level harm: items that return to the cart, and withdrawals that the account did not cover.
+// Detects application-level anomalies: removed items that reappear in the cart, and withdrawals that overdraw the
+// account.
 
 import { recordIncident } from '../../../src/kit/index.ts'
 import { type Data, isLastWriteWins, itemsOf } from '../protocol/resolution.ts'
@@ -11,8 +12,8 @@ const OVERWRITTEN = 'Last write wins kept a version of the cart that did not inc
 const UNCOORDINATED = 'A region approved a withdrawal from a balance that was missing another withdrawal.'
 
 /**
- * Checks for resurrected items: items that the cart shows although a remove has observed all of their adds. An item is
- * counted only once for as long as any region shows it.
+ * Checks for resurrected items. An item is resurrected if it is in the cart even though every add of that item was
+ * observed by a remove. It is counted only once, for as long as any region still shows it.
  */
 export function checkCart({ truth, world, report }: Scope, region: RegionRecord, data: Data): void {
   const shown = itemsOf(data[CART]?.value ?? null)
@@ -30,8 +31,8 @@ export function checkCart({ truth, world, report }: Scope, region: RegionRecord,
 }
 
 /**
- * Subtracts a withdrawal from the true balance once it is acknowledged or replicated. Before that, a crash could still
- * undo the withdrawal unnoticed.
+ * Subtracts a withdrawal from the true balance once the withdrawal is acknowledged or replicated. Until then, a crash
+ * could undo it without anyone noticing.
  */
 export function debit({ truth, world, report }: Scope, write: Write): void {
   if (truth.isDebited[write.id]) return

@@ -122,7 +122,10 @@ function findDifference(data: Data, other: Data): string | null {
   return null
 }
 
-/** Tracks the longest sync time, because a slow sync in progress outlasts the fault or setting that caused it. */
+/**
+ * Tracks the longest disk sync time, because a slow sync can still be in progress after the fault or setting that
+ * caused it has ended.
+ */
 function trackSyncTime({ truth, world }: Scope): void {
   truth.maxSyncUs = Math.max(truth.maxSyncUs, world.settings.diskSyncUs)
   for (const { command } of world.faults)

@@ -19,14 +19,15 @@ export interface RegionRecord {
   /** For each key, the writes that the region's value is derived from. */
   held: Record<string, Write[]>
   /**
-   * The adds in the region's log that no remove has observed. `resurrected` lists the cart items that have no such add.
+   * `adds` lists the adds in the region's log that have not been observed by any remove. `resurrected` lists the items
+   * that are in the cart without such an add.
    */
   adds: readonly Write[]
   resurrected: readonly (number | string)[]
   rounds: number
   /**
-   * The union of all regions' writes at the time of a fault-free anti-entropy round. This region must catch up to that
-   * set.
+   * The set of writes that this region must catch up to. It is the union of all regions' writes at the time of a
+   * fault-free anti-entropy round.
    */
   target: { readonly atUs: number; readonly vector: Vector } | null
 }
@@ -36,8 +37,8 @@ interface Lineage {
   readonly write: Write
   readonly parents: readonly number[]
   /**
-   * True if the home region accepted the write while the balance was a counter CRDT and all withdrawals needed its
-   * approval.
+   * True if the write was coordinated: the home region accepted it while the balance was a counter CRDT and every
+   * withdrawal needed the home region's approval.
    */
   readonly isCoordinated: boolean
 }
@@ -52,8 +53,8 @@ export interface Truth {
   references: number[]
   isDebited: boolean[]
   /**
-   * True if a region has resolved the write by last write wins. Such a write is allowed to be missing even if the
-   * strategy changes later.
+   * True if a region has resolved the write using last-write-wins (LWW). Such a write is allowed to be missing, even if
+   * the strategy changes later.
    */
   isDroppable: boolean[]
   /** For each key, the latest acknowledged write of each actor. */
@@ -65,7 +66,7 @@ export interface Truth {
   lowestBalance: number
   maxSyncUs: number
   /**
-   * For each actor, the `seq` of its latest debited withdrawal that was not coordinated. An overdraft is not a
+   * For each actor, the `seq` of its latest uncoordinated withdrawal that has been debited. An overdraft is not a
    * violation if the approving region had not seen that withdrawal.
    */
   uncoordinated: Record<string, number>

@@ -1,4 +1,5 @@
-// A client uses the leader of its own region. It does not fail over, so that region alone deduplicates its retries.
+// A client always uses the leader in its own region. It does not fail over, so only that region needs to deduplicate
+// its retries.
 
 import { type Ctx, retryingClient, uniqueWriteValue } from '../../../src/kit/index.ts'
 import { ITEMS, parseOrder } from '../actions.ts'

@@ -1,5 +1,5 @@
-// Emits a note on how a write was resolved against a region's versions: it replaced them, lost to them or became a
-// sibling.
+// Emits a note that explains how a write was resolved against a region's existing versions: the write either replaced
+// them, was discarded, or became a sibling.
 
 import type { RegionCtx, RegionMemory } from '../system.ts'
 import { type Cell, cellOf, isLastWriteWins, mergesOperations } from './resolution.ts'

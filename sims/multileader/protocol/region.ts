@@ -92,8 +92,8 @@ function onRequest(state: State, from: NodeId, request: Request, ctx: RegionCtx)
 }
 
 /**
- * Executes a request at most once. A declined request is recorded too, or a late duplicate could succeed after the
- * client saw it declined.
+ * Executes a request at most once. Declined requests are recorded too, because otherwise a late duplicate could succeed
+ * after the client was told that the request was declined.
  */
 function executeOnce(state: State, request: Request, ctx: RegionCtx): void {
   const { id, client, op, key, arg } = request
@@ -135,7 +135,7 @@ function onWrites({ memory }: State, from: NodeId, { type, writes }: Replicate, 
       const before = cellOf(memory.data, write.key)
       apply(memory, write, ctx)
       count++
-      // A repair can have thousands of writes, so only the last is explained.
+      // A repair can contain thousands of writes, so emit a note only for the last one.
       if (ctx.isRecorded && write === writes.at(-1)) noteResolution(before, write, memory, ctx)
     } else {
       ctx.note('gap', from)

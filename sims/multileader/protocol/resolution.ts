@@ -16,11 +16,11 @@ import {
 
 export interface Cell {
   /**
-   * The writes behind the value: the winning write, the siblings, or the adds that no remove has observed, depending on
-   * the strategy. Empty for a counter CRDT.
+   * The writes that determine the value. Depending on the strategy, these are the winning write, the siblings, or the
+   * adds that have not been removed. Empty for a counter CRDT.
    */
   readonly versions: readonly Write[]
-  /** What a read returns. */
+  /** The value that a read returns. */
   readonly value: Value
 }
 
@@ -85,7 +85,10 @@ function keepSiblings({ versions: old }: Cell, write: Write, broken: RuleSwitche
   return { versions, value: write.key === CART ? toSet(values) : values }
 }
 
-/** The observed-remove set. Each add is its own tag, and an operation on an item clears only the tags that it has seen. */
+/**
+ * Applies a write to an observed-remove set (OR-Set). Each add serves as its own unique tag, and an operation on an
+ * item clears only the tags that the operation has observed.
+ */
 export function applyToSet(adds: readonly Write[], write: Write): readonly Write[] {
   const kept = adds.filter((add) => add.arg !== write.arg || !hasSeen(write.vector, add))
   if (write.op === 'add') kept.push(write)
@@ -100,12 +103,12 @@ export function itemsOf(cart: Value): readonly (number | string)[] {
   return typeof cart === 'object' && cart !== null ? cart : []
 }
 
-/** Sibling balances cannot be merged, so the application continues from the lowest. */
+/** Sibling balances cannot be merged, so the application uses the lowest one. */
 export function lowestBalance(balance: Value): number {
   return Array.isArray(balance) ? Math.min(...balance) : Number(balance)
 }
 
-/** The whole value after a client's operation. */
+/** Computes the key's complete new value after a client's operation. */
 export function computeValue(current: Value, task: Task): Value {
   if (task.key === BALANCE) return lowestBalance(current) + deltaOf(task)
   if (task.key !== CART) return task.arg

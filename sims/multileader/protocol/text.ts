@@ -1,4 +1,4 @@
-// Values, operations and clocks as short text, for notes, arrows and nodes.
+// Formats values, operations and clocks as short text for notes, arrows and nodes.
 
 import { milliseconds } from '../../../src/kit/index.ts'
 import type { Resolution } from '../settings.ts'
@@ -30,7 +30,7 @@ export function formatVector(vector: Vector): string {
   return `[${entries.join(',')}]`
 }
 
-/** Formats the timestamp that the strategy compares, such as "620 ms", "L3" or "[2,1]". */
+/** Formats the timestamp used by the conflict resolution strategy, such as "620 ms", "L3" or "[2,1]". */
 export function formatStamp(write: Write, resolution: Resolution): string {
   if (resolution === 'wallClock') return `${milliseconds(write.wallUs)} ms`
   return resolution === 'lamport' ? `L${write.lamport}` : formatVector(write.vector)

@@ -52,7 +52,7 @@ export function hasDependencies(vector: Vector, write: Write): boolean {
   return true
 }
 
-/** How many writes `other` has seen that `vector` has not. */
+/** Counts the writes that are included in `other` but not in `vector`. */
 export function countMissing(vector: Vector, other: Vector): number {
   let missing = 0
   for (const actor in other) missing += Math.max(0, other[actor]! - (vector[actor] ?? 0))

@@ -1,4 +1,4 @@
-// A counter CRDT loses no update, but it cannot enforce a lower bound. That takes coordination.
+// A counter CRDT never loses an update, but it cannot enforce a lower bound. Enforcing one requires coordination.
 
 import {
   clientRows,

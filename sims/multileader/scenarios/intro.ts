@@ -1,4 +1,5 @@
-// The first lesson: two regions accept writes, and a fast clock makes last write wins discard the newest one.
+// The first lesson: two regions accept writes, and one has a fast clock, so last-write-wins (LWW) discards the newest
+// write.
 
 import {
   clientRows,

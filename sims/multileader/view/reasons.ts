@@ -9,8 +9,8 @@ import type { ClientView, PictureView, RegionView } from '../system.ts'
 
 const LOSS_SHOWN_US = 10_000_000
 /**
- * How long a lost write or stale read counts as recent. After that, the client's newer problems take priority over a
- * loss.
+ * How long a lost write or stale read counts as recent. After this time, the client's newer problems are shown in
+ * preference to the lost write.
  */
 const RECENT_US = 2_500_000
 const LATE_WRITE_SHOWN_US = 5_000_000
@@ -89,8 +89,8 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
 }
 
 /**
- * Whether a lost write is recent enough to be shown first. A write that completed before an active fault began does not
- * count as recent, unless the fault is a crash, which may have destroyed the write.
+ * Whether a lost write is recent enough to be shown first. A write does not count as recent if an active fault began
+ * after the write completed. Crashes are the exception, because the crash may be what destroyed the write.
  */
 function isRecentLoss({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
   const predatesFault = faults.some(
@@ -109,7 +109,10 @@ function formatRequest({ f, key, value }: kit.Operation): string {
   return formatTask({ op: f, key, arg: value } as Task)
 }
 
-/** Explains a delayed write by this client that overwrote a write issued after it. Null if there is no recent one. */
+/**
+ * Explains the case in which a delayed write by this client overwrote a write that was issued later. Returns null if
+ * that has not happened recently.
+ */
 function explainLateWrite(
   { id, memory }: ClientView,
   view: PictureView,

@@ -66,8 +66,8 @@ function drawClock(memory: RegionMemory | null, cluster: Cluster): NonNullable<k
 }
 
 /**
- * Lists the writes shown for a key: first the versions behind its current value, then other recent writes, newest
- * first.
+ * Lists the writes to show for a key: first the versions that make up its current value, then other recent writes,
+ * newest first.
  */
 function listWrites({ disk, memory }: Region, key: string): Write[] {
   const recent = disk.log
@@ -120,8 +120,8 @@ function drawWrites(node: Region, cluster: Cluster): kit.RowPicture[] {
 }
 
 /**
- * Labels a write with the region that accepted it and the timestamp that the strategy compares. If that exceeds `room`
- * characters, the region is omitted and only the hue identifies it.
+ * Labels a write with the region that accepted it and the timestamp used for conflict resolution. If the label is
+ * longer than `room` characters, the region name is omitted and only the color identifies the region.
  */
 function describeOrigin(write: Write, resolution: Resolution, { regions }: Cluster, room: number): string {
   const isLong = Object.keys(write.vector).length > Math.min(MAX_VECTOR_LENGTH, regions.length)
@@ -141,7 +141,7 @@ function judgeWrite(write: Write, memory: RegionMemory, cluster: Cluster): kit.P
   return isLost || isDiscarded(write, memory) ? 'lost' : 'stale'
 }
 
-/** Whether last write wins discarded this write in favor of a concurrent one. */
+/** Whether this write was discarded in favor of a concurrent write under last-write-wins (LWW). */
 function isDiscarded(write: Write, { data, resolution }: RegionMemory): boolean {
   const [winner] = cellOf(data, write.key).versions
   return isLastWriteWins(resolution) && winner !== undefined && !hasSeen(winner.vector, write)

@@ -1,5 +1,5 @@
-// Checks the guarantees after every event. A value counts as chosen once a majority holds it durably in one ballot, even if
-// no proposer finds out, and also once a proposer believes that it is chosen.
+// Checks the guarantees after every event. A value counts as chosen once a majority has durably accepted it in the same
+// ballot, even if no proposer finds out. It also counts as chosen once a proposer believes that it is.
 
 import * as kit from '../../../src/kit/index.ts'
 import { ALL_KEYS, type LogRecord, type ProposerMemory, type System } from '../system.ts'
@@ -9,9 +9,9 @@ type Report = kit.Report<System>
 
 interface Register {
   proposed: number[]
-  /** The chosen values, in order. More than one violates agreement. */
+  /** The chosen values, in order. Choosing more than one value violates agreement. */
   chosen: number[]
-  /** The acceptors that have ever had each proposal on disk, keyed by ballot and value. */
+  /** For each proposal, the acceptors that have ever stored it on disk. Keyed by ballot and value. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
   acknowledged: number[]
@@ -30,16 +30,23 @@ export interface Truth {
   registers: Record<string, Register>
   /** Register keys, in order of first use. */
   keys: string[]
-  /** How many history entries, and how many records of each acceptor's log, the observer has processed. */
+  /**
+   * The observer's progress: the number of history entries processed, and the number of log records processed for each
+   * acceptor.
+   */
   operationsSeen: number
   recordsSeen: Record<kit.NodeId, number>
-  /** Per acceptor: every log record written, synced or not, and the records that were missing at its latest restart. */
+  /**
+   * For each acceptor, `written` holds every log record that it wrote, synced or not. `forgotten` holds the records
+   * that were missing at its latest restart.
+   */
   written: Record<kit.NodeId, LogRecord[]>
   forgotten: Record<kit.NodeId, LogRecord[]>
   /** The latest ballot of each proposer. */
   ballots: Record<kit.NodeId, number>
   /**
-   * The registers whose proposals were most recently preempted, resent or made to adopt an earlier value, newest first.
+   * The registers with recent trouble, newest first. Trouble means that a proposal was preempted, was resent, or had to
+   * adopt an earlier value.
    */
   troubled: Trouble[]
   ballotCount: number

@@ -1,8 +1,10 @@
-// The acceptor of single-decree Paxos (Lamport 2001, "Paxos Made Simple"). Each write-once register is one instance.
+// The acceptor of single-decree Paxos (Lamport 2001, "Paxos Made Simple"). Each write-once register is a separate Paxos
+// instance.
 //
-// An acceptor promises to reject ballots below the highest one it has seen, and reports what it has already accepted. A value
-// is chosen once a majority has accepted it in the same ballot. Promises and accepted proposals go to a log, and the reply
-// waits for the fsync: an acceptor that forgets either can let a second value be chosen.
+// An acceptor promises to reject ballots below the highest one it has seen, and reports what it has already accepted. A
+// value is chosen once a majority has accepted it in the same ballot. Promises and accepted proposals are written to a
+// log, and the reply waits for the fsync. If an acceptor forgot a promise or an accepted proposal, a second value could
+// be chosen.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import {
@@ -33,8 +35,8 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
     else if (message.type === 'Query') onQuery(memory, from, message, ctx)
   },
   onTimer() {},
-  // This handler is empty but required. A value is chosen when it becomes durable, and the engine calls the observer
-  // only after a handler has run.
+  // This handler is empty, but it must exist so that the observer runs after a sync. A value is chosen when it becomes
+  // durable, and the engine calls the observer only after a handler has run.
   onSynced() {},
 }
 
@@ -72,7 +74,7 @@ function onAccept(memory: AcceptorMemory, from: NodeId, m: Accept, ctx: Acceptor
   ctx.send(from, { type: 'Accepted', key, ballot })
 }
 
-/** Answering a read makes no promise, so reads do not preempt writers. */
+/** An acceptor makes no promise when it answers a read, so reads do not preempt writers. */
 function onQuery(memory: AcceptorMemory, from: NodeId, { client, n, key }: Query, ctx: AcceptorCtx): void {
   ctx.send(from, { type: 'Report', client, n, key, value: memory.accepted[key]?.value ?? null })
 }

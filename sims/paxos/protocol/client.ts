@@ -1,4 +1,5 @@
-// A client writes and reads write-once registers through one proposer, and moves to the next after a timeout.
+// A client reads and writes write-once registers through one proposer, and fails over to the next proposer after a
+// timeout.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { ClientMemory, Ctx, System, Task } from '../system.ts'
@@ -76,7 +77,7 @@ function proposerAfter(id: kit.NodeId, proposers: readonly kit.NodeId[]): kit.No
   return proposers[(proposers.indexOf(id) + 1) % proposers.length]!
 }
 
-/** A write that lost to another value counts as a successful reply, not as an error. */
+/** If another value was chosen instead of the one written, the reply still counts as a success and not as an error. */
 export const isAnswer: kit.IsAnswer = ({ outcome, result }) => outcome === 'ok' || result !== null
 
 const checkKey: kit.FieldCheck = (key = 'x') =>

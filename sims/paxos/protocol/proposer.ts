@@ -66,7 +66,7 @@ export function quorumSize(acceptorCount: number, broken: ProposerCtx['broken'])
   return Math.max(1, majoritySize(acceptorCount) - (broken.quorumTooSmall === true ? 1 : 0))
 }
 
-/** The leader is the owner of the highest ballot seen, and initially the first proposer. */
+/** The leader is the proposer that owns the highest ballot seen so far. Initially it is the first proposer. */
 export function leaderOf({ highestSeen }: ProposerMemory, proposers: readonly NodeId[]): NodeId {
   return proposers[Math.max(0, highestSeen - 1) % proposers.length]!
 }
@@ -168,7 +168,7 @@ function onPromised(memory: ProposerMemory, from: NodeId, m: Promised, ctx: Prop
     if (each.phase === 'queued' || each.phase === 'forwarded') start(memory, each, ctx)
 }
 
-/** Phase 2a: proposes the value reported in the promises or, if there is none, the proposer's own value. */
+/** Phase 2a: proposes the value reported in the promises, or the proposer's own value if none was reported. */
 function propose(
   attempt: Attempt,
   { ballot, reported }: Pick<Attempt, 'ballot' | 'reported'>,
@@ -179,7 +179,7 @@ function propose(
   const value = adopted?.value ?? attempt.preferred
   if (adopted === undefined) ctx.note('proposes', key, value, ballot)
   else ctx.note('adopts', key, value, ballot, adopted.ballot)
-  // A leader that returns to this register in the same ballot must propose the same value.
+  // If the leader proposes for this register again in the same ballot, it must propose the same value.
   reported[key] = Object.freeze({ key, ballot, value })
   attempt.ballot = ballot
   attempt.value = value
@@ -240,15 +240,18 @@ function onTimeout(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): 
 }
 
 /**
- * Whether to abandon an attempt, which limits the work that accumulates during an outage. A client's retry starts the
- * attempt again.
+ * Whether an attempt should be abandoned. Abandoning attempts limits the work that accumulates during an outage, and a
+ * client's retry starts the attempt again.
  */
 function isAbandoned({ attempts }: ProposerMemory, { key, requestedUs }: Attempt, ctx: ProposerCtx): boolean {
   if (key === ALL_KEYS) return Object.keys(attempts).length === 1
   return ctx.now() - requestedUs >= ABANDON_AFTER_TIMEOUTS * ctx.settings.clientTimeoutUs
 }
 
-/** Handles a read by querying the acceptors. The register is empty if a majority has accepted nothing. */
+/**
+ * Handles a read by querying the acceptors. The register is empty if a majority of acceptors have not accepted any
+ * value.
+ */
 function onRead(memory: ProposerMemory, client: NodeId, { n, key }: Read, ctx: ProposerCtx): void {
   if (key in memory.chosen) return replyFromMemory(memory, client, key, { n, value: null }, ctx)
   if (n > (memory.reads[client]?.n ?? -1)) memory.reads[client] = { n, replies: [] }

@@ -138,7 +138,10 @@ export const adopt: Scenario = {
   },
 }
 
-/** The moment at which the first promise reaches p2 while the second is in flight, or null if there is none. */
+/**
+ * Finds the moment at which the first promise has reached p2 and the second is still in flight. Returns null if there
+ * is no such moment.
+ */
 function reportArrived(story: Story): kit.NarratedMoment | null {
   const first = findNote(story, 'countsPromise', { node: 'p2' })
   const promises = [

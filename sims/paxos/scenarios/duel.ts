@@ -19,7 +19,8 @@ function inDuel<Moment extends kit.NarratedMoment>(story: Story, moment: Moment 
 }
 
 /**
- * The moment at which the last acceptor rejects this ballot's Accept because it has promised the next ballot, or null.
+ * Finds the moment at which the last of the acceptors rejects this ballot's Accept, having already promised the next
+ * ballot. Returns null if that does not happen.
  */
 function ballotPreemptedAt(story: Story, ballot: number): kit.NarratedMoment | null {
   const rejections = ['a1', 'a2', 'a3'].map((node) =>

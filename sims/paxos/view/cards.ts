@@ -37,7 +37,7 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
 // Acceptors.
 
 /**
- * A cache of replayed logs, keyed by the log's last record. This is safe because records are immutable, and two logs
+ * A cache of replayed logs, keyed by each log's last record. This is safe because records are immutable, and two logs
  * that share a record are identical up to that record.
  */
 const replays = new WeakMap<LogRecord, AcceptorMemory>()
@@ -153,7 +153,7 @@ export function proposerCard(
 ): kit.DrawnNode {
   const { disk, memory } = node
   const attempts = Object.values(memory?.attempts ?? {})
-  // A leader election blocks every write, so the card shows it in preference to other attempts.
+  // A leader election blocks every write, so the card shows the election instead of any other attempt.
   const attempt = memory?.attempts[ALL_KEYS] ?? attempts.at(-1)
   const write = attempts.findLast(({ key }) => key !== ALL_KEYS)
   const isLeader = memory?.term != null && cluster.settings.stableLeader
@@ -195,8 +195,8 @@ function hasManyRegisters(cluster: Cluster): boolean {
 }
 
 /**
- * Lists the registers that the rest of the card does not show: first those with an attempt in progress, then pinned
- * registers whose value the proposer has learned.
+ * Lists the registers that are not shown elsewhere on the card. Registers with an attempt in progress come first,
+ * followed by pinned registers whose value the proposer has learned.
  */
 function listEarlier(
   memory: ProposerMemory | null,
@@ -222,8 +222,8 @@ function ballotText(ballot: number): string | null {
 }
 
 /**
- * Converts the attempt's deadline from the node's own clock to simulated time. The node's single timer provides the
- * offset.
+ * Converts the attempt's deadline from the node's own clock to simulated time. The offset between the two clocks is
+ * derived from the node's timer.
  */
 function deadlineOf({ memory, timers }: Node<'proposer'>, { phase, dueUs }: Attempt, cluster: Cluster) {
   const timer = timers.attempt

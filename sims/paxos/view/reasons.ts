@@ -59,7 +59,10 @@ function explainOwnFault(id: kit.NodeId, view: PictureView): string | null {
   return null
 }
 
-/** Lists the proposer's other attempts, because its card shows only one but the message arrows show all. */
+/**
+ * Lists the proposer's other attempts, because its card shows only one attempt while the message arrows show all of
+ * them.
+ */
 function explainParallel(
   id: kit.NodeId,
   attempts: readonly Attempt[],

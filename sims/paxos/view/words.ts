@@ -1,4 +1,4 @@
-// The text of each note, and how each message type is displayed.
+// Message templates for notes, and display formats for protocol messages.
 
 import { CLIENT_NOTES, defineWords, describeMessages, hueOf } from '../../../src/kit/index.ts'
 import { ALL_KEYS, type Message } from '../system.ts'

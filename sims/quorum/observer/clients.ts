@@ -1,6 +1,6 @@
-// Checks each client result against the writes acknowledged before the request began: how stale it is, whether it is
-// older than an earlier result, and which guarantee that violates. Guarantees apply only to operations that were
-// actually served by full quorums, whatever the settings.
+// Checks each client result against the writes that were acknowledged before the request began. It determines how stale
+// the result is, whether it is older than an earlier result, and which guarantee is violated. Guarantees apply only to
+// operations that were actually served by full quorums, regardless of the settings.
 
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
@@ -41,7 +41,9 @@ export function watchClient(
   }
 }
 
-/** Records the start of an operation. During a partition, it is counted for the client's side. */
+/**
+ * Records the start of an operation. During a partition, the operation is attributed to the side that the client is on.
+ */
 function recordOperationStart(
   truth: Truth,
   world: WorldView,
@@ -54,7 +56,7 @@ function recordOperationStart(
   if (memo.side !== null) truth.sides[memo.side].asked++
 }
 
-/** Counts a successful operation for its side of the partition, unless it completed after the heal. */
+/** Counts a successful operation for its side of the partition, unless it completed after the partition healed. */
 function recordOperationEnd(
   truth: Truth,
   world: WorldView,
@@ -65,7 +67,10 @@ function recordOperationEnd(
   if (isAnswered && side !== null && sideOf(world, client) === side) truth.sides[side].answered++
 }
 
-/** Builds the record of a write when the client sends its version. From then on, reads may return it. */
+/**
+ * Creates the record of a write at the moment when the client sends the new version. From then on, reads may return
+ * that version.
+ */
 function createWriteRecord(
   truth: Truth,
   world: WorldView,
@@ -130,8 +135,8 @@ function onAnswered(truth: Truth, world: WorldView, answer: Answer, memo: Client
 }
 
 /**
- * Checks that a strict operation had a full quorum. Applies only if strict quorums were required both when it began and
- * when it completed.
+ * Checks that a strict operation had a full quorum. The check applies only if strict quorums were required at both the
+ * start and the end of the operation.
  */
 function checkStrict(
   world: WorldView,

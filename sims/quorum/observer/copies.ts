@@ -1,5 +1,5 @@
-// Checks a replica's data whenever it changes: versions never regress, siblings are truly concurrent, and an
-// acknowledged write survives on some node until it is superseded by a write whose writer had seen it.
+// Checks a replica's data whenever it changes. Versions must never regress, and siblings must be truly concurrent. An
+// acknowledged write must survive on some node until a causally later write supersedes it.
 
 import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
 import { type Disk, versionsAt } from '../protocol/state.ts'
@@ -65,8 +65,8 @@ function checkForward(
 }
 
 /**
- * Checks that siblings are concurrent. Two writes are not concurrent if one was acknowledged before the other's context
- * read began and their quorums overlap.
+ * Checks that siblings are concurrent. Two writes are not concurrent if their quorums overlap and one was acknowledged
+ * before the other began reading the causal context.
  */
 function checkSiblings(
   truth: Truth,
@@ -84,7 +84,10 @@ function checkSiblings(
         report.violate('trueSiblings', view.id, key, valueText(a.version.value), valueText(b.version.value))
 }
 
-/** Checks that some disk holds each acknowledged write of the key, or a version whose writer had seen it. */
+/**
+ * Checks that every acknowledged write of the key is still on some disk, or has been superseded by a causally later
+ * version that is on some disk.
+ */
 export function checkLost(truth: Truth, world: WorldView, key: string, report: Report): void {
   restoreVanished(truth, world, key)
   for (const put of truth.live.filter((each) => each.key === key)) {
@@ -138,9 +141,9 @@ function judgeLoss(
 }
 
 /**
- * Classifies a write that was replaced under last write wins. It may lose to a concurrent write, or to a later write
- * with an overlapping quorum. In any other case it counts as lost. The loss violates the guarantee only if an earlier
- * write won even though the quorums overlapped.
+ * Classifies a write that was overwritten under last-write-wins (LWW). It is legitimate for the winner to be a
+ * concurrent write, or a later write with an overlapping quorum. In any other case, the overwritten write counts as
+ * lost. The loss violates the guarantee only if an earlier write won even though the quorums overlapped.
  */
 function checkLwwWinner(
   truth: Truth,
@@ -167,7 +170,7 @@ function checkLwwWinner(
   if (isMet) report.violate('noLostWrite', text, versionName(winner), put.operation)
 }
 
-/** Whether the later write's context read had a full quorum that overlaps the earlier write's quorum. */
+/** Whether the later write read its causal context from a full quorum that overlaps the earlier write's quorum. */
 function quorumsOverlap(a: WriteRecord, b: WriteRecord): boolean {
   const [earlier, later] = isBefore(a, b) ? [a, b] : [b, a]
   return earlier.w > 0 && later.r > 0 && earlier.w + later.r > Math.max(a.copies, b.copies)

@@ -1,5 +1,5 @@
-// Liveness checks. After a long enough fault-free period, replicas that a read contacted must be repaired, and every
-// acknowledged write must be on all its replicas. Nothing is checked during a fault or shortly after one.
+// Liveness checks. After a long enough fault-free period, every replica contacted by a read must have been repaired,
+// and every acknowledged write must be on all its replicas. Nothing is checked during a fault or shortly after one.
 
 import { nodesRunning, withMaxLatency } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -26,14 +26,14 @@ function convergenceTimeUs(settings: QuorumSettings, nodes: number): number {
   return (nodes + 1) * settings.exchangeEveryUs + slackUs(settings)
 }
 
-/** Whether the settings ensure that every message arrives, and well within the coordinator's timeout. */
+/** Whether the settings ensure that every message arrives, and does so well within the coordinator's timeout. */
 function isNetworkReliable(settings: QuorumSettings): boolean {
   const { lossProbability, latencies, giveUpAfterUs, latencyMinUs, latencyMaxUs, diskSyncUs } = settings
   const longestUs = Math.max(latencyMinUs, latencyMaxUs) + diskSyncUs
   return lossProbability === 0 && latencies === 'uniform' && giveUpAfterUs >= 4 * longestUs
 }
 
-/** Sets a deadline by which read repair must have brought a read's result to every replica. */
+/** Sets the deadline for read repair to propagate a read's result to every replica. */
 export function expectReadRepair(
   truth: Truth,
   world: WorldView,
@@ -75,8 +75,8 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
 }
 
 /**
- * Finds the first home replica of the key that has neither one of these versions nor a version that supersedes it.
- * Returns null if there is none.
+ * Finds the first home replica of the key that is stale, meaning that it has neither the given versions nor anything
+ * that supersedes them. Returns null if there is none.
  */
 function findStaleReplica(
   world: WorldView,

@@ -66,8 +66,7 @@ function findMissedWrites(
 }
 
 /**
- * Finds the reads that completed before this read began and returned a version that this read's result does not
- * reflect.
+ * Finds the reads that completed before this one began but returned a version that is missing from this read's result.
  */
 function findNewerEarlierReads(
   truth: Truth,
@@ -86,8 +85,9 @@ function findNewerEarlierReads(
 }
 
 /**
- * Whether the read is guaranteed to see this write: both had full quorums and R + W > N. If an older write won by
- * timestamp, this write's context read must also have overlapped the older write's quorum.
+ * Whether the read is guaranteed to see this write. Both operations must have had full quorums, with R + W > N. If an
+ * older write won by timestamp, this write must also have read its causal context from a quorum that overlaps the older
+ * write's quorum.
  */
 function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backing }: Answer): boolean {
   const isMet = !backing.isSloppy && put.w > 0 && backing.need + put.w > Math.max(backing.copies, put.copies)
@@ -98,7 +98,7 @@ function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backi
 }
 
 /**
- * Whether the earlier read wrote its result back to a quorum that overlaps this read's quorum. Both must use
+ * Whether the earlier read wrote its result back to a quorum that overlaps this read's quorum. Both reads must use
  * write-back.
  */
 function isMonotonicityGuaranteed(before: ReadRecord, { backing, stores }: Answer): boolean {
@@ -107,8 +107,8 @@ function isMonotonicityGuaranteed(before: ReadRecord, { backing, stores }: Answe
 }
 
 /**
- * Classifies a wrong result, in order of priority: it misses the client's own write, goes back in time, or is stale.
- * Null if the result is correct.
+ * Classifies a wrong result as a read-your-writes violation, a non-monotonic read or a stale read, in that order of
+ * priority. Returns null if the result is correct.
  */
 function readAnomalyOf(
   { history }: WorldView,

@@ -1,11 +1,14 @@
-// Computes the sides of a partition, clients included, and which side a client is on.
+// Determines which replicas and clients are on each side of a network partition.
 
 import { isDisconnected, type NodeId } from '../../../src/kit/index.ts'
 import type { WorldView } from '../system.ts'
 
 type Network = Pick<WorldView, 'nodes' | 'faults'>
 
-/** Groups of nodes connected in both directions, directly or through others, in topology order. */
+/**
+ * Returns the groups of nodes that can communicate in both directions, directly or through other nodes. Groups are in
+ * topology order.
+ */
 function sidesOf(view: Network): readonly (readonly NodeId[])[] {
   const left = view.nodes.map(({ id }) => id)
   const sides: NodeId[][] = []

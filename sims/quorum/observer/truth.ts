@@ -7,17 +7,20 @@ import type { Hint } from '../protocol/state.ts'
 import { isSameWrite, type Version } from '../protocol/versions.ts'
 import type { Side } from './sides.ts'
 
-/** A write whose version the client has sent. Immutable. */
+/** A write for which the client has sent the new version. Immutable. */
 export interface WriteRecord {
   readonly operation: number
   readonly key: string
   readonly version: Version
   /**
-   * The trace row at which the writer's context read began. If that read had a full quorum, the writer has seen every
-   * write acknowledged before this row.
+   * The trace row at which the writer began reading the causal context. If that read had a full quorum, the writer has
+   * seen every write acknowledged before this row.
    */
   readonly sinceRow: number
-  /** The context read required `r` of `copies` replicas. `r` is 0 for a sloppy quorum or a merge of siblings. */
+  /**
+   * Reading the causal context required `r` replies from `copies` replicas. `r` is 0 for a sloppy quorum or a merge of
+   * siblings.
+   */
   readonly r: number
   readonly copies: number
   /** The row at which the client received the acknowledgement; -1 until then. */
@@ -36,12 +39,15 @@ export interface ReadRecord {
   readonly key: string
   readonly versions: readonly Version[]
   readonly completedRow: number
-  /** The result was confirmed on `w` of `copies` replicas. `w` is 0 without write-back or for a sloppy quorum. */
+  /**
+   * `w` of the `copies` replicas confirmed that they store the result. `w` is 0 without write-back or for a sloppy
+   * quorum.
+   */
   readonly w: number
   readonly copies: number
 }
 
-/** Versions that a read returned, which every replica must hold by `dueUs`. Immutable. */
+/** The versions that a read returned. Every replica must hold them by `dueUs`. Immutable. */
 export interface RepairDeadline {
   readonly key: string
   readonly versions: readonly Version[]
@@ -57,12 +63,12 @@ export interface ReplicaMemo {
 
 export interface ClientMemo {
   finished: number
-  /** The id of the last operation whose Put the observer recorded, or -1. */
+  /** The id of the last operation for which the observer recorded a Put, or -1 if there is none. */
   put: number
   /** The client's latest operation, and the side of the partition on which it began (null without a partition). */
   operation: number
   side: Side | null
-  /** Whether that operation must be refused rather than served without a full quorum. */
+  /** Whether the latest operation must be rejected if it cannot reach a full quorum. */
   isStrict: boolean
 }
 
@@ -74,22 +80,21 @@ interface Tally {
 
 export interface Truth {
   /**
-   * The observer's record of each replica and each client, indexed by node. The entry is null for a node of another
-   * kind.
+   * The observer's record of each replica and each client, indexed by node. The entry is null for other kinds of node.
    */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
   /** The latest writes and reads, oldest first. */
   puts: WriteRecord[]
   shown: ReadRecord[]
-  /** Acknowledged writes that no acknowledged write has replaced. */
+  /** Acknowledged writes that have not been superseded by another acknowledged write. */
   live: WriteRecord[]
   /** Acknowledged writes that vanished from every disk. A message in flight may still restore one. */
   vanished: WriteRecord[]
   conflictingReads: Incidents
   duties: RepairDeadline[]
   nextLookUs: number
-  /** The latest event at which last write wins was in effect; -1 for none. */
+  /** The last trace row at which last-write-wins (LWW) was in effect, or -1 if it never was. */
   lastLwwRow: number
   wrong: WrongOperation[]
   sides: Record<Side, Tally>
@@ -113,7 +118,7 @@ export function putOf({ puts }: Truth, version: Version): WriteRecord | undefine
   return puts.findLast((put) => isSameWrite(put.version, version))
 }
 
-/** Whether `a` was acknowledged before the context read of `b` began. */
+/** Whether write `a` was acknowledged before write `b` began reading its causal context. */
 export function isBefore(a: WriteRecord, b: WriteRecord): boolean {
   return a.ackedRow >= 0 && a.ackedRow < b.sinceRow
 }

@@ -1,13 +1,13 @@
 // Decides whether a read result or a replica reflects a write, meaning that it holds either the write or a version that
-// supersedes it. Under last write wins, any version with a higher timestamp counts, unless that version's write
-// completed before this one began. In that case the older write has wrongly won.
+// supersedes it. Under last-write-wins (LWW), any version with a higher timestamp counts. The exception is a version
+// that was acknowledged before the write began, because in that case an older write has wrongly won.
 
 import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
 import { isBefore, putOf, type Truth, type WriteRecord } from './truth.ts'
 
 /**
- * The conflict mode to use when checking an operation that began at `row`. Versions that last write wins discarded do
- * not come back when the setting changes, so operations from before the change are still checked as `lww`.
+ * The conflict mode to use when checking an operation that began at `row`. Versions discarded under last-write-wins
+ * (LWW) do not come back when the setting changes, so operations from before the change are still checked as `lww`.
  */
 export function conflictsSince({ lastLwwRow }: Truth, row: number): ConflictMode {
   return row <= lastLwwRow ? 'lww' : 'siblings'

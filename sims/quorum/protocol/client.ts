@@ -1,6 +1,7 @@
 // A client of the quorum store. It runs one operation at a time, at the requested consistency level. A write first
-// reads the key's context (an "ask"), so that the new version records which versions it supersedes (§4.4), and then
-// puts the version. The client never retries: an operation without a reply may or may not have taken effect.
+// reads the key's causal context (the context read, called an "ask" in the code), so that the new version records which
+// versions it supersedes (§4.4). It then sends the new version in a Put. The client never retries, and an operation
+// without a reply may or may not have taken effect.
 
 import {
   drawOperation,
@@ -40,7 +41,8 @@ export interface Task {
   readonly value: Json
   readonly level: Level
   /**
-   * For a write that merges siblings: their combined context and the id of the read that returned them. Otherwise null.
+   * Set only for a write that merges siblings. It holds their combined causal context and the id of the read that
+   * returned them.
    */
   readonly merges: { readonly known: KeyContext; readonly read: number } | null
 }
@@ -49,7 +51,7 @@ export interface Task {
 export interface Answer {
   readonly operation: number
   readonly backing: QuorumInfo
-  /** The quorum that answered the context read before a write. Null if there was no such read. */
+  /** For a write, the quorum from which the causal context was read. Null if the context was not read. */
   readonly asked: QuorumInfo | null
   /** The versions that were read or written. */
   readonly versions: readonly Version[]
@@ -66,7 +68,10 @@ export interface ClientMemory {
   stage: 'reading' | 'asking' | 'putting' | 'idle'
   /** The current operation's id in the history, or -1 if idle. */
   operation: number
-  /** For a write in progress: the quorum that answered its context read, and the version being put. */
+  /**
+   * For a write in progress, `asked` is the quorum from which the causal context was read, and `version` is the version
+   * being written.
+   */
   asked: QuorumInfo | null
   version: Version | null
   /** The id of the last completed operation (-1 if none), and its details if it succeeded. */
@@ -166,7 +171,10 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   get(state, 'asking', ctx)
 }
 
-/** Whether last write wins uses wall-clock timestamps, in which case a write needs no context read. */
+/**
+ * Whether conflicts are resolved by last-write-wins (LWW) with wall-clock timestamps. In that case, a write does not
+ * need to read the causal context first.
+ */
 function usesWallClock(ctx: ClientCtx): boolean {
   return ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
 }
@@ -287,7 +295,10 @@ function writeMergedSiblings(
 
 // Completing operations.
 
-/** A refusal before the Put is a definite failure. After the Put, the write may or may not have taken effect. */
+/**
+ * If a write is rejected before the Put is sent, it has definitely failed. If it is rejected afterwards, it may or may
+ * not have taken effect.
+ */
 function fail(state: State, from: NodeId, { need, copies }: QuorumInfo, ctx: ClientCtx): void {
   const outcome = state.memory.stage === 'putting' ? 'unknown' : 'fail'
   ctx.note('refused', from, need, copies, outcome)

@@ -37,7 +37,10 @@ export function onPut(state: State, client: NodeId, m: Put, ctx: QuorumCtx): voi
   advance(state, request, ctx)
 }
 
-/** With wall-clock last write wins, stamps the version with the coordinator's clock. Otherwise returns it unchanged. */
+/**
+ * If last-write-wins (LWW) is configured with wall-clock timestamps, stamps the version with the coordinator's time.
+ * Otherwise returns the version unchanged.
+ */
 function withWallClockStamp(version: Version, ctx: QuorumCtx): Version {
   const isByClock = ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
   return isByClock ? Object.freeze({ ...version, stamp: ctx.wallNow() }) : version
@@ -133,12 +136,13 @@ export function advance(state: State, request: Request, ctx: QuorumCtx): void {
 }
 
 /**
- * Called when R replicas have replied. A context read is then complete. With write-back, a read first ensures that W
- * replicas store its result.
+ * Called when R replicas have replied. A read of the causal context is complete at this point. An ordinary read with
+ * write-back must first ensure that W replicas store its result.
  */
 function finishReading(state: State, request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { conflicts, writeBack } = ctx.settings
-  // The result comes from the replies received so far, so later replies cannot make this a full quorum.
+  // The result is based only on the replies received so far, so the quorum counts as sloppy even if more home replicas
+  // reply later.
   if (!hasHomeQuorum(tallyReads(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
   if (request.isAsk || !writeBack) return finish(request, needs, ctx)
   for (const node of request.home) {

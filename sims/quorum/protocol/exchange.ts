@@ -1,6 +1,6 @@
-// Anti-entropy (§4.7). A node periodically compares Merkle trees with its peers in turn, from the root down, over the
-// keys that both replicate. Where a leaf differs, the two exchange its entries. Replicas therefore converge even on
-// keys that are never read.
+// Anti-entropy (§4.7). A node periodically compares Merkle trees with each of its peers in turn. The comparison starts
+// at the root and covers the keys that both nodes replicate. Where a leaf differs, the two nodes exchange the entries
+// in that leaf. Replicas therefore converge even on keys that are never read.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { childrenOf, type Data, fingerprintOf, hashesUnder, isLeaf, keysUnder } from './merkle.ts'
@@ -32,7 +32,7 @@ export function onExchangeTimer(state: State, ctx: QuorumCtx): void {
   sendHashes(dataSharedWith(state, partner, ctx), '', partner, ctx)
 }
 
-/** This node's data for the keys that both it and `other` replicate. */
+/** Returns this node's data for the keys that are replicated on both this node and `other`. */
 function dataSharedWith({ disk }: State, other: NodeId, ctx: QuorumCtx): Data {
   return Object.fromEntries(
     Object.entries(disk.data).filter(([key]) => {

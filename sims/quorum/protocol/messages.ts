@@ -1,6 +1,7 @@
-// Messages between nodes and clients. Messages between nodes follow the papers' WARS model: write (W), acknowledgement
-// (A), read (R) and response (S). The trace stores only scalar fields, so a message that carries versions also has a
-// scalar summary for display: their values as text, and the timestamp and writer of the newest.
+// Messages between nodes and clients. Messages between nodes follow the WARS model of Bailis et al.: write (W),
+// acknowledgement (A), read (R) and response (S). The trace stores only scalar fields, so a message that carries
+// versions also has a scalar summary for display. The summary has the values as text, and the timestamp and writer of
+// the newest version.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Version } from './versions.ts'
@@ -27,11 +28,11 @@ export interface Get {
   readonly serial: number
   readonly key: string
   readonly level: Level
-  /** True for the context read before a write, which finds the versions that the write supersedes. */
+  /** True if this read fetches the causal context before a write, to find the versions that the write supersedes. */
   readonly isAsk: boolean
 }
 
-/** Describes the quorum behind a reply, for the client and the observer. */
+/** Describes the quorum that produced a reply, for the client and the observer. */
 export interface QuorumInfo {
   readonly status: 'OK' | 'REFUSED'
   /** The operation required `need` replies from `copies` replicas. */
@@ -82,7 +83,7 @@ export interface ReadReply extends VersionSummary {
   readonly versions: readonly Version[]
 }
 
-/** The reason for a Write: a client's write, a read's write-back, read repair or hinted handoff. */
+/** The reason for a Write: a client write, write-back during a read, read repair or hinted handoff. */
 export type WriteReason = 'put' | 'writeBack' | 'repair' | 'handoff'
 
 /** W in the WARS model: sends versions for a node to store. */

@@ -49,7 +49,7 @@ export const replica: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     armExchangeTimer(state, ctx)
-    ctx.sync() // also flush writes that no reply is waiting for
+    ctx.sync() // Also sync any writes that no reply is waiting for.
   },
 
   onTimer(state, timer, ctx) {

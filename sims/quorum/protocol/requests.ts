@@ -1,4 +1,4 @@
-// Tracks the requests that a node coordinates, and the single timer that they share for timeouts.
+// Tracks the requests that a node is coordinating, and their shared timeout timer.
 
 import type { QuorumCtx, Request, State } from './state.ts'
 
@@ -12,7 +12,10 @@ export function removeRequest({ memory }: State, request: Request, ctx: QuorumCt
   if (memory.requests.length === 0) ctx.clearTimer('patience')
 }
 
-/** The request's next deadline: first for trying fallback nodes, then for giving up. */
+/**
+ * The request's next deadline. At the first deadline the coordinator tries fallback nodes, and at the second it gives
+ * up.
+ */
 export function nextStepUs({ startedUs, hasStandIns }: Request, ctx: QuorumCtx): number {
   const { handoffAfterUs, giveUpAfterUs } = ctx.settings
   return startedUs + (hasStandIns ? giveUpAfterUs : Math.min(handoffAfterUs, giveUpAfterUs))

@@ -1,5 +1,5 @@
-// The state of a node: versions and hints on disk, and the requests that it coordinates in memory. There is no leader,
-// so any node can coordinate any request.
+// The state of a node. Versions and hints are on disk, and the requests that it is coordinating are in memory. There is
+// no leader, so any node can coordinate any request.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -49,7 +49,7 @@ export interface Request {
   heard: Record<NodeId, readonly Version[]>
   /** Home replicas that have `versions` on disk. */
   stored: Record<NodeId, true>
-  /** Home replicas for which another node has stored `versions` as a hint. */
+  /** Home replicas whose copy of `versions` is stored as a hint on another node. */
   kept: Record<NodeId, true>
   hasStandIns: boolean
   /** True if fallback nodes were counted, or fewer replies than required were accepted. */
@@ -63,7 +63,7 @@ export interface Memory {
    */
   nextId: number
   requests: Request[]
-  /** The last anti-entropy partner, as an index into the peers that share keys with this node. */
+  /** The peer used in the last anti-entropy round, as an index into the peers that share keys with this node. */
   partner: number
   isExchanging: boolean
 }
@@ -83,7 +83,6 @@ export interface QuorumSizes {
   readonly isStrict: boolean
 }
 
-/** The quorum sizes for a consistency level in a cluster with this many nodes. */
 export function quorumSizesOf(level: Level, nodes: number, settings: QuorumSettings): QuorumSizes {
   const copies = Math.min(settings.n, nodes)
   const most = (need: number) => Math.min(need, copies)

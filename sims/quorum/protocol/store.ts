@@ -1,5 +1,5 @@
 // The replica role: a node stores versions, serves reads, and holds hints for other nodes until they return. Its
-// replies reflect durable data, because a reply waits for any sync requested before it.
+// replies reflect only durable data, because each reply is held until all earlier disk syncs have completed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Read, Write, WriteReason, WriteReply } from './messages.ts'
@@ -51,7 +51,7 @@ export function onWrite(state: State, from: NodeId, m: Write, ctx: QuorumCtx): v
   ctx.send(from, { type: 'WriteReply', request, key, why, hintFor })
 }
 
-/** Merges versions into the stored ones, dropping those that they supersede. */
+/** Merges the given versions into the stored ones, and drops any versions that are superseded. */
 export function store(
   state: State,
   key: string,

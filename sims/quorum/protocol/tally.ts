@@ -13,7 +13,10 @@ export function tallyReads({ home, heard }: Request): Tally {
   return { home: isHome, standIns: all.length - isHome }
 }
 
-/** Counts the home replicas that have stored a write, and those for which only a hint is stored. */
+/**
+ * Counts the home replicas that have stored a write, and the home replicas whose copy is stored only as a hint on
+ * another node.
+ */
 export function tallyWrites({ stored, kept }: Request): Tally {
   const standIns = Object.keys(kept).filter((owner) => !Object.hasOwn(stored, owner)).length
   return { home: Object.keys(stored).length, standIns }

@@ -1,6 +1,6 @@
-// How a coordinator handles timeouts. It first tries fallback nodes for the replicas that have not replied (§4.6). It
-// then either rejects the request or replies with what it has, which is the CAP choice between consistency and
-// availability.
+// Handles timeouts on the coordinator. The coordinator first tries fallback nodes in place of the replicas that have
+// not replied (§4.6). It then either rejects the request or replies with what it has, which is the CAP choice between
+// consistency and availability.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { advance, finish, recordReadReply } from './coordinate.ts'
@@ -35,7 +35,7 @@ function tryFallbackNodes(state: State, request: Request, ctx: QuorumCtx): void 
   advance(state, request, ctx)
 }
 
-/** Whether replies from fallback nodes count. They do not for strict operations. */
+/** Whether replies from fallback nodes count toward the quorum. They do not count for strict operations. */
 function mayBeSloppy({ level }: Request, ctx: QuorumCtx): boolean {
   return !quorumSizesIn(ctx, level).isStrict || ctx.broken.countsStandIns === true
 }

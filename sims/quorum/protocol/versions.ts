@@ -28,8 +28,11 @@ export interface Version {
 }
 
 /**
- * How conflicts are resolved: not at all (readers get siblings), by the reading client, by the store's merge function,
- * or by timestamp.
+ * How conflicts are resolved.
+ * `siblings`: they are not resolved, and readers get all siblings.
+ * `client`: the reading client merges the siblings.
+ * `rule`: the store's merge function merges them.
+ * `lww`: the highest timestamp wins.
  */
 export type ConflictMode = 'siblings' | 'client' | 'rule' | 'lww'
 
@@ -62,8 +65,8 @@ export function covers(a: { readonly seen: VersionVector }, b: Pick<Version, 'wr
 }
 
 /**
- * Comparator for last write wins: by timestamp, then writer, then sequence number, so that there are no ties. Negative
- * if `a` loses.
+ * The comparator for last-write-wins (LWW). It orders by timestamp, then writer, then sequence number, so that there
+ * are no ties. The result is negative if `a` loses.
  */
 export function compareByStamp(a: Version, b: Version): number {
   if (a.stamp !== b.stamp) return a.stamp - b.stamp

@@ -7,8 +7,8 @@ import { store, storeHint } from './store.ts'
 import type { Version } from './versions.ts'
 
 /**
- * Sends the request's versions to those of `nodes` that have not confirmed them. The coordinator stores its own copy
- * directly.
+ * Sends the request's versions to each node in `nodes` that has not acknowledged them yet. The coordinator stores its
+ * own copy directly.
  */
 export function sendWrites(
   state: State,

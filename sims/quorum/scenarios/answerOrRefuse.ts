@@ -1,6 +1,6 @@
-// CAP as a single setting, with the same requests on both sides of a partition. With strict quorums, the side without a
-// quorum rejects requests and the replicas stay consistent. With sloppy quorums, both sides keep serving, diverge, and
-// have a conflict after the heal.
+// Shows the CAP trade-off as a single setting, with the same requests on both sides of a partition. With strict
+// quorums, the side without a quorum rejects requests and the replicas stay consistent. With sloppy quorums, both sides
+// keep serving and diverge, which causes a conflict when the partition heals.
 
 import {
   between,
@@ -35,8 +35,8 @@ const readThere = (story: Story) => operation(story, 'c2', 1)
 const readAfter = (story: Story) => operation(story, 'c1', 2)
 
 /**
- * The note at which n1 starts the context read for c1's write, which needs two of three replicas but can reach only
- * one.
+ * Finds the note emitted when n1 starts reading the causal context for c1's write. That read needs two of three
+ * replicas but can reach only one.
  */
 function findReadWithoutQuorum(story: Story): StoryNote<'coordinatesGet'> | null {
   if (!isTwoOfThree(story)) return null

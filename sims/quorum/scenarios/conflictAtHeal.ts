@@ -1,5 +1,5 @@
 // A conflict after a partition heals. Two shoppers update the same cart on opposite sides, and both writes succeed.
-// With siblings, the next reader gets both carts and writes back their union. With last write wins, one update is
+// With siblings, the next reader gets both carts and writes back their union. With last-write-wins (LWW), one update is
 // silently lost.
 
 import {

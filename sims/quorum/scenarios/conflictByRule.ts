@@ -1,5 +1,5 @@
 // A conflict that a merge function resolves automatically: the higher of two bids wins, regardless of who made it or
-// when. With last write wins, the lower bid may win instead.
+// when. With last-write-wins (LWW), the lower bid may win instead.
 
 import {
   between,

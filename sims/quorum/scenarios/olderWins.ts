@@ -1,5 +1,6 @@
-// Eventual consistency can converge on the wrong value. One clock is ahead, so wall-clock last write wins picks the
-// earlier write. The later write is acknowledged but lost, and all replicas agree on the older value.
+// Eventual consistency can converge on the wrong value. One clock is ahead, so last-write-wins (LWW) with wall-clock
+// timestamps picks the earlier write. The later write is acknowledged but lost, and all replicas agree on the older
+// value.
 
 import { breaks, clientRows, MS, operation, read, withFields, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

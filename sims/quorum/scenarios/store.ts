@@ -16,12 +16,12 @@ import { preferenceList } from '../protocol/ring.ts'
 import { resultOf, type Version } from '../protocol/versions.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
 
-/** Empty nodes and idle clients. */
+/** Builds a topology of empty nodes and idle clients. */
 export function topology(nodes: number, clients: number): ScenarioNode[] {
   return preloadedTopology(nodes, clients, {})
 }
 
-/** Nodes preloaded with three identical replicas of each of these keys, and idle clients. */
+/** Builds a topology with idle clients, in which each key of `values` is preloaded on three replicas. */
 export function preloadedTopology(
   nodes: number,
   clients: number,

@@ -1,12 +1,13 @@
-// Measures k-staleness: how many versions behind a read is when the R and W replicas are chosen at random and writes do
-// not propagate further. A read misses a write if its replicas and the write's are disjoint. It misses each earlier
-// write independently with the same probability.
+// Measures k-staleness: how many versions behind a read is when read and write quorums are chosen at random and writes
+// do not propagate further. A read misses a write if their quorums do not overlap. It misses each earlier write
+// independently, with the same probability.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { measure } from './trials.ts'
 
 /**
- * The fraction of reads that miss a write because all R replicas are among the N-W unwritten ones: C(N-W, R) / C(N, R).
+ * The probability that a read misses a write, because it contacts only replicas that did not receive the write: C(N-W,
+ * R) / C(N, R).
  */
 export function missedShare(n: number, r: number, w: number): number {
   let share = 1

@@ -9,15 +9,15 @@ import { type Experiment, measure } from './trials.ts'
 type Profile = LatencyFit | 'wan'
 
 /**
- * A row of the paper's table 4: p99.9 read and write latency, and the time after a write at which 99.9% of reads see
- * it.
+ * A row of the paper's table 4: p99.9 read and write latency, and how long a write takes to become visible to 99.9% of
+ * reads.
  */
 interface Published {
   readonly r: number
   readonly w: number
   readonly readMs: number
   readonly writeMs: number
-  /** The time after a write at which 99.9% of reads see it. 0 means immediately. */
+  /** How long a write takes to become visible to 99.9% of reads. 0 means immediately. */
   readonly tMs: number
 }
 
@@ -86,8 +86,8 @@ const NAMES: Readonly<Record<Profile, string>> = {
 const SITES_APART_US = 75_000
 
 /**
- * Coordinators are not replicas, so that all N replicas have the fitted latency. In `wan`, each site has one
- * coordinator.
+ * Builds the experiment for a profile. Coordinators are separate from the replicas, so that the fitted latency applies
+ * to all N replicas. In `wan`, each site has one coordinator.
  */
 function experimentOf(
   profile: Profile,

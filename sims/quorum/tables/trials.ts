@@ -38,7 +38,7 @@ export interface Experiment {
 export interface Measurements {
   readonly writesUs: readonly number[]
   readonly readsUs: readonly number[]
-  /** For each write-read pair, the number of versions by which the read lagged the latest write. */
+  /** For each write-read pair, how many versions the read was behind the latest write. */
   readonly behind: readonly number[]
 }
 
@@ -46,7 +46,7 @@ type MutableMeasurements = { readonly [K in keyof Measurements]: number[] }
 type Memory = { startedUs: number; written: number }
 type ProberCtx = Ctx<Record<string, never>, QuorumMessage>
 
-/** This key's character code is a multiple of every cluster size in use, so its ring position is n1. */
+/** This key always maps to n1 on the ring, because its character code is a multiple of every cluster size in use. */
 const KEY = 'x'
 const NEVER_US = 60_000_000
 

@@ -9,7 +9,8 @@ import type { NodeView, PictureView } from '../system.ts'
 const MAX_VALUE_LENGTH = 4
 
 /**
- * The oldest request still waiting for its quorum, or else the latest completed one that still collects late replies.
+ * The request to display: the oldest one that is waiting for a quorum. If there is none, the latest completed request
+ * that is still collecting late replies.
  */
 export function shownRequest({ memory }: NodeView<'replica'>): Request | null {
   return memory?.requests.find(({ stage }) => stage !== 'done') ?? memory?.requests.at(-1) ?? null
@@ -40,7 +41,7 @@ function drawReply(request: Request, id: NodeId): PartValue {
   return { text: hidesValue ? id : `${id}:${value}`, state: 'committed' }
 }
 
-/** "write x=5: 1 of 3 acks, needs 2" */
+/** Describes a request's progress, such as "write x=5: 1 of 3 acks, needs 2". */
 export function describeRequest(
   request: Request,
   { settings, ring }: Pick<PictureView, 'settings'> & { readonly ring: readonly NodeId[] },

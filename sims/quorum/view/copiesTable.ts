@@ -102,8 +102,8 @@ function cell(
 }
 
 /**
- * The cell's tag: the sibling count ("2×") if there are several versions, else the timestamp under last write wins,
- * else the write's name.
+ * The cell's tag. With several versions it is the sibling count ("2×"). With one version it is the timestamp in
+ * last-write-wins mode, and the write's name in other modes.
  */
 function tagOf(versions: readonly Version[], conflicts: ConflictMode): string {
   const [first] = versions

@@ -21,7 +21,8 @@ import { compareReplicas, keysIn } from './replicaComparison.ts'
 type Client = PictureView['nodes'][number] & { readonly process: 'client' }
 
 /**
- * How long the status lines of a key's replicas report a lost write. The write no longer appears in any node's data.
+ * How long a lost write is reported in the status lines of the key's replicas. The write itself no longer appears in
+ * any node's data.
  */
 const LOSS_SHOWN_US = 2_000_000
 

@@ -1,4 +1,4 @@
-// Explanations shown beside a card: the quorum rule that delays or admits a request, or the cause of a wrong result.
+// Explanations shown beside a card: which quorum rule made a request wait or succeed, or what caused a wrong result.
 
 import {
   describeStaleRead,
@@ -75,8 +75,8 @@ function explainAnswered(request: Request, { r, w, copies }: QuorumSizes): strin
 }
 
 /**
- * Explains a surprising version order, which arises because each side of a partition numbers its own writes. Shown on
- * the first replica with the losing value.
+ * Explains why two versions have a surprising order: each side of a partition numbers its writes independently. The
+ * text is shown on the first replica that holds the losing value.
  */
 function explainVersionOrder({ id, disk }: Replica, view: PictureView): string | null {
   const key = view.history.at(-1)?.key
@@ -100,7 +100,10 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
     : null
 }
 
-/** Explains why a running node that is not a home replica could not help a request that was just refused. */
+/**
+ * Explains why this running node could not act as a fallback for a request that was just refused: a strict quorum
+ * counts only home replicas.
+ */
 function explainUnusedFallback(id: string, view: PictureView): string | null {
   const { n, whenCutOff } = view.settings
   const refused = view.history

@@ -24,7 +24,7 @@ export interface Cluster extends Pick<PictureView, 'settings' | 'broken' | 'nowU
   readonly ring: readonly NodeId[]
   /** Maps each key to its newest versions on any disk. Empty when a card may show only what its node knows. */
   readonly newest: ReadonlyMap<string, readonly Version[]>
-  /** Whether `own` is the newer write in real time, although last write wins prefers `winner`. */
+  /** Whether `own` was acknowledged after `winner` but loses to it under last-write-wins. */
   readonly isOutranked: (own: Version, winner: Version) => boolean
   /** The key of the latest operation. */
   readonly activeKey: string | undefined

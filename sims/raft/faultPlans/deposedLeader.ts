@@ -22,7 +22,7 @@ import {
   write,
 } from './leaders.ts'
 
-/** A leadership period, with the times at which the leader is partitioned and the partition heals. */
+/** One server's period as leader, with the start and end times of the partition that isolates it. */
 interface Outage extends Leadership {
   readonly cutUs: number
   readonly healUs: number

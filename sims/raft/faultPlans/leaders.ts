@@ -1,5 +1,5 @@
-// Shared helpers for fault plans that target the leader. Servers are made leader one after another, and each suffers
-// the plan's faults while one client writes and others read.
+// Shared helpers for fault plans that target the leader. Servers are made leader one after another, and the plan's
+// faults are injected into each leader while one client writes and others read.
 
 import type { NodeId, Order, RandomSource, ScenarioNode, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
@@ -33,13 +33,16 @@ const FIRST_VALUE = 1_000_000_000
 export interface Leadership {
   readonly leader: NodeId
   readonly others: readonly NodeId[]
-  /** The time from which `leader` can be expected to lead. */
+  /** The time by which `leader` should have been elected. */
   readonly fromUs: number
   /** A unique value for a client to write. `value + 1` is also unused. */
   readonly value: number
 }
 
-/** Elects one leader after another and applies `faultsOf` to each, for as long as the faults end before `untilUs`. */
+/**
+ * Elects one leader after another and injects the faults from `faultsOf` into each. Stops when the faults would no
+ * longer end before `untilUs`.
+ */
 export function forEachLeader(
   dice: RandomSource,
   target: Target,

@@ -28,7 +28,8 @@ function election(dice: RandomSource, target: Target, atUs: number): readonly St
   const first = dice.integer(0, servers.length - 1)
   const [winner, rival, ...voters] = [...servers.slice(first), ...servers.slice(0, first)]
   const { diskSyncUs, latencyMaxUs, heartbeatUs } = target.settings
-  // By this time the winner's vote requests are past the midpoint of their links, where a partition drops messages.
+  // By this time the winner's vote requests are more than halfway across their links. A partition drops messages at the
+  // halfway point, so these requests still arrive.
   const hasAskedUs = atUs + diskSyncUs + Math.ceil(latencyMaxUs / 2)
   const restartUs = atUs + 2 * roundTripUs(target)
   const restarts = voters.map(

@@ -57,8 +57,8 @@ function checkStateMachineSafety(
 }
 
 /**
- * Checks that each newly written key has the value that its last applied entry produces. The state machine can be wrong
- * even if the log is right.
+ * Checks that each newly written key has the value expected after the last entry applied to it. The state machine can
+ * be wrong even if the log is right.
  */
 function checkMachine(state: Truth, view: RunningServer, before: number, report: Report): void {
   const { lastApplied } = view.memory

@@ -1,6 +1,6 @@
-// Checks client results against the committed log: no acknowledged write may be missing, and no read may return a value
-// older than one that any client received before the read began. Each key is checked separately, which is sufficient
-// for linearizability of reads and writes.
+// Checks client results against the committed log. No acknowledged write may be missing. Once any client has seen a
+// value, no read that begins later may return an older value. Each key is checked separately, which is sufficient for
+// linearizability of reads and writes.
 
 import { type Json, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { toScalar } from '../protocol/apply.ts'
@@ -58,8 +58,8 @@ function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory
 }
 
 /**
- * Checks that the key held the returned value at some log index from `floor` on. `floor` is the index of the latest
- * command on the key that any client had seen when the read began.
+ * Checks that the key held the returned value at log index `floor` or later. `floor` is the index of the key's latest
+ * command that any client had seen when the read began.
  */
 function checkFreshRead(
   state: Truth,

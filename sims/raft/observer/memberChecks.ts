@@ -85,7 +85,8 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
   // A transfer without an operator can only have been triggered by a full disk.
   if (transfer?.isSent === true && transfer.operator === null)
     state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
-  // A transfer sent to a lagging target is still checked, even if the operator has retried since.
+  // If TimeoutNow was sent to a lagging target, keep that record for checking, even if the operator has since retried
+  // the transfer.
   if (transfer?.isSent !== true || state.handover?.isBehind === true) return
   const term: number = disk.currentTerm
   if (state.handover?.term !== term)
@@ -134,7 +135,7 @@ export function checkElectsLeader(state: Truth, world: WorldView, report: Report
   if (electable !== undefined) report.violate('leadsAgain', electable.id, Math.floor(vacantUs / 1000))
 }
 
-/** Whether the server is excluded because it lost its disk. Liveness checks ignore such servers. */
+/** Whether the server is barred from participating because it lost its disk. Liveness checks ignore such servers. */
 export function isExcludedAfterDiskLoss({ disk, plan }: ServerView): boolean {
   return isBarred(disk, { plan, broken: {} })
 }

@@ -1,5 +1,5 @@
-// Checks the guarantees after every event, examining only the node that handled it and only if its state changed. Each
-// check is sound: it relies on recorded facts, never on what is merely likely.
+// Checks the guarantees after every event. Only the node that handled the event is examined, and only if its state
+// changed. The checks have no false positives, because they rely on recorded facts rather than on likelihood.
 
 import { compactedIndex, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { Disk, Entry } from '../protocol/state.ts'
@@ -131,8 +131,8 @@ function knownTerm(state: Truth, memo: ServerMemo, index: number): number | unde
 }
 
 /**
- * Records the entries that a follower overwrote. They are no longer in its log, so they are looked up by index and
- * former term.
+ * Records the entries that a follower overwrote. They are no longer in its log, so they are looked up in `state.seen`
+ * by index and term.
  */
 function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs: number): void {
   const entries: Entry[] = []
@@ -177,8 +177,8 @@ function updateMemo(
 }
 
 /**
- * Checks Log Matching (Figure 3) by induction: if each pair of index and term always has the same command and the same
- * preceding term, then two logs that agree on one entry agree on all earlier entries.
+ * Checks Log Matching (Figure 3) by induction. If entries with the same index and term always have the same command and
+ * the same preceding term, then two logs that agree on one entry agree on all earlier entries.
  */
 function checkLogMatching(state: Truth, view: ServerView, from: number, report: Report): void {
   for (let index = from; index <= lastLogIndex(view.disk); index++) {

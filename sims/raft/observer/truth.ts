@@ -81,10 +81,7 @@ export interface ServerMemo {
 export interface ClientMemo {
   finished: number
   operation: number
-  /**
-   * The log index of the latest command on the operation's key, among the commands that any client had seen when the
-   * operation began.
-   */
+  /** The log index of the latest command on this key that any client had seen when the operation began. */
   floor: number
 }
 
@@ -119,8 +116,8 @@ export interface Truth {
   /** The highest term that had a leader. */
   ledTerm: number
   /**
-   * The latest TimeoutNow, until its outcome has been checked. `isBehind` means that the target lacked some of the
-   * leader's entries.
+   * The latest TimeoutNow message, kept until its outcome has been checked. `isBehind` means that the target lacked
+   * some of the leader's entries.
    */
   handover: {
     readonly from: NodeId

@@ -95,7 +95,7 @@ function replyToWaitingClient(
 }
 
 /**
- * §8: replies to a client, with this server as the leader hint. A committed entry is durable, so the reply need not
+ * Replies to a client, with this server as the leader hint (§8). A committed entry is durable, so the reply need not
  * wait for the leader's own disk.
  */
 export function replyToClient(

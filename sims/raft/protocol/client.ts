@@ -45,10 +45,10 @@ export interface ClientMemory extends RequesterMemory<Task> {
   isRegistering: boolean
   /** The session of the latest command that received a reply. */
   finishedSession: string
-  /** With follower reads, the servers to which reads (`reader`) and writes (`writer`) are sent first. */
+  /** When follower reads are on, the client tries `reader` first for reads and `writer` first for writes. */
   reader: NodeId
   writer: NodeId
-  /** The client's operator state. Null until it receives its first admin order. */
+  /** The client's state in its operator role. Null until the client receives its first admin command. */
   operating: OperatorState | null
 }
 
@@ -127,7 +127,9 @@ function setPreferredServer(memory: ClientMemory, { op }: Task, server: NodeId):
   else memory.writer = server
 }
 
-/** Starts an operation. A command keeps its session across all retries, even if the settings change in the meantime. */
+/**
+ * Starts an operation. A command uses the same session for all retries, even if the settings change in the meantime.
+ */
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   const { reads, sessionTtlUs } = ctx.settings
   memory.isRegistering = false

@@ -1,6 +1,6 @@
-// Leader election (§5.2) and the election restriction (§5.4.1). From the dissertation: PreVote (§9.6), and the rule
-// that a server ignores candidates while it hears from a leader (§4.2.3), which applies with CheckQuorum, leases or
-// membership changes.
+// Leader election (§5.2) and the election restriction (§5.4.1). Also implements two features from the dissertation:
+// PreVote (§9.6) and leader stickiness (§4.2.3), in which a server ignores candidates while it hears from a leader.
+// Stickiness applies with CheckQuorum, leases or membership changes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Reason } from '../system.ts'
@@ -223,8 +223,8 @@ function hasMajority({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * Counts the candidate's own vote once it is on disk. That vote alone wins the election in a single-server cluster, and
- * may also do so with the `quorumTooSmall` bug.
+ * Counts the candidate's own vote once it is on disk. That vote alone wins the election in a single-server cluster. It
+ * may also be enough when the `quorumTooSmall` bug is enabled.
  */
 export function onOwnVoteSynced(state: State, ctx: RaftCtx): void {
   if (state.memory.role === 'candidate' && hasMajority(state, ctx)) becomeLeader(state, ctx)
@@ -251,8 +251,8 @@ function becomeLeader(state: State, ctx: RaftCtx): void {
   memory.syncedIndex = 0
   memory.syncingIndex = 0
   freshRounds(state)
-  // §8: committing a no-op at the start of the term establishes which earlier entries are committed. §5.4.2 forbids
-  // committing them by counting replicas.
+  // §8: committing a no-op at the start of the term also commits all earlier entries. §5.4.2 forbids committing those
+  // entries by counting replicas.
   appendToLog(state, memory.transferRequest === null ? NOOP : { ...NOOP, $meta: memory.transferRequest }, ctx)
   memory.transferRequest = null
   ctx.note('noop', lastLogIndex(disk), disk.currentTerm)
@@ -310,16 +310,16 @@ export function onRequestPreVoteReply(
 }
 
 /**
- * Whether this server is the leader or, whatever its current role, heard from a leader within the minimum election
- * timeout. Also true for a server that has just started, because it may have acknowledged a lease before it crashed.
+ * Whether this server is the leader, or has heard from a leader within the minimum election timeout (in any role). Also
+ * true for a server that has just started, because it may have acknowledged a lease before it crashed.
  */
 function hearsLeader(state: State, ctx: RaftCtx): boolean {
   return state.memory.role === 'leader' || sinceLeaderContactUs(state, ctx) < ctx.settings.electionMinUs
 }
 
 /**
- * The reason code for `hearsLeader`. After a restart or on learning of a newer term, a server no longer knows who the
- * leader is.
+ * The reason code that explains why `hearsLeader` is true. The leader may be unknown, because a server forgets it after
+ * a restart or on learning of a newer term.
  */
 function leaderContactReason({ memory }: State): Reason {
   if (memory.role === 'leader') return 'leads'
@@ -357,7 +357,10 @@ function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCt
   return isOutsider && m.term > disk.currentTerm && !mayLead(state, m, ctx)
 }
 
-/** Whether the request could change this server's state: it has a newer term, or this term's vote is still free. */
+/**
+ * Whether the request could change this server's state: either the request has a newer term, or it has the current term
+ * and this server has not voted yet.
+ */
 function couldChangeTermOrVote({ disk }: State, m: RequestVote): boolean {
   return m.term > disk.currentTerm || (m.term === disk.currentTerm && disk.votedFor === null)
 }

@@ -1,4 +1,4 @@
-// Log replication, the follower's side: the receiver of AppendEntries in Figure 2 (§5.3).
+// The follower's side of log replication: handles AppendEntries as specified in Figure 2 (§5.3).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted, compactIfDue } from './apply.ts'
@@ -37,7 +37,7 @@ function isConsistent(state: State, m: AppendEntries, ctx: RaftCtx): boolean {
 
 /**
  * Applies rules 3 and 4 of Figure 2: deletes a conflicting entry and all that follow it, then appends the entries that
- * are not in the log yet. Returns the index of the last entry from the message that is now stored.
+ * are not in the log yet. Returns the index of the last entry stored from this message.
  */
 function adoptEntries(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx): number {
   const { disk, memory } = state

@@ -26,7 +26,7 @@ export interface Machine {
   $meta?: TransferIds
   values: Record<string, Json>
   sessions: Record<string, Session>
-  /** The latest time that a leader wrote into an entry. */
+  /** The latest timestamp that a leader wrote into an entry. */
   timeUs?: number
   /** The serial number of each operator's latest membership change. */
   changes?: Readonly<Record<string, number>>

@@ -59,14 +59,14 @@ function namesIn(list: string): NodeId[] {
 
 /**
  * Returns the reason why the next configuration entry must wait, or null. Only one change may be uncommitted at a time,
- * and the leader must first commit an entry of its own term. The second rule is not in the dissertation; its author
- * added it in 2015. Without it, two leaders can each make a single-server change to the same configuration, and end up
+ * and the leader must first commit an entry of its own term. The second rule is not in the dissertation; Ongaro added
+ * it in 2015. Without that rule, two leaders can each make a single-server change to the same configuration, and end up
  * with majorities that do not overlap.
  */
 function reasonToWait(state: State, ctx: RaftCtx): Reason | null {
   const { lastChangeIndex, commitIndex, configuration, transfer } = state.memory
-  // Allow overlapping changes only once the leader has adopted its latest configuration entry. With `adoptsAtCommit`
-  // also set, it would otherwise append the same entry again on every event.
+  // Allow overlapping changes only once the leader has adopted its latest configuration entry. Otherwise, if the
+  // `adoptsAtCommit` bug is also enabled, the leader would append the same entry again on every event.
   const mayOverlap = ctx.broken.changesOverlap === true && configuration.index === lastChangeIndex
   if (lastChangeIndex > commitIndex && !mayOverlap) return 'changeUncommitted'
   if (!hasCommittedInTerm(state) && ctx.broken.changesTooEarly !== true) return 'noopUncommitted'
@@ -111,7 +111,10 @@ export function isChangeApplied({ memory }: State, { client, sequenceNum }: Oper
   return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
 }
 
-/** Leaves the joint configuration. Whichever leader finds that configuration committed finishes the change (§4.3). */
+/**
+ * Leaves the joint configuration. Once that configuration is committed, the current leader finishes the change, even if
+ * another leader started it (§4.3).
+ */
 function leaveJoint(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   if (memory.lastChangeIndex > memory.commitIndex || reasonToWait(state, ctx) !== null) return
@@ -120,8 +123,8 @@ function leaveJoint(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * Appends a configuration entry. The entry that decides a change identifies the request (`by`), so that later leaders
- * can deduplicate it.
+ * Appends a configuration entry. If `by` is given, the entry records the operator's request id, so that later leaders
+ * can deduplicate the request.
  */
 function appendConfiguration(state: State, members: Members, why: Reason, ctx: RaftCtx, by?: Operator): void {
   const request = by && { clientId: by.client, sequenceNum: by.sequenceNum }
@@ -155,8 +158,8 @@ function endChange(state: State, change: Change, status: AdminReply['status'], c
 
 /**
  * Whether the new servers have caught up (§4.2.1). A catch-up round ends when they have every entry that the leader had
- * at the start of the round. If the round took less than an election timeout, they count as caught up, because little
- * is left to send. If the leader gives up, they remain learners.
+ * at the start of the round. If the round took less than an election timeout, the servers count as caught up, because
+ * little is left to send. If the leader abandons the change, they remain learners.
  */
 function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
   const { disk, memory } = state

@@ -43,7 +43,7 @@ export interface RequestPreVoteReply {
   readonly voteGranted: boolean
 }
 
-/** §5.3: the leader replicates entries; without entries it is a heartbeat (§5.2). */
+/** The leader sends this message to replicate entries (§5.3). A message without entries is a heartbeat (§5.2). */
 export interface AppendEntries {
   readonly type: 'AppendEntries'
   readonly term: number
@@ -102,7 +102,10 @@ export interface TimeoutNow {
   readonly $meta?: TransferIds
 }
 
-/** Dissertation §6.4: a follower requests the index that it must have applied before it can serve this client read. */
+/**
+ * A follower sends this message to get the read index for a client's read. The follower must apply the log up to that
+ * index before it serves the read (dissertation §6.4).
+ */
 export interface ReadIndex {
   readonly type: 'ReadIndex'
   readonly term: number
@@ -167,7 +170,7 @@ export interface ClientQuery {
 export interface ClientReply {
   readonly type: 'ClientReply'
   readonly sequenceNum: number
-  /** REGISTERED: the response names the new session. */
+  /** If the status is REGISTERED, `response` holds the name of the new session. */
   readonly status: 'OK' | 'NOT_LEADER' | 'REGISTERED' | 'SESSION_EXPIRED'
   readonly response: Json
   readonly leaderHint: NodeId | null

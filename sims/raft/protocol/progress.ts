@@ -1,7 +1,8 @@
 // Leader-side replication to each follower (§5.3; dissertation §10.2.2). A follower is in one of three modes:
-// probe: the leader sends from nextIndex, which moves only on replies. Used instead of replicate if pipelining is off.
-// replicate: the logs are known to match. nextIndex moves as entries are sent, with several messages in flight.
-// snapshot: the next entry is compacted. The snapshot is sent in chunks, and heartbeats carry no entries.
+// - probe: the leader sends entries from nextIndex, and changes nextIndex only when a reply arrives. This mode also
+// replaces replicate mode if pipelining is off.
+// - replicate: the logs are known to match. nextIndex advances as entries are sent, with several messages in flight.
+// - snapshot: the next entry has been compacted. The snapshot is sent in chunks, and heartbeats carry no entries.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember } from './configuration.ts'
@@ -153,8 +154,8 @@ function sendChunk(
 }
 
 /**
- * Sends a heartbeat, and resends the chunk after an election timeout: the chunk or its reply may be lost, or the
- * follower may have crashed.
+ * Sends a heartbeat, and resends the current chunk if it is still unacknowledged after an election timeout. The chunk
+ * or its reply may have been lost, or the follower may have crashed.
  */
 function awaitInstall(state: State, to: NodeId, progress: Installing, ctx: RaftCtx): void {
   sendEntries(state, to, 0, NO_ENTRIES, ctx)

@@ -1,5 +1,5 @@
-// Tracks the leader's contact with a majority. Heartbeat rounds are numbered, and a round that a majority acknowledged
-// proves that no newer leader was elected before it was sent. Reads, leases and CheckQuorum depend on this.
+// Tracks the leader's contact with a majority. Heartbeat rounds are numbered. If a majority acknowledges a round, no
+// newer leader can have been elected before that round was sent. Reads, leases and CheckQuorum depend on this.
 
 import { reachedByQuorum } from './configuration.ts'
 import type { RaftCtx, State } from './state.ts'
@@ -55,8 +55,8 @@ function leaseTermUs(ctx: RaftCtx): number {
  * too.
  */
 export function hasLease({ memory }: State, ctx: RaftCtx): boolean {
-  // Voters do not wait for the lease before voting for a transfer target. TimeoutNow can arrive arbitrarily late, so
-  // leases are off for the rest of this term.
+  // Voters will vote for a transfer target without waiting for the lease to expire. TimeoutNow can arrive arbitrarily
+  // late, so leases are disabled for the rest of this term.
   if (memory.hasSentTimeoutNow && ctx.broken.keepsLease !== true) return false
   return ctx.now() < Math.min(memory.leaseUntilUs, memory.leaseFromUs + leaseTermUs(ctx))
 }

@@ -140,7 +140,7 @@ function advanceAsSoleVoter(state: State, ctx: RaftCtx): void {
   if (state.memory.role === 'leader' && ctx.isSynced) advanceCommitIndex(state, ctx)
 }
 
-/** Runs after every event, and advances the work that waits for a condition rather than for a specific message. */
+/** Runs after every event. Advances any work that is waiting for a condition rather than for a specific message. */
 function advancePendingWork(state: State, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.configuration.index < memory.lastChangeIndex) adoptCommittedConfiguration(state, ctx)
@@ -237,8 +237,8 @@ function isBinding(message: ServerMessage): boolean {
 }
 
 /**
- * Whether a leader received this follower message from a non-member. A removed server keeps raising its term, so its
- * late replies must not depose the leader.
+ * Whether this server is the leader and the message is a reply or ReadIndex request from a non-member. A removed server
+ * keeps raising its term, so its late replies must not depose the leader.
  */
 function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage): boolean {
   const isOfFollower = type.endsWith('Reply') || type === 'ReadIndex'
@@ -246,15 +246,15 @@ function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage)
 }
 
 /**
- * Called on a message with a stale term. Rejecting a leader's message deposes that leader, so this records whether this
- * server's higher term came from a removed server.
+ * Called on a message with a stale term. If the sender is a leader, rejecting the message will depose it. That is
+ * recorded as a disruption if this server's higher term came from a removed server.
  */
 function detectDisruption({ memory }: State, { type }: ServerMessage): void {
   if ((type !== 'AppendEntries' && type !== 'InstallSnapshot') || memory.termFrom === null) return
   memory.wasDisrupted ||= !isMember(memory.configuration, memory.termFrom)
 }
 
-/** While an election is undecided, resends the vote requests that have no reply (§5.1). */
+/** Resends unanswered vote requests while an election is undecided (§5.1). */
 function onRetryTimer(state: State, ctx: RaftCtx): void {
   const { role } = state.memory
   if (role === 'candidate' || role === 'preCandidate') retryVoteRequests(state, ctx)

@@ -1,5 +1,5 @@
-// RegisterClient (dissertation §6.3) on an explicit order. Normally a client registers as part of its next command. An
-// explicit registration is not recorded in the history, and the next operation cancels it.
+// Runs RegisterClient (dissertation §6.3) on explicit request. Normally a client registers as part of its next command.
+// An explicit registration is not recorded in the history, and the next operation cancels it.
 
 import type { ClientDisk, NodeId, RequesterMemory } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -14,8 +14,8 @@ export function registerRequest({ clientId, sequenceNum }: Registering, ctx: Cli
 }
 
 /**
- * Handles an explicit order to register. A command in progress must keep its session, or its retry would be executed
- * again.
+ * Handles an explicit request to register a session. A command in progress must keep its current session, or a retry
+ * would execute the command again.
  */
 export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
   if (ctx.settings.sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')

@@ -1,4 +1,4 @@
-// Log replication, the leader's side: §5.3, and the commit rule of §5.4.2.
+// The leader's side of log replication (§5.3), including the commit rule of §5.4.2.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted } from './apply.ts'
@@ -23,8 +23,8 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
 }
 
 /**
- * Whether the leader must track its own disk syncs, because it cannot infer from a follower's reply that its own copy
- * is durable.
+ * Whether the leader must track its own disk syncs. That is needed when it sends entries before syncing them or is the
+ * sole voter, because no follower's reply then proves that the leader's copy is durable.
  */
 export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
   const { isAheadOfDisk, role, configuration } = state.memory
@@ -34,8 +34,8 @@ export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * Handles a finished disk sync on the leader, which counts like an acknowledgement from one more follower (dissertation
- * §10.2.1). The next sync covers everything written so far.
+ * Handles a completed disk sync on the leader. The sync counts toward the quorum like a follower's acknowledgement
+ * (dissertation §10.2.1). The next sync covers everything written so far.
  */
 export function onOwnEntriesSynced(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
@@ -129,8 +129,8 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
 }
 
 /**
- * The nextIndex after a rejection: just after the leader's last entry of the conflicting term or, if the leader has no
- * such entry, the follower's `conflictIndex`.
+ * Computes nextIndex after a rejection. If the leader has entries of the conflicting term, nextIndex is just after the
+ * last of them. Otherwise it is the follower's `conflictIndex`.
  */
 function nextIndexAfterRejection(m: AppendEntriesReply, nextIndex: number, disk: Log): number {
   let index = nextIndex - 2
@@ -189,8 +189,8 @@ function countedMembers(state: State, ctx: RaftCtx): Members {
 }
 
 /**
- * The highest index for which the leader counts its own copy toward a commit. If the leader syncs before sending, any
- * entry that a follower has is already durable on the leader.
+ * The leader's own match index, used when counting replicas for a commit. If the leader syncs before sending, any entry
+ * that a follower has is already durable on the leader.
  */
 function ownIndex(state: State, ctx: RaftCtx): number {
   const { disk, memory } = state

@@ -26,8 +26,8 @@ export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ct
 }
 
 /**
- * Rejects a write during a leadership transfer, because the target could otherwise never catch up. A leader with a full
- * disk also rejects it, and starts a transfer.
+ * Rejects a write during a leadership transfer, because the target might otherwise never catch up. A leader with a full
+ * disk also rejects writes, and starts a transfer.
  */
 function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -60,8 +60,8 @@ function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: Raf
 }
 
 /**
- * Registers the client as waiting for a reply. A client has one request in progress, so a newer one replaces the
- * previous one.
+ * Records that the client is waiting for a reply. A client has only one request in progress, so a new request replaces
+ * the previous one.
  */
 function awaitAnswer(state: State, client: NodeId, { clientId, sequenceNum }: ClientRequest): void {
   const others = state.memory.waiting.filter((one) => one.clientId !== clientId)

@@ -6,7 +6,10 @@ import type { Reason } from '../system.ts'
 import type { AdminReply } from './messages.ts'
 import { type Operator, type PendingRead, type RaftCtx, resetElectionTimer, type State } from './state.ts'
 
-/** Rules for Servers, all servers: "if RPC request or response contains term T > currentTerm" (§5.1). */
+/**
+ * Adopts a higher term. Rules for Servers, all servers: "if RPC request or response contains term T > currentTerm"
+ * (§5.1).
+ */
 export function adoptTerm(state: State, term: number, from: NodeId, ctx: RaftCtx): void {
   const old = state.disk.currentTerm
   if (state.memory.role === 'follower') ctx.note('newTerm', term, old, from)
@@ -43,7 +46,7 @@ export function becomeFollower(state: State, ctx: RaftCtx, why: Reason, term: nu
   rejectPendingOperators(state, ctx)
 }
 
-/** Called on a message from the current term's leader: follows it, and resets the election timer (§5.2). */
+/** Follows the current term's leader after receiving a message from it, and resets the election timer (§5.2). */
 export function followLeader(state: State, leader: NodeId, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.role !== 'follower') becomeFollower(state, ctx, 'leaderFound', state.disk.currentTerm, leader)

@@ -1,5 +1,6 @@
-// Log compaction (§7; dissertation §5.1): each server independently saves its state machine and discards the entries
-// that produced it. Also the receiver of InstallSnapshot (Figure 13), for a follower that needs compacted entries.
+// Log compaction (§7; dissertation §5.1): each server independently snapshots its state machine and discards the
+// entries that the snapshot covers. Also handles InstallSnapshot (Figure 13) on a follower that needs compacted
+// entries.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted } from './apply.ts'
@@ -74,8 +75,8 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
 }
 
 /**
- * Whether the install can be skipped. A server that has the snapshot's last entry retains the entries that follow it
- * (rule 6), because it may have acknowledged them.
+ * Whether installing the snapshot can be skipped. If the server already has the snapshot's last entry, it keeps the
+ * entries after that one (rule 6), because it may have acknowledged them.
  */
 function isInstallUnnecessary(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const { disk, memory } = state

@@ -21,7 +21,7 @@ export interface Command {
    * §6.3).
    */
   readonly timeUs?: number
-  /** For noop: the transfer request that this leader's election completed. */
+  /** For noop: identifies the transfer request that led to this leader's election. */
   readonly $meta?: TransferIds
 }
 
@@ -161,7 +161,7 @@ export interface Memory {
   lastChangeIndex: number
   /** The peer from which this server last learned of a higher term. */
   termFrom: NodeId | null
-  /** True once this server has rejected a leader because of a term that it adopted from a removed server. */
+  /** True once this server has adopted a higher term from a removed server and rejected a leader as a result. */
   wasDisrupted: boolean
   /** The highest serial number seen from each operator. */
   operators: Record<NodeId, number>
@@ -202,7 +202,8 @@ export interface Memory {
   /** CheckQuorum: the round at the time of the last check. */
   quorumRound: number
   /**
-   * The heartbeat round that will extend the lease once it is acknowledged (0 if none), and when that round was sent.
+   * `leaseRound` is the heartbeat round whose acknowledgement will extend the lease (0 if none). `leaseSentUs` is when
+   * that round was sent.
    */
   leaseRound: number
   leaseSentUs: number

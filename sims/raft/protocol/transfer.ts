@@ -29,8 +29,8 @@ export function onTransferRequest(state: State, client: NodeId, m: AdminRequest,
 }
 
 /**
- * Whether this transfer request has already completed. The successor's first entry identifies the request, so that a
- * retry or late duplicate cannot move the leadership again.
+ * Whether this transfer request has already completed. The new leader records the request id in its first log entry, so
+ * that a retry or late duplicate cannot transfer leadership again.
  */
 function wasTransferred({ disk, memory }: State, { client, sequenceNum }: Operator): boolean {
   const covers = (ids?: TransferIds) => sequenceNum <= (ids?.transfers[client] ?? -1)
@@ -39,7 +39,7 @@ function wasTransferred({ disk, memory }: State, { client, sequenceNum }: Operat
   return covers(memory.machine.$meta)
 }
 
-/** Starts a transfer to the most up-to-date voter, for a leader that cannot continue. */
+/** Starts a transfer to the most up-to-date voter. Used when the leader cannot continue. */
 export function transferToBest(state: State, ctx: RaftCtx): void {
   const { configuration, matchIndex, ackedRound } = state.memory
   const [best] = configuration.voters
@@ -77,8 +77,8 @@ export function advanceTransfer(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * Whether the transfer is blocking the removal of its own unresponsive target. Such a transfer is canceled, because
- * writes and membership changes wait while it is in progress.
+ * Whether a membership change is waiting to remove the transfer's target, and that target is unresponsive. The transfer
+ * is then canceled, because it blocks writes and membership changes.
  */
 function blocksRemoval(state: State, { target }: Transfer): boolean {
   const { change, round, ackedRound } = state.memory

@@ -18,7 +18,7 @@ const LOGS: Readonly<Record<string, readonly number[]>> = {
 }
 
 const NEW_LEADER = 'n1'
-/** The reasons for which a server refuses to vote for an outdated log. */
+/** The reason codes for refusing a vote because the candidate's log is out of date. */
 const STALE_LOG_REASONS: ReadonlySet<string> = new Set(['logTermBehind', 'logShorter'])
 
 /** The last `appended` note if all logs are identical at that point, otherwise null. */

@@ -5,7 +5,7 @@ import type { Scenario, Story } from '../system.ts'
 import { isServer, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'
 
-/** Whether the voting rules are intact: a winner needs three votes, and no server votes twice. */
+/** Whether none of the voting bugs is enabled, so that a winner needs three votes and no server votes twice. */
 function isByMajority(story: Story): boolean {
   return (['quorumTooSmall', 'votesTwice', 'voteNotPersisted'] as const).every(story.follows)
 }

@@ -28,7 +28,7 @@ function crashOfLeader(story: Story): Row | null {
   return isWaiting ? row : null
 }
 
-/** A predicate for notes whose server has x=7 in its log. */
+/** Returns a predicate that tests whether a note's server has x=7 in its log. */
 function isHolding(story: Story) {
   return ({ node, row }: StoryNote) => stores(story.node(node, row, 'server'), 'x', 7)
 }

@@ -1,4 +1,4 @@
-// Queries that lessons run against a trace: leaders, configurations, commits and client results.
+// Trace queries that lessons use to find leaders, configurations, commits and client results.
 
 import type { Intervention, Json, NarratedMoment, Row } from '../../../src/kit/index.ts'
 import { MS, nodeNamed, withFields } from '../../../src/kit/index.ts'
@@ -31,7 +31,7 @@ export function n1LeadsAt(story: Story, atMs: number): Row | null {
   return momentIf(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
 }
 
-/** Whether the quorum rules are intact. Captions that count a majority are true only under those rules. */
+/** Whether none of the quorum bugs is enabled. Captions that mention a majority are accurate only in that case. */
 export function followsQuorumRules(story: Story): boolean {
   return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
 }

@@ -13,7 +13,7 @@ const OPENS_US = 290 * MS
 /** The note at which the client gives up on its write. */
 const gaveUp = (story: Story) => story.first('gaveUp', undefined, CUT_US)
 
-/** Whether, with PreVote on, n1 leads to the end and commits nothing after the partition. */
+/** Whether PreVote is on, and n1 remains the leader until the end without committing anything after the partition. */
 function isStuck(story: Story): boolean {
   return (
     story.count('elected') === 1 &&

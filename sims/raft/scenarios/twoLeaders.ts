@@ -48,7 +48,7 @@ function secondLeader(story: Story): NarratedMoment | null {
     : null
 }
 
-/** A predicate for notes on n1 while it is the leader and partitioned. */
+/** Returns a predicate that matches n1's notes while n1 is the leader and is partitioned. */
 function isCutOff(story: Story) {
   return ({ node, row, atUs }: StoryNote) =>
     node === 'n1' && atUs > CUT_US && atUs < HEAL_US && leads(story.node('n1', row))

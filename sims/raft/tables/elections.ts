@@ -106,8 +106,8 @@ function isSplit(seed: string, servers: number, live: number, share: number): bo
 }
 
 /**
- * The probability of a split vote, in which so many servers time out within one message latency of the first candidate
- * that no candidate can win a majority.
+ * The probability of a split vote. The vote splits when too many servers time out within one message latency of the
+ * first candidate, leaving no candidate with a majority.
  */
 function splitShare(servers: number, live: number, share: number): number {
   let sum = 0

@@ -1,4 +1,4 @@
-// Explains what a crash lost, and what a restarted server still has to rebuild.
+// Explains what a server lost in a crash, and what it still has to rebuild after a restart.
 
 import { listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'

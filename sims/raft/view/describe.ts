@@ -52,7 +52,7 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
           : `${to} gets a heartbeat from ${from}, the leader of term ${m.term}, and resets its election timer`,
     },
     AppendEntriesReply: {
-      // The ack of entry 1, the first leader's no-op, has no caption because it would be mistaken for the ack of the
+      // Entry 1 is the first leader's no-op. Its ack has no caption, because users would mistake it for the ack of the
       // first write.
       caption: (m) => (!m.success ? 'rejected' : m.matchIndex > 1 ? 'ack' : null),
       fullCaption: (m) => (m.success ? `ack #${m.matchIndex}` : rejection(m)),

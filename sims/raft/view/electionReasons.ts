@@ -7,7 +7,9 @@ import type { PictureView, RunningServer, ServerView } from '../system.ts'
 import { serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
-/** A heartbeat counts as late after this many intervals, which network jitter alone does not cause. */
+/**
+ * A heartbeat counts as late after this many heartbeat intervals. Network jitter alone does not cause such a long gap.
+ */
 const LATE_HEARTBEATS = 3
 const FAILOVER_SHOWN_US = 10_000_000
 
@@ -25,8 +27,8 @@ function activeServers({ nodes }: PictureView): Active[] {
 }
 
 /**
- * Explains why a follower starts no election. For followers in the same situation, the text is shown on the first one
- * only.
+ * Explains why a follower is not starting an election. If several followers are in the same situation, the text is
+ * shown only on the first.
  */
 export function explainFollower(node: RunningServer, view: PictureView): string | null {
   const { leader } = node.memory
@@ -79,7 +81,7 @@ export function explainCandidate(node: RunningServer, view: PictureView): string
   return `${node.id} ${source}, and needs ${neededBy(node)}. Each new attempt raises its term${effect}`
 }
 
-/** Explains, beside a crashed leader that has been replaced, why no acknowledged write was lost. */
+/** Explains why a failover lost no acknowledged writes. Shown beside the crashed leader after it has been replaced. */
 export function explainSafeFailover({ id }: ServerView, view: PictureView): string | null {
   const { truth, nowUs, broken, nodes } = view
   if (truth.wrong.some(({ word }) => word === 'lost') || Object.values(broken).includes(true)) return null

@@ -1,6 +1,6 @@
-// "See as one node": shows what a Raft server or client knows. That is its own state, the role that each other node
-// showed in its last message, and what Log Matching implies about their logs: if an entry's index and term match, all
-// earlier entries are identical to its own.
+// "See as one node": shows what a Raft server or client knows. A node knows its own state, and infers each peer's role
+// from that peer's last message. A server also infers part of each peer's log from Log Matching: if two logs have an
+// entry with the same index and term, all earlier entries are identical.
 
 import { hueOf, type KnownNode, milliseconds, type TablePicture } from '../../../src/kit/index.ts'
 import type { ReceivedMessage, SenderClaim } from '../../../src/kit/pictures/localView.ts'
@@ -17,7 +17,7 @@ import { drawServer, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
 
-// The node's own card.
+// Draws the node's own card.
 
 function self(past: OwnPast): KnownNode {
   return past.self.process === 'server' ? drawServer(past.self, viewFrom(past)) : drawnClient(past)
@@ -27,7 +27,7 @@ function self(past: OwnPast): KnownNode {
 function viewFrom({ nowUs, self: own, settings, broken }: OwnPast): PictureView {
   const leaders =
     isRunning(own) && own.memory.leader !== null ? { [`t${own.disk.currentTerm}`]: own.memory.leader } : {}
-  // Server cards read nothing but `leaders` from the observer's state.
+  // `leaders` is the only part of the observer's state that server cards use.
   const truth = { leaders } as PictureView['truth']
   return { nowUs, nodes: [own], truth, history: [], settings, broken, faults: [], before: null, inFlight: [] }
 }
@@ -49,8 +49,8 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
 // Other nodes.
 
 /**
- * The sender's role as implied by its message. No message says that its sender is a non-voter, so that comes from the
- * viewer's own configuration.
+ * Infers the sender's role from its message. Messages do not reveal that the sender is a non-voter, so that is taken
+ * from the viewing node's own configuration.
  */
 function claim(message: ReceivedMessage['message'], from: string, past: OwnPast): SenderClaim | null {
   const said = claimIn(message, past.settings)
@@ -132,7 +132,7 @@ function requestText(m: ClientRequest | ClientQuery): string {
 
 // Logs.
 
-/** The server's own log, and the prefix of each other server's log that it can be sure of. */
+/** Builds a table of the server's own log and the known prefix of each other server's log. */
 function table(past: OwnPast): TablePicture | null {
   const own = past.self
   if (own.process !== 'server') return null
@@ -178,7 +178,7 @@ function inferPeerView(viewer: View, id: string, heard: ReceivedMessage | null):
   }
 }
 
-/** The index up to which this message proves that the sender's log matches the receiver's. */
+/** Returns the highest index up to which the two logs must match, judging by this message. */
 function sameUpTo(m: RaftMessage, own: Disk): number {
   switch (m.type) {
     case 'AppendEntries':
@@ -204,7 +204,7 @@ function agrees(own: Disk, index: number, term: number): boolean {
 
 // Requests.
 
-/** The client requests that this server received, timed from their arrival, with its replies. */
+/** Lists the client requests that this server received, and its replies. Each request is timed from its arrival. */
 function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
   const asked = new Map<string, OperationPicture>()
   for (const { from, message, atUs } of heard) {

@@ -36,8 +36,8 @@ function listLostWrites({ truth }: PictureView): AckedWrite[] {
 }
 
 /**
- * Chooses the log index to keep visible. In order of priority, it is that of a recently lost write, a stuck uncommitted
- * entry, a divergence or a recent repair.
+ * Chooses the log index to keep visible. The candidates, in order of priority, are a recently lost write, a stuck
+ * uncommitted entry, a divergence and a recent repair.
  */
 function choosePinned(view: PictureView, lost: readonly AckedWrite[]): number | null {
   const { truth, nowUs } = view

@@ -76,7 +76,9 @@ export function membershipStatusOf(
   return wasMember ? 'removed' : 'not a member'
 }
 
-/** A set of voters in which a majority is required. A joint configuration has two such sets, the old and the new. */
+/**
+ * A set of voters from which a quorum needs a majority. A joint configuration has two such sets, the old and the new.
+ */
 export interface Half {
   readonly age: '' | 'new ' | 'old '
   readonly voters: readonly NodeId[]

@@ -1,8 +1,9 @@
-// The text of the notes for snapshots, membership changes, leadership transfer, follower reads and session expiry.
+// Message templates for notes about snapshots, membership changes, leadership transfer, follower reads and session
+// expiry.
 
 const MEMBERS = 'voters {voters}{outgoing?; old voters }{learners?; learners }'
 
-/** Note texts, grouped by the section of the paper or dissertation that they cite. */
+/** Message templates for notes, grouped by the section of the paper or dissertation that they cite. */
 const BY_RULE = {
   '§7': {
     'compacted(index, count)':

@@ -122,7 +122,7 @@ function overwrittenBy({ before, nodes }: PictureView): Overwritten {
   return NOTHING_OVERWRITTEN
 }
 
-/** The leader with the highest term, whose matchIndex values the table shows. */
+/** Returns the leader with the highest term. The table shows that leader's matchIndex values. */
 function leaderOf(servers: readonly View[]): View | null {
   const leaders = servers.filter(({ memory }) => memory?.role === 'leader')
   return leaders.reduce<View | null>(

@@ -11,7 +11,7 @@ import { hasDynamicMembership } from './members.ts'
 export type ChartRole = Role | 'down'
 
 /**
- * In the protocol, a learner or spare is a follower that never starts an election. The chart shows them as a separate
+ * In the protocol, learners and spares are followers that never start an election. The chart gives them a separate
  * state.
  */
 type ChartState = ChartRole | 'nonVoter'
@@ -109,8 +109,8 @@ export function chartOf(
 }
 
 /**
- * The transition that an event caused, or null if there was none. A candidate that starts a new election counts as a
- * transition.
+ * The transition that an event caused, or null if there was none. When a candidate starts a new election, that also
+ * counts as a transition.
  */
 function transitionBetween(
   before: ServerView,

@@ -38,7 +38,7 @@ const ROLES: Readonly<Record<Role, { glyph: DrawnNode['glyph']; letter: string; 
 const LEARNER = { glyph: 'follower', letter: 'N', word: 'learner' } as const
 const BARE: DrawnNode = { ...PLAIN_NODE, glyph: 'follower', letter: 'F' }
 
-/** How many entries back to search for the original of a retried request. */
+/** How many log entries to search backward for the first attempt of a retried request. */
 const MAX_RETRY_DISTANCE = 64
 
 export function drawServer(node: View, view: PictureView, marks: LogMarks = NO_MARKS): DrawnNode {

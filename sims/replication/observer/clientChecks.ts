@@ -87,8 +87,8 @@ function onEnded(
 // Writes.
 
 /**
- * Records an acknowledged write. It counts as lost unless it is in the primary's log or held by a replica that accepted
- * it while isolated.
+ * Records an acknowledged write. The write counts as lost unless it is in the primary's log, or is still held by the
+ * isolated replica that accepted it.
  */
 function onAcknowledged(
   truth: Truth,

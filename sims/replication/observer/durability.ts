@@ -18,8 +18,8 @@ export function survivingWrites(world: WorldView, logs: readonly (readonly Entry
 }
 
 /**
- * Marks acknowledged writes as lost if they are on no disk, since there may never be another failover to reveal the
- * loss.
+ * Marks an acknowledged write as lost if no disk has it. This cannot wait until the next failover, because there may
+ * never be one.
  */
 export function auditDisks(truth: Truth, world: WorldView): void {
   const surviving = survivingWrites(
@@ -59,8 +59,8 @@ export function explainLoss({ groupChanges }: Truth, settings: ReplicationSettin
 }
 
 /**
- * Detects duplicated writes. A write was applied twice if it reaches the committed log both directly and through a
- * handover of isolated writes, or through two handovers.
+ * Detects duplicated writes. A write was applied twice if it reaches the committed log by two routes: directly and in a
+ * handover (the writes that an isolated replica sends after reconnecting), or in two handovers.
  */
 export function checkSources(truth: Truth, world: WorldView, entry: Entry): void {
   for (const id of entry.takes ?? [idOf(entry)]) {

@@ -122,7 +122,7 @@ function watchCommitted(
     if (isLost(truth, name) && entry.epoch < truth.chiefEpoch && !isInPrimaryLog(truth, world, entry, index))
       continue
     truth.committed[index - 1] = name
-    // A client's retry can put a lost write at the same index of the new primary's log.
+    // A client's retry can put a lost write into the new primary's log at the same index as before.
     const isRewritten = isLost(truth, name) && isInPrimaryLog(truth, world, entry, index)
     if (first !== name || isRewritten) takeEffect(truth, world, entry, index, report)
   }
@@ -225,8 +225,8 @@ function watchPrimaryChange(
 }
 
 /**
- * Marks as lost every write that took effect but is neither in the new primary's log nor held by a replica that
- * accepted it while isolated.
+ * Marks writes as lost if they took effect but did not survive the change of primary. A write survives if it is in the
+ * new primary's log, or is still held by the isolated replica that accepted it.
  */
 function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, report: Report): void {
   const there = survivingWrites(world, [chief.disk.log])
@@ -240,7 +240,10 @@ function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, repor
   for (const id of gone) markWriteLost(truth, world, id, chief.id, report)
 }
 
-/** Marks a write as lost. If it was acknowledged, reports the loss, and a violation if durability was guaranteed. */
+/**
+ * Marks a write as lost. If it was acknowledged, reports the loss. If durability was guaranteed, also reports a
+ * violation.
+ */
 export function markWriteLost(
   truth: Truth,
   world: WorldView,
@@ -269,8 +272,8 @@ export function markWriteLost(
 }
 
 /**
- * Checks property Pb1: a replica may serve authoritative replies only in the epoch of the current primary or a later
- * one.
+ * Checks that there is only one primary at a time (property Pb1): no replica may send an authoritative reply in an
+ * epoch older than the current primary's.
  */
 function checkOnePrimary(truth: Truth, { id, memory }: ReplicaView, report: Report): void {
   if (memory.answerEpoch < truth.chiefEpoch)

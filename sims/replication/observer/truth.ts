@@ -1,5 +1,6 @@
-// The observer's global state, which replicas cannot see: every write that took effect, in order, which of them clients
-// have seen, and the current primary. It determines how stale each reply is, in versions and in time.
+// The observer's global state, which replicas cannot see. It records the order in which writes took effect, which
+// writes clients have seen, and the current primary. The observer uses it to measure how stale each reply is, in
+// versions and in time.
 
 import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/log.ts'
@@ -70,8 +71,8 @@ export interface ClientMemo {
   operation: number
   level: Level
   /**
-   * The latest versions of the key when the operation began: seen by any client (`floor`), written by this client
-   * (`ownFloor`) and read by this client (`seenFloor`).
+   * The key's latest version numbers when the operation began: the latest that any client had seen (`floor`), that this
+   * client had written (`ownFloor`), and that this client had read (`seenFloor`).
    */
   floor: number
   ownFloor: number
@@ -132,8 +133,8 @@ export interface Truth {
 }
 
 /**
- * The settings by which guarantees are judged. A single write accepted by an isolated replica forfeits the same
- * guarantees as setting `whenCutOff` to 'answer'.
+ * The settings to use when checking guarantees. Once an isolated replica has accepted a write, the run is checked as if
+ * `whenCutOff` were 'answer'.
  */
 export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): ReplicationSettings {
   return hasWrittenAlone && settings.whenCutOff !== 'answer'
@@ -200,8 +201,8 @@ export function versionsOf(truth: Truth, key: string): readonly Version[] {
 }
 
 /**
- * The version number of a write for this key, or 0 if it has none. An empty id selects the latest version with a null
- * value.
+ * The version number of a write for this key, or 0 if it has none. If `id` is empty, returns the number of the latest
+ * version whose value is null.
  */
 export function versionNumber(truth: Truth, key: string, id: string): number {
   const isIt = (version: Version) => (id === '' ? version.value === null : version.id === id)
@@ -221,7 +222,7 @@ export function latestVersion(truth: Truth, key: string, upTo = Number.MAX_SAFE_
   )
 }
 
-/** The number of the latest version that some client has seen and that is not lost. */
+/** The number of the latest surviving version that any client has seen. */
 export function latestSeenVersionNumber(truth: Truth, key: string): number {
   const isTold = ({ id }: Version) => (truth.writes[id]?.toldUs ?? -1) >= 0 && !isLost(truth, id)
   return versionsOf(truth, key).findLastIndex(isTold) + 1

@@ -67,8 +67,8 @@ function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, 
 // Replies.
 
 /**
- * Replies to the client of an applied write. A primary replies to its waiting clients; in a chain, the tail replies on
- * behalf of the head.
+ * Replies to the client whose write was just applied. A primary replies to its waiting clients; in a chain, the tail
+ * replies on behalf of the head.
  */
 function replyToWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx): void {
   const { memory, disk } = state

@@ -23,7 +23,7 @@ interface Task {
   readonly op: Op
   readonly key: string
   readonly value: Json
-  /** The consistency level that the order specifies, or null to derive it from the settings. */
+  /** The explicitly requested consistency level, or null to derive the level from the settings. */
   readonly level: Level | null
   /** The replica to contact; null to choose one automatically. */
   readonly to: NodeId | null
@@ -32,9 +32,9 @@ interface Task {
 export interface ClientMemory extends RequesterMemory<Task> {
   /** The consistency level of the current operation. */
   level: Level
-  /** The id of the write whose value the latest reply reflected. */
+  /** The id of the write that the latest reply read or acknowledged. */
   finishedVersion: string
-  /** The replicas that this client believes to serve writes and reads. */
+  /** The client's current guess at which replica serves writes (`writer`) and which serves reads (`reader`). */
   writer: NodeId
   reader: NodeId
   followed: number
@@ -120,7 +120,7 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   return { f: task.op, key: task.key, value: task.value, level: memory.level }
 }
 
-/** The consistency level that the order specifies, or else the level that the settings imply. */
+/** Returns the explicitly requested consistency level, or else the default level for the settings. */
 function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
   const { reads, whenCutOff } = ctx.settings
   if (level !== null && (level !== 'eventual' || op === 'read')) return level
@@ -147,7 +147,8 @@ function onReply({ memory }: State, from: NodeId, m: Reply, ctx: ClientCtx): voi
   if (m.status !== 'OK') return onRejected(memory, from, m, ctx)
   const { op, key, value } = task
   memory.seen = Math.max(memory.seen, m.index)
-  // In a chain, the tail replies to writes but the head accepts them, so remember the server that was contacted.
+  // In a chain, the head accepts a write but the tail replies. For a write, therefore, remember the server that was
+  // contacted instead of the one that replied.
   if (op === 'read' && memory.level !== 'eventual') memory.reader = from
   if (op !== 'read') memory.writer = memory.server
   if (op === 'read' && m.response === null) ctx.note('foundNothing', key, from)

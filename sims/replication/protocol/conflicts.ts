@@ -12,7 +12,7 @@ import type { HandedWrite } from './messages.ts'
 export interface ConflictingWrites {
   readonly value: Json
   readonly stampUs: number
-  /** The writes that make up `value`, and that are lost if it is discarded. */
+  /** The ids of the writes that contributed to `value`. They are lost if `value` is discarded. */
   readonly ids: readonly string[]
 }
 
@@ -23,8 +23,8 @@ export interface Resolution {
 }
 
 /**
- * Finds other writers' writes to the key after log index `mine.after`. Returns null if there are none, in which case
- * there is no conflict.
+ * Finds writes to the key from other sources after log index `mine.after`. Returns null if there are none, which means
+ * that there is no conflict.
  */
 export function findConflictingWrites(
   log: readonly Entry[],
@@ -53,8 +53,9 @@ export function resolve(
 }
 
 /**
- * Last write wins by wall clock, even if the clocks are wrong; the log wins a tie. A write can be on both sides if it
- * was logged just before the lease expired or was retried. Such a write is not counted as dropped.
+ * Resolves a conflict by last-write-wins on wall-clock timestamps, even if the clocks are wrong. In a tie, the value in
+ * the log wins. The same write can be on both sides if it was retried, or was logged just before the lease expired.
+ * Such a write is not counted as dropped.
  */
 function resolveByTimestamp(mine: HandedWrite, theirs: ConflictingWrites): Resolution {
   if (mine.stampUs > theirs.stampUs)

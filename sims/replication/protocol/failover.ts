@@ -29,8 +29,8 @@ export function fencedMembers({ members }: Configuration, fenced: Fenced): reado
 }
 
 /**
- * Counts the members' replies to the fence. A member with a wiped disk counts only once every member has replied,
- * because further waiting could not then find a better log.
+ * Counts the members' replies to the fence. A member with a wiped disk is counted only after all members have replied,
+ * because at that point waiting longer cannot find a better log.
  */
 export function countFenceReplies(base: Configuration, fenced: Fenced): number {
   const answered = fencedMembers(base, fenced)
@@ -125,8 +125,8 @@ export function nextMembers(
 
 /**
  * If the group is too small to acknowledge a write, adds replicas that were removed earlier. Their logs may have
- * diverged, so only the minimum number is added, which ensures that the group activates only after each of them has the
- * primary's log. The choice rotates with the epoch, in case the primary cannot reach a chosen replica.
+ * diverged, so only as many as necessary are added. The group then cannot become active until every added replica has
+ * the primary's log. The choice rotates with the epoch, in case the primary cannot reach a chosen replica.
  */
 export function withSpares(
   members: readonly NodeId[],

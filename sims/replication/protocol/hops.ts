@@ -15,7 +15,8 @@ import {
 } from './state.ts'
 
 /**
- * Maximum entries per Append. The observers rely on one event changing at most this many entries at the end of a log.
+ * Maximum entries per Append. The observers assume that one event changes at most this many entries at the end of a
+ * log.
  */
 const MAX_ENTRIES = 64
 
@@ -101,7 +102,7 @@ export function unresponsiveMembers(state: State, ctx: ReplicaCtx): readonly Nod
   })
 }
 
-/** Acknowledges an Append in its sender's epoch. The reply is sent once the acknowledged entries are on disk. */
+/** Acknowledges an Append, echoing the sender's epoch. The reply is sent once the acknowledged entries are on disk. */
 export function acknowledge(state: State, to: NodeId, epoch: number, ctx: ReplicaCtx): void {
   const { tailMatch, commitIndex, matched } = state.memory
   persist(state, ctx)

@@ -1,7 +1,7 @@
-// Isolated writes. If the settings allow it, a partitioned replica accepts writes that no other replica has. It stores
-// them separately from the shared log. After it reconnects, it hands them over to the primary, one per key. The primary
-// appends them to the log, applying the conflict policy to keys that were written on both sides. The replica retains
-// them until the primary confirms that they are committed.
+// Isolated writes. If the settings allow it, a partitioned replica accepts writes without replicating them, and stores
+// them separately from the shared log. After reconnecting, the replica sends the primary its final value for each key
+// (the handover). The primary appends these writes to the log, applying the conflict policy to keys that were written
+// on both sides. The replica retains the writes until the primary confirms that they are committed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { localValueOf } from './apply.ts'

@@ -9,12 +9,15 @@ export interface Entry {
   readonly key: string
   readonly value: Json
   /**
-   * Together with `sequenceNum`, this id identifies the write. For a write that a replica accepted while isolated, it
-   * is the replica's id.
+   * Together with `sequenceNum`, identifies the write. If an isolated replica accepted the write, this field holds the
+   * replica's id instead of the client's.
    */
   readonly clientId: string
   readonly sequenceNum: number
-  /** The node waiting for the reply, so that the tail of a chain can send it. Empty if there is none. */
+  /**
+   * The node that is waiting for the reply, or empty if there is none. It is stored in the entry so that the tail of a
+   * chain knows where to reply.
+   */
   readonly client: NodeId
   /** When the write was accepted, by the accepting replica's wall clock. */
   readonly stampUs: number

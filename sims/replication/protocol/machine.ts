@@ -65,7 +65,8 @@ function effect(machine: Machine, { op, key, value }: Entry): Json {
 }
 
 /**
- * Returns the list `old` with `item` appended. null counts as an empty list, and any other non-list as a list of one.
+ * Returns the list `old` with `item` appended. null is treated as an empty list, and any other non-list value as a
+ * single-element list.
  */
 export function appendItem(old: Json, item: Json): Json {
   const before = old === null ? [] : Array.isArray(old) ? old : [old]

@@ -77,8 +77,8 @@ export function currentOf({ base, pending }: MasterDisk): Configuration | null {
 }
 
 /**
- * The configuration against which fence replies are counted. Until a first configuration is active, all replicas count
- * as members.
+ * The configuration whose members count toward the fence quorum. Until the first configuration is active, all replicas
+ * count as members.
  */
 function baseOf({ base }: MasterDisk, ctx: MasterCtx): Configuration {
   if (base !== null) return base
@@ -116,8 +116,8 @@ function watch(state: State, current: Configuration, ctx: MasterCtx): void {
 }
 
 /**
- * Starts a new epoch if the pending configuration misses its deadline. The deadline backs off exponentially, because
- * each new epoch restarts the log check, and a long chain or slow disk might never meet a fixed deadline.
+ * Starts a new epoch if the pending configuration misses its deadline. The deadline grows exponentially: each new epoch
+ * must verify the replicas' logs again, so a long chain or a slow disk might never meet a fixed deadline.
  */
 function watchPending(state: State, pending: Configuration, ctx: MasterCtx): void {
   const { memory } = state
@@ -130,8 +130,9 @@ function watchPending(state: State, pending: Configuration, ctx: MasterCtx): voi
 }
 
 /**
- * Resets the deadline backoff, but only once a group as large as the one that timed out becomes ready. A join that
- * timed out is rolled back and retried, and the retry needs the longer deadline.
+ * Resets the deadline backoff, but only if the group that became ready is at least as large as the one that timed out.
+ * When adding a replica times out, the change is rolled back and retried, and the retry still needs the longer
+ * deadline.
  */
 function resetBackoff({ memory }: State, ready: Configuration): void {
   memory.unreachable = []
@@ -168,7 +169,7 @@ function shapeOf(ctx: MasterCtx): Configuration['shape'] {
   return ctx.settings.protocol === 'chain' ? 'chain' : 'star'
 }
 
-/** The live non-members that have caught up with the primary's reported log in this epoch. */
+/** The live non-members that have caught up in this epoch, judging by the log length that the primary reported. */
 function caughtUpSpares(state: State, current: Configuration, ctx: MasterCtx): readonly NodeId[] {
   const { members, epoch } = current
   const { reports } = state.memory

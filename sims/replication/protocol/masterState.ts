@@ -8,7 +8,7 @@ export interface MasterDisk {
   /** The highest epoch that the master has started. */
   readonly epoch: number
   /**
-   * The active configuration, under whose rules writes were acknowledged. null until the first configuration is
+   * The active configuration. Writes so far were acknowledged under its rules. null until the first configuration is
    * activated.
    */
   readonly base: Configuration | null

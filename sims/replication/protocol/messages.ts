@@ -53,7 +53,7 @@ export interface Fence {
 /** The current configuration. When sent in reply to a report, it also grants a lease. */
 export interface View extends Configuration {
   readonly type: 'View'
-  /** The master has recorded that enough members have caught up, so clients may be served. */
+  /** True once the master has recorded that enough members have caught up. Clients may then be served. */
   readonly isActive: boolean
   /** Non-member replicas that need to catch up. */
   readonly spares: readonly NodeId[]
@@ -71,8 +71,8 @@ interface Promote {
 // Between replicas.
 
 /**
- * Log entries for a backup or for the next replica in the chain. With no entries, it probes the receiver's log
- * position.
+ * Carries log entries to a backup or to the next replica in the chain. An Append with no entries probes the receiver's
+ * log position.
  */
 export interface Append {
   readonly type: 'Append'
@@ -80,7 +80,10 @@ export interface Append {
   readonly prevIndex: number
   readonly prevEpoch: number
   readonly entries: readonly Entry[]
-  /** The length of the primary's log. The receiver's entries from older epochs beyond this index are obsolete. */
+  /**
+   * The length of the primary's log. If the receiver has entries from older epochs beyond this index, they are
+   * obsolete.
+   */
   readonly length: number
   readonly commitIndex: number
 }
@@ -110,7 +113,7 @@ export interface HandedWrite {
   readonly value: Json
   /** The ids of the writes collapsed into this one, in order. */
   readonly ids: readonly string[]
-  /** All of the writes are list appends, so they overwrite nothing. */
+  /** True if all of the writes are list appends, which overwrite nothing. */
   readonly isAddition: boolean
   /** The time of the last write, by the accepting replica's clock. */
   readonly stampUs: number
@@ -130,7 +133,7 @@ export interface HandedOver {
 
 /** The consistency level of an operation. */
 export type Level =
-  /** Only the replica with current authority may reply. Otherwise the operation fails. */
+  /** Only a replica that is currently authorized to act for the group may reply. Otherwise the operation fails. */
   | 'strong'
   /** Like 'strong', but an isolated replica serves reads from its local state and accepts writes. */
   | 'available'

@@ -14,7 +14,7 @@ import {
 } from './state.ts'
 
 /**
- * The timeout after which the primary falls back to async under the broken rule `fallsBackSilently`. A correct primary
+ * If the `fallsBackSilently` bug is enabled, the primary falls back to async after this timeout. A correct primary
  * would keep waiting.
  */
 const SILENT_FALLBACK_US = 60_000

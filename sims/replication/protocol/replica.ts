@@ -40,7 +40,7 @@ import { MASTER, noteLeaseExpired, onFence, onTick, onView } from './views.ts'
 export const replica: Process<Disk, Memory> = {
   name: 'replica',
 
-  /** Only client requests and Appends that carry entries take service time. Control messages are free. */
+  /** Service time applies only to client requests and to Appends that carry entries. Control messages take no time. */
   serviceUs(message, settings) {
     const { queryUs, updateUs, copyUs } = settings
     if (message.type === 'Request') return message.op === 'read' ? queryUs : updateUs

@@ -23,7 +23,7 @@ import {
   truncateLog,
 } from './state.ts'
 
-// The sender.
+// Sender side.
 
 /** Sends the primary's newest entry, immediately or after the configured replication delay. */
 export function shipNew(state: State, ctx: ReplicaCtx): void {
@@ -37,14 +37,15 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Returns the time at which a new entry is sent. The batch interval is only a minimum gap between batches, so a write
- * on an idle primary does not wait for it. An entry joins the batch nearest to its due time, which preserves the mean
- * lag.
+ * Returns the time at which a new entry is sent. The batch interval is only a minimum gap between batches, so it does
+ * not delay a write on an idle primary. An entry joins the batch that is closest to the entry's due time, which keeps
+ * the mean replication lag unchanged.
  */
 function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
   const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings
   const dueUs = ctx.now() + shipDelayUs
-  // An async primary can lose the entries that it holds back, so the batch interval is capped at the configured lag.
+  // With async replication, entries that are waiting for a batch can be lost in a crash, so the batch interval is
+  // capped at the configured lag.
   const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs
   if (intervalUs === 0) return dueUs
   const latestUs = memory.latestBatchUs ?? -intervalUs
@@ -110,7 +111,7 @@ export function acceptEpoch({ disk, memory }: State, epoch: number, ctx: Replica
   memory.tailMatch = 0
 }
 
-// The receiver.
+// Receiver side.
 
 export function onAppend(state: State, from: NodeId, m: Append, ctx: ReplicaCtx): void {
   const { disk, memory } = state
@@ -138,7 +139,7 @@ function hasCaughtUp(state: State): boolean {
   return memory.matched >= memory.firstLength || epochAt(disk.log, memory.matched) === disk.epoch
 }
 
-/** Under the broken rule `noFencing`, every replica except an active primary accepts Appends from old epochs. */
+/** If the `noFencing` bug is enabled, every replica except an active primary accepts Appends from old epochs. */
 function isUnfenced(state: State, ctx: ReplicaCtx): boolean {
   return ctx.broken.noFencing === true && !(state.memory.isActive && isFirst(state, ctx.id))
 }
@@ -162,7 +163,7 @@ function truncateStaleSuffix(state: State, m: Append, ctx: ReplicaCtx): void {
  */
 function takeEntries(state: State, from: NodeId, { entries, prevIndex }: Append, ctx: ReplicaCtx): boolean {
   const { log } = state.disk
-  // Reached only under the broken rule `skipsGaps`.
+  // Reached only if the `skipsGaps` bug is enabled.
   if (prevIndex > log.length) return appendAll(state, from, entries, ctx)
   let known = 0
   while (known < entries.length && epochAt(log, prevIndex + 1 + known) === entries[known]!.epoch) known++
@@ -205,8 +206,8 @@ function refuseOld(state: State, to: NodeId, m: Append, ctx: ReplicaCtx): void {
 }
 
 /**
- * Rejects an Append that fails the consistency check. On an epoch mismatch, the retry index skips the whole conflicting
- * epoch.
+ * Rejects an Append that fails the consistency check. On an epoch mismatch, the reply tells the sender to back up past
+ * all entries of the conflicting epoch.
  */
 function refuseGap(state: State, to: NodeId, m: Append, ctx: ReplicaCtx): void {
   const { log } = state.disk

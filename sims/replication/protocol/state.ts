@@ -18,7 +18,10 @@ export interface Disk {
   readonly alone: readonly IsolatedWrite[]
   /** The total number of writes ever accepted while isolated. Used to number the next one. */
   readonly aloneCount: number
-  /** This disk replaces a lost one and has not caught up, so it may lack writes that the replica acknowledged. */
+  /**
+   * True if this disk replaced a lost one and has not caught up yet, so it may lack writes that the replica
+   * acknowledged.
+   */
   readonly isWiped?: boolean
 }
 
@@ -73,7 +76,8 @@ interface WaitingRead {
 
 export interface Memory {
   /**
-   * The epoch at boot. The replica must not be primary in that epoch, because it has lost the epoch's in-memory state.
+   * The epoch at boot. The replica must not act as primary in that epoch, because the restart erased its in-memory
+   * state.
    */
   readonly bootEpoch: number
   /**
@@ -86,7 +90,7 @@ export interface Memory {
   configuration: Configuration | null
   /** The master has activated the configuration, so clients may be served. */
   isActive: boolean
-  /** Under the broken rule `noFencing`: this primary was fenced but continues to act as primary. */
+  /** True if this primary was fenced but still acts as primary. Possible only if the `noFencing` bug is enabled. */
   isDefiant: boolean
   spares: readonly NodeId[]
   /** When the last message from the master arrived, or the boot time if none has. Measured on the replica's clock. */
@@ -94,7 +98,8 @@ export interface Memory {
   /** When the lease expires, on the replica's clock. */
   leaseUntilUs: number
   /**
-   * The time from which the replica considers itself isolated: when its lease expires, or one lease period after boot.
+   * The time at which the replica starts to consider itself isolated: when its lease expires, or one lease period after
+   * boot.
    */
   cutOffFromUs: number
   /** The index up to which the log is known to match the primary's in this epoch, or -1 if not yet checked. */
@@ -116,7 +121,7 @@ export interface Memory {
   hops: Record<NodeId, Hop>
   waiting: WaitingWrite[]
   reads: WaitingRead[]
-  /** Delayed entries, with the time on the replica's clock at which each is applied (`toApply`) or sent (`toShip`). */
+  /** Entries waiting to be applied (`toApply`) or sent (`toShip`), with their due times on the replica's clock. */
   toApply: { readonly index: number; readonly atUs: number }[]
   toShip: { readonly index: number; readonly atUs: number }[]
   /** When the latest batch was or will be sent, on the replica's clock. Absent without batching. */
@@ -125,7 +130,7 @@ export interface Memory {
   shippable: number
   /** The primary has fallen back to async and no longer waits for acknowledgements. */
   isAsync: boolean
-  /** Maps each replica to the highest sequence number among its handed-over writes that are in the log. */
+  /** Maps each replica to the sequence number of its latest isolated write that has been appended to the log. */
   integrating: Record<NodeId, number>
   /** For the observer: the number of authoritative replies sent, and the epoch of the last one. */
   answers: number
@@ -229,8 +234,8 @@ function hasLease(state: State, ctx: ReplicaCtx): boolean {
 }
 
 /**
- * Whether the replica may serve clients authoritatively: its configuration is current and active, its inherited entries
- * are committed, and it holds a lease.
+ * Whether the replica may serve clients authoritatively. Its configuration must be current and active, the entries from
+ * earlier epochs must be committed, and it must hold a lease.
  */
 export function mayAct(state: State, ctx: ReplicaCtx): boolean {
   const { isActive, commitIndex, inherited } = state.memory

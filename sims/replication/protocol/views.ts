@@ -38,8 +38,8 @@ export function report(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Whether this replica is the primary of a pending configuration, and enough members have caught up with the log that
- * it inherited.
+ * Whether this replica is the primary of a pending configuration, and enough members have all the entries that it had
+ * when it took over.
  */
 function isReady(state: State, ctx: ReplicaCtx): boolean {
   const { memory } = state
@@ -69,8 +69,8 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
   if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
-  // After a disk loss, the first fence does not count for rejoining, because it may repeat a fence that the replica
-  // already answered with its old log.
+  // After a disk loss, the replica cannot rejoin on the first fence that it receives. That fence may be a duplicate of
+  // one that the replica already answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
   acceptEpoch(state, m.epoch, ctx)
@@ -98,7 +98,7 @@ function isRoleOfLostDisk({ disk, memory }: State, { epoch, members }: View, ctx
   return disk.isWiped === true && memory.rejoinEpoch !== epoch && members.includes(ctx.id)
 }
 
-/** Whether the replica ignores a newer epoch. An active primary does so under the broken rule `noFencing`. */
+/** Whether the replica ignores a newer epoch. An active primary does so if the `noFencing` bug is enabled. */
 function ignoresNewerEpoch(state: State, epoch: number, ctx: ReplicaCtx): boolean {
   const { memory } = state
   const isOverruled = memory.configuration !== null && epoch > memory.configuration.epoch

@@ -1,4 +1,4 @@
-// Lesson: last write wins under clock skew. The earlier write gets its timestamp from a fast clock, so the newer,
+// Lesson: last-write-wins (LWW) under clock skew. The earlier write gets its timestamp from a fast clock, so the newer,
 // acknowledged write is dropped.
 
 import {

@@ -1,5 +1,5 @@
-// Lesson on "pick two of three, and we picked C and A". Without a partition, every system is both consistent and
-// available. Once the network partitions, the run shows which property is given up, and by which operation.
+// Lesson on the CAP misconception "pick two of three, and we picked C and A". Without a partition, every system is both
+// consistent and available. Once the network partitions, the run shows which property is lost, and in which operation.
 
 import {
   between,

@@ -1,5 +1,5 @@
 // Lesson: semi-sync replication with a timeout, as in MySQL. If no backup replies in time, the primary acknowledges the
-// write anyway. The client cannot tell the two kinds of OK apart.
+// write anyway. The client cannot tell from the acknowledgement whether its write was replicated.
 
 import {
   between,

@@ -1,5 +1,5 @@
-// Lesson: a primary is paused, is replaced, and resumes unaware of the failover. It needs no notification: its expired
-// lease and the fencing of the other replicas stop it from serving.
+// Lesson: a primary is paused, is replaced, and resumes unaware of the failover. It cannot serve clients even though
+// nobody has notified it, because its lease has expired and the other replicas are fenced.
 
 import { breaks, clientRows, guaranteesHold, MS, operation, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -12,7 +12,7 @@ const FENCED_AGAIN_US = 1_500 * MS
 const answerOfN1 = (story: Story) =>
   story.first('answered', ({ node }) => node === 'n1', RESUME_US)?.row ?? null
 
-/** Whether n1 resumes still acting as primary while n2 is already in a newer epoch. */
+/** Whether n1 still considers itself the primary when it resumes, although n2 is already in a newer epoch. */
 function isReplaced(story: Story): boolean {
   const row = story.intervention('resume')
   if (row === null) return false

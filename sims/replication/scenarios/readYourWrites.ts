@@ -1,5 +1,5 @@
-// Lesson: a client posts a comment on the primary, reloads from a lagging replica, and does not see it. A session token
-// fixes that at the cost of a slower read.
+// Lesson: a client posts a comment on the primary, reloads the page from a lagging replica, and does not see the
+// comment. A session token fixes this at the cost of a slower read.
 
 import {
   clientRows,

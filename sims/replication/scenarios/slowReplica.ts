@@ -1,5 +1,5 @@
-// Lesson: waiting for all backups versus any one. With one slow disk among them, this choice determines write latency
-// and what happens when the slow replica crashes.
+// Lesson: waiting for all backups versus waiting for any one backup. If one backup has a slow disk, this choice
+// determines the write latency, and also what happens when that backup crashes.
 
 import {
   count,
@@ -30,7 +30,7 @@ const SLOW_US = 65 * MS
 
 const firstWriteLatenciesUs = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
 
-/** The primary's backups if it waits for all of them, otherwise an empty list. */
+/** Returns the primary's backups if the primary must wait for all of them. Otherwise returns an empty list. */
 function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
   // In a modified run, the primary may be down at this row.
   const configuration = story.node(primary, row, 'replica').memory?.configuration

@@ -24,8 +24,8 @@ const CRASH_US = 560 * MS
 const LINK = between(['n1'], ['n2'])
 
 /**
- * The acknowledgement of Alice's write of x=value, with its latency. `isReplicated` selects whether n2 must have the
- * write by then or must not have it. Returns null if that condition fails.
+ * The acknowledgement of Alice's write of x=value, with its latency. Returns null unless `isReplicated` matches whether
+ * n2 has the write at that point.
  */
 function acknowledged(story: Story, value: number, isReplicated: boolean): StoryNote<'completed'> | null {
   const done = completionWithValue(story, 'c1', value)

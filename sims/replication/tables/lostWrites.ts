@@ -24,7 +24,10 @@ interface Memory {
   acked: string[]
 }
 
-/** An open-loop client: sends writes at random times, however many are pending. Each write uses its own session. */
+/**
+ * An open-loop client: it sends writes at random times, regardless of how many are pending. Each write uses its own
+ * session.
+ */
 const openLoopClient: Process<object, Memory, ReplicationMessage> = {
   name: 'client',
   format: () => ({}),

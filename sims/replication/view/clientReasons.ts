@@ -43,7 +43,7 @@ function describeTimeout(view: PictureView): string {
   return `${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
 }
 
-/** Explains a write that was sent to a crashed primary that has no successor yet. */
+/** Explains that a write was sent to a crashed primary before a new primary was chosen. */
 function explainCrashedPrimary({ id, memory }: Client, view: PictureView): string | null {
   if (!memory?.task || memory.task.op === 'read' || memory.server !== view.truth.chief) return null
   const { server, clientId, sequenceNum } = memory

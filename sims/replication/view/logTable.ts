@@ -1,6 +1,6 @@
-// A table of the replicas' logs side by side. A vertical bar marks the last write that a client has seen: promoting a
-// replica whose log ends before it would lose data. Writes that a replica accepted while isolated follow its log and
-// have no epoch.
+// A table of the replicas' logs side by side. A vertical bar marks the last write that a client has seen. Promoting a
+// replica whose log ends before the bar would lose data. Writes that a replica accepted while isolated are shown after
+// its log, without an epoch.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
@@ -33,7 +33,7 @@ export function logTable(view: PictureView, replicas: readonly Replica[]): Table
   }
 }
 
-/** The highest index, in any log, of a write that a client has seen. */
+/** The highest log index, across all replicas, that holds a write that a client has seen. */
 function lastSeenIndex(truth: Truth, replicas: readonly Replica[]): number {
   const isTold = (entry: Entry) => (truth.writes[idOf(entry)]?.toldUs ?? -1) >= 0
   return Math.max(0, ...replicas.map(({ disk }) => disk.log.findLastIndex(isTold) + 1))

@@ -21,12 +21,14 @@ export type Manager = PictureView['nodes'][number] & { readonly process: 'master
 export type LiveManager = Manager & { readonly memory: MasterMemory }
 type Settings = Pick<PictureView, 'settings' | 'nowUs'>
 
-/** A heartbeat counts as late after this many intervals, which network jitter alone does not cause. */
+/**
+ * A heartbeat counts as late after this many heartbeat intervals. Network jitter alone does not cause such a long gap.
+ */
 const LATE_HEARTBEATS = 2.5
 
 export function drawManager(node: Manager, view: Settings): DrawnNode {
   const { disk, memory } = node
-  // Fence replies are counted against the last active configuration, not one that was only announced.
+  // Fence replies are counted among the members of the last active configuration, not those of a pending one.
   const current = (memory?.change && disk.base) || currentOf(disk)
   const isChain = view.settings.protocol === 'chain'
   const live = memory === null ? null : (node as LiveManager)

@@ -119,8 +119,8 @@ function explainNoFailover(id: string, { members }: Configuration, view: Picture
 }
 
 /**
- * Explains the removal of a replica that is halted or has no lease. Other removals are explained on the spare's own
- * card.
+ * Explains the removal of a replica that is halted or has no lease. Other removals are explained on the removed
+ * replica's own card.
  */
 function explainRemoval({ members }: Configuration, view: PictureView): string | null {
   const removed = replicasIn(view).find(

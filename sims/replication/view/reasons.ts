@@ -67,8 +67,8 @@ function explainPartialReplay({ id, disk, memory }: LiveReplica, { truth }: Pict
 }
 
 /**
- * Explains a write that the new primary lacked at the failover, but later received from the client's retry. Shown on
- * the replica that holds the original entry.
+ * Explains that a write was missing from the new primary after the failover, but was restored by the client's retry.
+ * Shown on the replica that holds the original entry.
  */
 function explainRetriedWrite({ id, disk }: Replica, view: PictureView): string | null {
   const { chief, divergence, promotedUs } = view.truth
@@ -106,8 +106,8 @@ function explainLoss(view: PictureView): string | null {
 }
 
 /**
- * The replica whose callout reports a lost write: the primary or, just after a merge, the replica that handed over its
- * local writes.
+ * Chooses which replica's callout reports a lost write. Normally this is the primary. Just after a merge, it is the
+ * replica whose local writes were merged.
  */
 function findLossReporter(view: PictureView): string {
   const { truth, nowUs } = view
@@ -269,8 +269,8 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
 }
 
 /**
- * Whether a read was recently stale. The stage has room for only a few callouts, so callouts about what still works are
- * then suppressed.
+ * Whether a stale read occurred recently. If so, callers suppress less important callouts, because the stage has room
+ * for only a few.
  */
 export function hasRecentStaleRead(view: PictureView): boolean {
   return recentWrongAnswers(view, STALE_READ_NEWS_US).some(({ word }) => word === 'stale')

@@ -97,7 +97,10 @@ function isOnlyBehind({ disk: { log } }: Replica, longest: number, view: Picture
   return primaryLog?.length === longest && primaryLog[log.length - 1]?.epoch === log.at(-1)?.epoch
 }
 
-/** The applied index is held in memory, so a crashed replica's entries are drawn as neither applied nor pending. */
+/**
+ * Draws the replica's log. The applied index is held in memory, so a crashed replica's entries are drawn as neither
+ * applied nor pending.
+ */
 function drawLog(node: Replica, observed: PictureView | null, hueFor: (epoch: number) => Hue): NodePart {
   const { disk, memory, syncedLengths } = node
   const lengths = (observed === null ? [node] : replicasIn(observed)).map((each) => each.disk.log.length)
@@ -134,8 +137,8 @@ interface DataItem extends PartValue {
 }
 
 /**
- * The replica's key-value pairs, with stale and lost values first. A key that the replica should have but lacks also
- * counts as stale.
+ * The replica's key-value pairs, with stale and lost values first. A key that is missing from the replica also counts
+ * as stale.
  */
 function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
   if (node.memory === null) return []

@@ -73,7 +73,7 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   const { whenCutOff, reads } = rules.settings
   if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: unreachable by clients`
   if (whenCutOff === 'answer') return `${label}: may serve its copy`
-  // A single request can ask for a local read, whatever the setting.
+  // An individual request can ask for a local read, regardless of the `reads` setting.
   const hasLocalReads = reads === 'anywhere' || observed?.history.at(-1)?.level === 'eventual'
   return hasLocalReads ? 'no lease: allows only local reads' : 'no lease, so it refuses requests'
 }

@@ -1,6 +1,6 @@
 // The state chart of a replica's roles, drawn beside the run with the current roles highlighted. Every role change
 // passes through the fenced state except removal: a replica that missed the fence learns from the next configuration
-// that it is a spare. The sweeps check every role change against this chart.
+// that it is a spare. Tests check every role change against this chart.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { configurationOf, isFirst } from '../protocol/state.ts'
@@ -13,7 +13,9 @@ export interface Move {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** null for a transition that is not drawn, because an arrow from every state would add nothing. */
+  /**
+   * Null hides the arrow. Used for transitions that can start in any state, where the arrows would add no information.
+   */
   readonly label: string | null
 }
 

@@ -1,4 +1,5 @@
-// Describes what triggered a removal or a failover, in wording that stays true for as long as it is shown.
+// Describes what triggered a removal or a failover. The wording must remain accurate for as long as the text is
+// displayed.
 
 import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Trigger } from '../observer/groupChanges.ts'

@@ -13,8 +13,8 @@ import { shortEntryText } from './logTable.ts'
  */
 const LOSS_SHOWN_US = 10_000_000
 /**
- * The number of entries at the end of a log that are searched, so that the status line mentions only entries visible on
- * the card.
+ * How many entries to search at the end of a log. The limit ensures that the status line mentions only entries that are
+ * visible on the card.
  */
 const RECENT_ENTRIES = 4
 
@@ -38,8 +38,8 @@ export function isReplaced({ disk }: Replica, view: PictureView): boolean {
 }
 
 /**
- * Describes the acknowledged writes at the end of this replica's log that no other replica has: "x=5" for one write, or
- * "writes" for several.
+ * Describes the replica's recent acknowledged writes that exist on no other replica. Returns text such as "x=5" for one
+ * write, or "writes" for several.
  */
 export function describeSoleCopies(node: Replica, view: PictureView): string | null {
   const others = replicasIn(view).filter(({ id }) => id !== node.id)
@@ -72,7 +72,7 @@ export function describeLoss(node: Replica, view: PictureView): string | null {
     : `took over without ${writes}`
 }
 
-/** The recently lost acknowledged writes that have the same cause as the latest loss. */
+/** The recently lost acknowledged writes, limited to those with the same cause as the latest loss. */
 export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAnswers> {
   const losses = recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ word }) => word !== 'stale')
   const latest = losses.at(-1)

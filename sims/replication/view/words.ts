@@ -1,4 +1,4 @@
-// Sentence templates for the notes of replicas, the master, clients and the observer. Each decision and rejection
+// Message templates for the notes that replicas, the master, clients and the observer emit. Each decision and rejection
 // states its reason.
 
 import type { Words } from '../../../src/kit/index.ts'

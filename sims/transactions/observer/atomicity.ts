@@ -19,7 +19,7 @@ import {
 } from './truth.ts'
 
 /**
- * The number of step records tracked per node. It exceeds the number that a crash can lose from one unfinished sync.
+ * The number of step records tracked per node. It must exceed the number of unsynced records that one crash can lose.
  */
 const MAX_STEPS = 512
 
@@ -135,7 +135,7 @@ function checkAllYes({ tx, writers, yes }: Fate, node: string, report: Report): 
   if (missing !== undefined) report.violate('ac3', tx, node, missing)
 }
 
-/** Checks that a request is committed by only one transaction, however many attempts it has. */
+/** Checks that at most one transaction commits for each request, no matter how often the request is retried. */
 function onEffect(truth: Truth, { tx }: Fate, node: string, report: Report): void {
   const request = requestOf(tx)
   const known = truth.done[request]
@@ -155,7 +155,8 @@ export function watchTransactions(truth: Truth, world: WorldView, node: SiteView
     const known = transaction === undefined ? memory.requests[requestOf(tx)] : undefined
     // A saga is counted separately, when its end record is logged.
     if ((transaction === undefined && known?.tx !== tx) || truth.sagas[tx] !== undefined) continue
-    // The observer sees every transaction begin, so an untracked one must have finished long ago.
+    // The observer sees the start of every transaction, so a transaction that it no longer tracks must have finished
+    // long ago.
     if (truth.fates[tx] === undefined && (transaction === undefined || transaction.phase === 'tells'))
       continue
     const fate = fateOf(truth, tx, world.nowUs)

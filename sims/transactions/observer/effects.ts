@@ -17,7 +17,10 @@ import { requestOf, type Truth } from './truth.ts'
 interface Logged extends LogChange {
   readonly record: ParticipantRecord | StepRecord
   erasedBy: EventRef | null
-  /** The values that the record replaced, for rows that an earlier record of this log wrote. */
+  /**
+   * The previous value of each row that this record writes. A value is undefined if no earlier record in this log wrote
+   * the row.
+   */
   readonly replaced: readonly (number | undefined)[]
 }
 
@@ -27,7 +30,10 @@ interface Effect {
   readonly applied: readonly EventRef[]
   /** The part is prepared on disk, so it can still commit. */
   readonly isInDoubt: boolean
-  /** The events that caused a lost update, by writing a value that was not computed from the value it replaced. */
+  /**
+   * The events that caused a lost update: each overwrote a row with a value that was not based on the row's current
+   * value.
+   */
   readonly overwrites: readonly EventRef[]
   readonly last: Logged | undefined
 }
@@ -51,8 +57,8 @@ export function auditRequests(
   const index = indexOf(view.truth.ledger.changes)
   const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
   const [lost, duplicated, aborted]: [EventRef[], EventRef[], EventRef[]] = [[], [], []]
-  // Keep only the last operation for each request id. A client that crashes before its sync reuses the id of a request
-  // that it never sent.
+  // Keep only the last operation for each request id. If a client crashes before syncing its request counter, it reuses
+  // the id of the unsent request.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))
   const overwrites: EventRef[] = []
   for (const operation of operations.values()) {
@@ -89,7 +95,7 @@ function notBeforeAnswer(event: EventRef, operation: Operation): EventRef {
   return event.row > operation.completedRow! ? event : completionOf(operation)
 }
 
-/** Returns one effect for each part of the request that writes. */
+/** Returns one effect for each part of the request, skipping read-only parts. */
 function effectsOf(
   { id, client }: Operation,
   index: Index,

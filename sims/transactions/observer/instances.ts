@@ -1,6 +1,7 @@
-// Tracks the chosen values of Paxos Commit instances from the acceptors' disks. A vote is chosen once a majority has
-// accepted it in one ballot, whether it was logged with the full set of votes or with a promise. Checks that each
-// instance chooses at most one value, and that a leader commits only chosen votes.
+// Determines from the acceptors' disks which value each Paxos Commit instance has chosen. A vote is chosen once a
+// majority has accepted it in the same ballot. An acceptor may have logged the vote either with the full set of votes
+// or with a promise. Checks that each instance chooses at most one value, and that a leader commits only on the basis
+// of chosen votes.
 
 import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
 import type { AcceptorRecord, Transaction } from '../protocol/state.ts'
@@ -10,8 +11,8 @@ import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'
 
 /**
- * Tracks an acceptor record until it is durable. For a transaction's latest record, the acceptor's memory identifies
- * the sync that makes it durable. Earlier records from the same event become durable with the next sync.
+ * Tracks an acceptor record until it is durable. If it is the transaction's latest record, the acceptor's memory says
+ * which sync will make it durable. Earlier records from the same event become durable with the next sync.
  */
 export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, record: AcceptorRecord): void {
   const { memory } = node
@@ -22,7 +23,7 @@ export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, rec
   memo.accepting.push({ at, after, record })
 }
 
-/** Counts the acceptor records that are now durable or, after a crash, those that survived. */
+/** Counts the acceptor records that have become durable. After a crash, counts the records that survived. */
 export function watchAcceptor(
   truth: Truth,
   node: SiteView,
@@ -87,7 +88,10 @@ function checkPromise(tx: string, { id, memory }: SiteView, ballot: number, repo
   if (kept < ballot) report.violate('promiseKept', id, tx, ballot, kept)
 }
 
-/** Checks, when a leader decides to commit, that every member's instance has chosen a vote other than no. */
+/**
+ * Called when a leader decides to commit. Checks that every participant's Paxos instance has chosen a yes or read-only
+ * vote.
+ */
 export function checkChosen(
   { tx, instances }: Fate,
   members: readonly string[],

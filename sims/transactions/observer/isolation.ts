@@ -1,11 +1,11 @@
 // Checks serializability. Tracks which version of each row a transaction read and the order of versions, and tests
 // whether the most recent transactions have an equivalent serial order.
 //
-// Commit order is usually an equivalent serial order. This can be tested for each transaction on its own rows: the
-// versions that it read are still current when it commits, and no transaction that committed later has used a row that
-// it writes. A transaction that fails this test is called a suspect. Every cycle contains a dependency that runs
-// against commit order, and every such dependency has a suspect at one end. The dependency graph is therefore built
-// only while the window of recent transactions contains a suspect.
+// Commit order is usually an equivalent serial order. Each transaction can be tested for this using only its own rows.
+// The versions that it read must still be current when it commits, and no transaction later in commit order may already
+// have used a row that it writes. A transaction that fails this test is called a suspect. Every dependency cycle
+// contains an edge that contradicts commit order, and every such edge has a suspect at one end. The dependency graph is
+// therefore built only while the window of recent transactions contains a suspect.
 
 import type { Anomaly } from '../../../src/check/transactions/anomalies.ts'
 import { anomalyIn } from '../../../src/check/transactions/anomalies.ts'
@@ -24,7 +24,7 @@ interface RowRead {
 
 interface Write {
   readonly key: string
-  /** A sequence number shared by the writes to all rows. */
+  /** A sequence number from a single counter for all rows. */
   readonly version: number
 }
 
@@ -44,7 +44,7 @@ export interface Isolation {
   latest: { readonly tx: string; readonly nth: number }[]
   commits: number
   rows: Record<string, RowUse>
-  /** The start position (`nth`) of the most recently started suspect, or -1 if there has been none. */
+  /** The `nth` (position in start order) of the newest suspect transaction, or -1 if there has been none. */
   lastSuspect: number
   isBroken: boolean
 }
@@ -98,7 +98,7 @@ export function onInstalled(isolation: Isolation, fate: Fate, effects: readonly 
   }
 }
 
-/** Assigns the transaction the next position in commit order, the first time that it is seen to commit. */
+/** Assigns the transaction the next position in commit order. Does nothing if it already has a position. */
 function rank(isolation: Isolation, fate: Fate): void {
   if (fate.commitRank >= 0) return
   fate.commitRank = isolation.commits++
@@ -187,9 +187,9 @@ function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<st
 }
 
 /**
- * Whether the version written by `by`, a transaction outside the window, precedes the version written by `first`. If it
- * does not, the read is ignored: a long-running transaction's version may fall between the versions in the window, and
- * the position of an evicted transaction's version is unknown.
+ * Whether the version written by `by` is known to precede the version written by `first`. `by` is a transaction outside
+ * the window. If the result is false, the caller ignores the read: either `by` ran for so long that its version falls
+ * among those in the window, or `by` was evicted and its version's position is unknown.
  */
 function isBefore(wrote: Isolation['wrote'], by: string, first: string | undefined, key: string): boolean {
   if (by === '' || first === undefined) return true

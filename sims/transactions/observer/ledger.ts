@@ -40,7 +40,7 @@ export interface Ledger {
   readonly requests: Requested[]
   readonly changes: LogChange[]
   readonly lengths: Record<NodeId, number>
-  /** Maps each participant to the oldest transaction whose work was lost in that participant's latest crash. */
+  /** Maps each participant to the oldest transaction whose work it lost in its latest crash. */
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
   /** Each participant's latest takeover. */
   readonly takeovers: Record<NodeId, Takeover>

@@ -15,8 +15,8 @@ const SLACK_US = 1_000_000
 const CHARGE_TRIES = 3
 
 /**
- * The fault-free time within which every transaction must finish: enough for all timeouts to fire repeatedly, plus some
- * message delays.
+ * How long a transaction may take to finish in the absence of faults: enough time for all timeouts to fire repeatedly,
+ * plus some message delays.
  */
 function livenessBoundUs(settings: TransactionSettings, hasProvider = false): number {
   const { lockTimeoutUs, voteTimeoutUs, idleUs, inquireUs, resendUs, sendGapUs } = settings

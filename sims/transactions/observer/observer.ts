@@ -1,5 +1,5 @@
-// Checks the guarantees after every event, looking only at the node that handled it and at the transactions that it
-// touched.
+// Checks the guarantees after every event. Only the node that handled the event and the transactions that the event
+// touched are examined.
 
 import type { Operation } from '../../../src/kit/index.ts'
 import { accountName, ITEM } from '../protocol/requests.ts'

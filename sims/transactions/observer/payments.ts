@@ -38,7 +38,7 @@ export function watchProvider(
   checkCharges(truth, world, report)
 }
 
-/** Rechecks the charges after a site's event, which may have finished the last work in progress. */
+/** Rechecks the charges after an event at a site, because that event may have left the system idle. */
 export function watchBooks(truth: Truth, world: WorldView, { memory }: SiteView, report: Report): void {
   if (truth.hasProvider && memory!.touched.length > 0) checkCharges(truth, world, report)
 }

@@ -6,7 +6,7 @@ import type { SagaRecord, StepRecord } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { type Fate, requestOf, type SagaFate, type Truth } from './truth.ts'
 
-/** The maximum number of sagas tracked. Only finished sagas are evicted to stay within it. */
+/** The maximum number of sagas tracked. Only finished sagas are evicted to meet this limit. */
 const MAX_SAGAS = 400
 
 function sagaOf(truth: Truth, tx: string, nowUs: number): SagaFate {
@@ -137,7 +137,7 @@ export function longestPartialTime(
   return openUs > longestHalfUs ? { us: openUs, isOpen: true } : { us: longestHalfUs, isOpen: false }
 }
 
-/** Whether the transaction is committed at some of its writers but not yet at all of them. */
+/** Whether the transaction has committed at some, but not yet all, of the sites that it writes to. */
 export function isPartlyCommitted({ writers, ended }: Fate): boolean {
   const done = writers.filter((site) => ended[site] === 'commit').length
   return done > 0 && done < writers.length

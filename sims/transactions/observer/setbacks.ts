@@ -1,5 +1,5 @@
-// Records which participants a coordinator was waiting for when a transaction aborted or timed out. The stage displays
-// this, but the coordinator itself forgets an aborted transaction immediately.
+// Records which participants a coordinator was waiting for when a transaction aborted or timed out. The stage needs
+// this information for display, and the coordinator itself forgets an aborted transaction immediately.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Memory, Transaction } from '../protocol/state.ts'
@@ -23,7 +23,7 @@ export interface Setback extends Wait {
 export interface Setbacks {
   /** The current waits, keyed by coordinator and then by transaction. */
   readonly waits: Record<NodeId, Record<string, Wait>>
-  /** The most recent setbacks, oldest first. */
+  /** The most recent aborts and pre-commit timeouts, oldest first. */
   readonly latest: Setback[]
   /** Each site's latest outage. `untilUs` is null while the site is still down. */
   readonly outages: Record<NodeId, { readonly fromUs: number; readonly untilUs: number | null }>
@@ -67,8 +67,8 @@ function isWaiting(open: Transaction | undefined): boolean {
 }
 
 /**
- * Whether the wait ended in an abort or a pre-commit timeout. The node's single timer moves past a deadline only by
- * firing, which distinguishes a timeout from the arrival of the last ack.
+ * Whether the wait ended in an abort or a pre-commit timeout. If the node's single timer is now unset or set later than
+ * the deadline, it must have fired. That distinguishes a timeout from the arrival of the last ack.
  */
 function isSetback({ request, phase, dueUs }: Wait, { requests, tickUs }: Memory): boolean {
   return phase === 'precommits' ? tickUs < 0 || tickUs > dueUs : requests[request]?.outcome === 'abort'

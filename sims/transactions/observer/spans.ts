@@ -1,5 +1,6 @@
-// Tracks, per node, how long transactions wait for locks, hold them, and hold them in doubt. A crash does not end an
-// in-doubt span, because the prepare record is on disk and the rows stay locked.
+// Tracks three kinds of interval (spans) for each transaction at each node: waiting for locks, holding locks, and
+// holding locks while in doubt. A crash does not end an in-doubt span, because the prepare record is on disk and the
+// rows stay locked.
 
 import { keysOf } from '../protocol/site/rows.ts'
 import { opsOf } from '../protocol/site/step.ts'
@@ -86,7 +87,7 @@ export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
       for (const kind of ['locks', 'doubts'] as const) begin(truth, node.id, tx, kind, promised[tx]!, nowUs)
 }
 
-/** For each prepared transaction with no outcome in the log, the number of rows that it writes. */
+/** Returns the number of rows written by each in-doubt transaction (prepared, but with no outcome in the log). */
 function inDoubtRowCounts({ log }: Disk): Readonly<Record<string, number>> {
   const promised: Record<string, number> = {}
   for (const record of log) {

@@ -1,5 +1,5 @@
-// The observer's global state, which no node can see: the votes and outcomes of each transaction, and how long locks
-// were waited for, held, and held in doubt.
+// The observer's global state, which no node can see: each transaction's votes and outcomes, and the time spent waiting
+// for locks, holding locks, and holding locks while in doubt.
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
 import type { Choice, Part } from '../protocol/messages.ts'
@@ -20,12 +20,14 @@ export interface Fate {
   writers: readonly NodeId[]
   /** The sites that ever voted yes, including before a crash. */
   yes: Record<NodeId, true>
-  /** The first outcome that each writer logged. `coordinator` holds the coordinator's. */
+  /**
+   * The first outcome that each writing site logged. The coordinator's outcome is stored separately in `coordinator`.
+   */
   ended: Record<NodeId, Outcome>
   coordinator: Outcome | null
   /**
-   * The outcome used in the commit and abort counts: the coordinator's outcome or, until the coordinator decides, that
-   * of the sites.
+   * The outcome used in the commit and abort counts. This is the coordinator's outcome once it has decided, and the
+   * sites' outcome until then.
    */
   counted: Outcome | null
   readonly sinceUs: number
@@ -43,15 +45,17 @@ export interface Instances {
   readonly acceptors: Record<string, readonly NodeId[]>
   /** The chosen vote of each site's instance. */
   readonly chosen: Record<NodeId, Choice>
-  /** Maps each acceptor to the highest ballot for which a leader has received its promise. */
+  /**
+   * Maps each acceptor to the highest ballot that it has promised. A promise counts only once a leader has received it.
+   */
   readonly promised: Record<NodeId, number>
 }
 
 export type SpanKind = 'waits' | 'locks' | 'doubts' | 'unknown'
 
 /**
- * An interval during which a transaction waited for locks at a node, held them, or held them in doubt, or during which
- * the outcome of its charge was unknown.
+ * An interval that a transaction spent in one state at a node: waiting for locks, holding locks, holding locks while in
+ * doubt, or not knowing the outcome of a charge.
  */
 export interface Span {
   /** The span's position in start order. */
@@ -158,7 +162,7 @@ export interface Truth {
   wrong: WrongResult[]
 }
 
-/** The maximum number of transactions tracked. Only finished transactions are evicted to stay within it. */
+/** The maximum number of transactions tracked. Only finished transactions are evicted to meet this limit. */
 const MAX_FATES = 400
 
 function isOver({ coordinator, writers, ended }: Fate): boolean {
@@ -207,7 +211,10 @@ export function openSpans({ open }: Truth, node?: NodeId): readonly Span[] {
   return nodes.flatMap((byTx) => Object.values(byTx).flat()).sort((a, b) => a.nth - b.nth)
 }
 
-/** The client's request id for a transaction, without the suffix that a coordinator adds for a new attempt. */
+/**
+ * Extracts the client's request id from a transaction id, by removing the suffix that a coordinator adds for a new
+ * attempt.
+ */
 export function requestOf(tx: string): string {
   for (let i = 0; i < tx.length; i++) if (tx[i] === '@' || tx[i] === '+') return tx.slice(0, i)
   return tx

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ProviderMessage } from './payment/providerMessages.ts'
 
-/** The outcome presumed for a transaction of which the coordinator has no record (Lampson and Lomet 1993). */
+/** The outcome to presume when the coordinator has no record of a transaction (Lampson and Lomet 1993). */
 export type Presumption = 'nothing' | 'abort' | 'commit'
 
 /** One operation on one row. */
@@ -154,7 +154,10 @@ export interface Probe {
   readonly at: NodeId
   /** The transaction that the probe is currently following. */
   readonly tx: string
-  /** The transaction on the probe's path that began waiting last, with its site and the time on that site's clock. */
+  /**
+   * Of the transactions on the probe's path, the one that began waiting last. `lastAt` is the site where it waits, and
+   * `lastUs` is when the wait began, on that site's clock.
+   */
   readonly last: string
   readonly lastAt: NodeId
   readonly lastUs: number

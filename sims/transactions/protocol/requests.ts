@@ -1,6 +1,6 @@
-// Client requests and how they split into per-site parts. An order takes one item from the stock, money from a card and
-// one courier slot. Accounts a1, a2 and so on are spread over the sites. A transfer moves money between two accounts,
-// and an audit sums them all.
+// Client requests, and how they are split into per-site parts. An order removes one item from stock, charges a card and
+// books one courier slot. Accounts a1, a2 and so on are spread over the sites. A transfer moves money between two
+// accounts, and an audit sums all accounts.
 
 import type { IsAnswer, Json, NodeId } from '../../../src/kit/index.ts'
 import type { TransactionSettings } from '../settings.ts'
@@ -55,7 +55,10 @@ function orderOps(place: number, client: NodeId, isCharged: boolean): readonly O
   return [take(place === 2 ? 'slot' : ITEM, 1)]
 }
 
-/** An order saga that first reserves the item with a semantic lock and takes it in the last step. */
+/**
+ * An order saga that reserves the item with a semantic lock in its first step, and removes the item from stock in its
+ * last step.
+ */
 function reservedOrder(client: NodeId, sites: readonly NodeId[], isCharged: boolean): readonly Part[] {
   const look: Part = { site: sites[0]!, ops: [{ key: ITEM, kind: 'hold', add: 0, least: 1 }] }
   const takeIt: Part = { site: sites[0]!, ops: [{ key: ITEM, kind: 'set', add: -1, least: null }] }

@@ -44,7 +44,7 @@ export interface CoordinatorRecord {
   readonly isForced: boolean
   readonly presumption: Presumption
   readonly request: string
-  /** The sites that voted yes or may have. */
+  /** The sites that voted yes or may have done so. */
   readonly sites: readonly NodeId[]
   /** The values read, to be returned to the client. */
   readonly values: readonly ReadValue[]
@@ -92,7 +92,7 @@ export interface SagaRecord {
   readonly isForced: boolean
   readonly request: string
   readonly parts: readonly Part[]
-  /** The step that was done or compensated or, for 'turned', the first step to compensate. */
+  /** The step that was executed or compensated. For a 'turned' record, it is the first step to compensate. */
   readonly step: number
   readonly outcome: Outcome
   readonly why: string
@@ -127,7 +127,7 @@ export interface Disk {
   readonly epoch: number
 }
 
-/** A participant's state of a transaction in progress. */
+/** A participant's state for a transaction in progress. */
 export interface Task {
   readonly tx: string
   readonly coordinator: NodeId
@@ -166,10 +166,13 @@ export interface Task {
   dueUs: number
 }
 
-/** A coordinator's state of a transaction in progress. */
+/** A coordinator's state for a transaction in progress. */
 export interface Transaction {
   readonly tx: string
-  /** The client's request id. Empty after a takeover, where the original coordinator replies to the client. */
+  /**
+   * The client's request id. Empty if this node took over the transaction, because the original coordinator then
+   * replies to the client.
+   */
   readonly request: string
   /** null if the transaction was recovered from the log or taken over. */
   readonly client: NodeId | null
@@ -196,7 +199,8 @@ export interface Transaction {
 /** A Paxos Commit leader's ballot and the replies that it has from acceptors. */
 export interface Lead {
   /**
-   * The leader's current ballot, or 0 while the leader is only waiting for the results of the participants' ballot 0.
+   * The leader's current ballot. It is 0 while the leader is just waiting for the participants' own votes to be
+   * accepted.
    */
   ballot: number
   /** The number of ballots started (`tries`), and the highest ballot heard of (`seen`). */
@@ -224,7 +228,7 @@ export interface Acceptance {
   outcome?: Outcome
 }
 
-/** An orchestrator's state of a saga in progress. */
+/** An orchestrator's state for a saga in progress. */
 export interface Saga {
   readonly tx: string
   readonly request: string

@@ -15,7 +15,7 @@ import {
 import { type Disk, isSite, type Row } from '../protocol/state.ts'
 import type { Beat, NoteCode, Story, StoryNote } from '../system.ts'
 
-/** The shop's databases, in the sequence that an order uses them. */
+/** The shop's databases, in the sequence in which an order accesses them. */
 export const SHOP = ['stock', 'card', 'courier'] as const
 
 export type Rows = Readonly<Record<string, number>>
@@ -40,7 +40,7 @@ export function diskWith(values: Rows): Json {
   return disk as unknown as Json
 }
 
-/** The initial rows of the stock, card and courier databases, each with one account for transfers. */
+/** The initial rows of the stock, card and courier databases. Each database also has one account, for transfers. */
 export function shop(items: number): Readonly<Record<string, Rows>> {
   return {
     stock: { item: items, a1: 100 },
@@ -59,8 +59,8 @@ export function accountsTopology(noun: 'Bank' | 'DB', clients: number, coordinat
 }
 
 /**
- * Labels the nodes. Every node's plan gets all the labels, so that its card refers to other nodes by the same names as
- * the stage.
+ * Labels the nodes. All the labels are also stored in every node's `plan`, so that a node's card can refer to other
+ * nodes by the names shown on the stage.
  */
 export function withLabels(
   nodes: readonly ScenarioNode[],

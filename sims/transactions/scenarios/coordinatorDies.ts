@@ -1,5 +1,5 @@
-// Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and neither
-// waiting nor asking each other resolves the transaction. A second client is blocked by the locked stock.
+// Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and cannot resolve
+// the transaction by waiting or by asking each other. A second client is blocked because the stock row is locked.
 
 import { by, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -168,8 +168,8 @@ function isExpectedToBlock({ inDoubt }: CrashPoint, site: string): boolean {
 }
 
 /**
- * The event to show while the node is down: the first inquiry or, if the crash point causes no inquiry, the first
- * commit or resend.
+ * The event to show while the node is down. This is the first inquiry. For crash points that cause no inquiry, it is
+ * the first commit or resend.
  */
 function meanwhileOf(
   story: Story,

@@ -18,8 +18,8 @@ import { halfFinished, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeof
 
 const ORDER_MS = 50
 /**
- * At this time the card has been charged, but the orchestrator has not received the reply. Under two-phase commit, all
- * participants have voted.
+ * At this time, the saga has charged the card, but the orchestrator has not received the reply. In the two-phase commit
+ * variant, all participants have voted by then.
  */
 const CRASH_MS = 100
 const OTHER_MS = 300

@@ -1,5 +1,5 @@
-// Lesson: two sagas check that the last seat is free and take it later. Without a semantic lock, the seat is sold
-// twice.
+// Lesson: two sagas each check that the last seat is free, and book it in a later step. Without a semantic lock, the
+// seat is sold twice.
 
 import { breaks, by, guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

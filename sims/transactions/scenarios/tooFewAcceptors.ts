@@ -7,7 +7,10 @@ import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50
 const BACK_MS = 1_200
-/** In the variant, where sends are spaced out: at this time only one site has been sent the outcome. */
+/**
+ * The crash time in the variant that sends the outcome to one site at a time. At this point, the outcome has been sent
+ * to only one site.
+ */
 const DIES_MS = 133
 const TX = 'c1.1'
 

@@ -1,4 +1,5 @@
-// The first lesson: one transfer that succeeds and one whose coordinator crashes, with 2PC and then as a saga.
+// The first lesson runs two transfers, first with 2PC and then as sagas. One transfer succeeds, and the coordinator
+// crashes during the other.
 
 import { by, count, crash, guaranteesHold, isOk, MS, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

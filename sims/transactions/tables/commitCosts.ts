@@ -1,7 +1,7 @@
 // Measures the cost of a commit in messages, forced writes and delays, and compares it with the literature. Mohan,
-// Lindsay and Obermarck, and later Lampson and Lomet, assume a coordinator separate from the n updaters and include
-// acks. Gray and Lamport start counting at the vote of the updater that finished last and exclude acks. The Paxos
-// Commit rows follow Gray and Lamport.
+// Lindsay and Obermarck, and later Lampson and Lomet, assume that the coordinator is separate from the n writing
+// participants, and count acks. Gray and Lamport start counting at the vote of the last participant to finish its work,
+// and do not count acks. The Paxos Commit rows follow Gray and Lamport.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { exact, measure } from './costs.ts'

@@ -19,8 +19,8 @@ export interface Costs {
    */
   readonly stable: number
   /**
-   * Sequential message delays and forced-write delays (`writeDelays`), from the first counted message to the last
-   * outcome.
+   * The number of sequential message delays (`delays`) and forced-write delays (`writeDelays`), from sending the first
+   * counted message to the arrival of the last outcome.
    */
   readonly delays: number
   readonly writeDelays: number
@@ -31,7 +31,7 @@ export function exact(label: string, measured: number, published: number): Table
 }
 
 const COUNTED = ['Prepare', 'Vote', 'Propose', 'Accepted', 'Commit', 'Abort', 'Ack']
-/** The message types whose last arrival ends the measured interval. */
+/** The measured interval ends when the last message of one of these types arrives. */
 const OUTCOMES = ['Commit', 'Accepted']
 
 export function measure(bench: Bench): Costs {

@@ -1,4 +1,5 @@
-// Explains why a transaction is about to abort or recently did: work lost in a crash, a lost message, or a lock.
+// Explains why a transaction is about to abort or has just aborted: work lost in a crash, a lost message, or a lock
+// conflict.
 
 import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Span } from '../observer/truth.ts'

@@ -37,14 +37,14 @@ export function coordinatorParts(site: Site): NodePart[] {
   ]
 }
 
-/** The transaction that the card is about, if it is still open. */
+/** The transaction shown on the card, if it is still open. */
 function findOpen(site: Site): Transaction | undefined {
   return site.state.deals[findSubject(site) ?? '']
 }
 
 /**
- * Picks the transaction to show. A transaction that the coordinator has taken over or that a participant is waiting for
- * comes first, then the oldest open transaction, then the latest.
+ * Picks the transaction to show, in this order of priority: one that the coordinator has taken over, one that a
+ * participant is waiting for, the oldest open transaction, and the latest transaction.
  */
 function findSubject(site: Site): string | undefined {
   const { state, node, awaited, settings } = site
@@ -77,8 +77,8 @@ function findLatest({ state, recent, requests }: Site): string | undefined {
 }
 
 /**
- * The latest transaction known to this acceptor. The acceptor never receives the request itself and at first holds the
- * votes only in memory, so they are looked up by request id.
+ * The latest transaction known to this acceptor. It is looked up by request id, because an acceptor never receives the
+ * client's request, and initially holds the votes only in memory.
  */
 function findAccepted({ state, requests }: Site): string | undefined {
   const request = requests.find((each) => each in state.acceptances || each in state.requests)
@@ -89,7 +89,8 @@ function findRecord({ recent, node, state }: Site, tx: string | undefined) {
   const isIts = ({ role, kind, tx: each }: (typeof node.disk.log)[number]) =>
     role === 'coordinator' && kind !== 'end' && each === tx
   const found = recent.find(({ record }) => isIts(record))
-  // Fall back to the whole log, because a long-open transaction's record may be older than the recent records.
+  // Fall back to searching the whole log. If a transaction has been open for a long time, its record may no longer be
+  // among the recent ones.
   const old =
     found === undefined && tx !== undefined && state.deals[tx]?.outcome != null
       ? node.disk.log.findLast(isIts)

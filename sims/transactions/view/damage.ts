@@ -118,7 +118,10 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
   return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatSeconds(atUs)}. ${ending}`
 }
 
-/** Describes each service's latest compensation, because newer steps soon push it off the service's card. */
+/**
+ * Describes each service's latest compensation in a callout, because newer steps soon push that compensation out of the
+ * list on the service's card.
+ */
 export function explainCompensations(
   { truth, nowUs }: PictureView,
   sites: readonly Site[],
@@ -149,13 +152,13 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   const name = (index: number) => nodeName(sites[0]!, parts[index]!.site)
   if (why === 'noStep' || why === 'lockTimeout')
     return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
-  // On a retry, a service remembers that it refused the step, but not why.
+  // When a step is retried, the service remembers that it refused the step, but not why.
   const op = parts[step + 1]!.ops[0]!
   const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why, isInventory(op.key))}`
   return `, because ${name(step + 1)} refused step ${step + 2} (${opText(op)})${detail}`
 }
 
-/** Lists the partially applied sagas that no orchestrator has a record of any more. */
+/** Lists the orphaned sagas: those that are partially applied, but that no orchestrator has a record of any more. */
 function listOrphans(sites: readonly Site[], { sagaNames, sagas }: Truth): string[] {
   if (sites[0]!.settings.protocol !== 'orchestrated') return []
   return sagaNames.filter((tx) => isHalfDone(sagas[tx]!) && sites.every(({ state }) => !(tx in state.sagas)))
@@ -177,7 +180,7 @@ function describeTotal(
   orphans: readonly string[],
 ): string | undefined {
   const rows = participants.flatMap(({ state }) => Object.entries(state.rows))
-  // As on the cards, accounts that no client uses are omitted.
+  // Omit accounts that no client uses, as the cards do.
   const { workloadKeys } = participants[0]!.settings
   const isInUse = (key: string) =>
     Number(key.slice(1)) <= workloadKeys || rows.some(([each, { by }]) => each === key && by !== '')

@@ -65,7 +65,7 @@ export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   'proposesAgain',
   'outbids',
   'knowsAlready',
-  // Late messages that are ignored. A late cancel is not listed, because one follows every lock timeout.
+  // Late messages that are ignored. Late cancels are left out, because every lock timeout is followed by one.
   'notMine:worked',
   'notMine:vote',
   'notMine:ack',

@@ -34,7 +34,7 @@ function answerCaption({ outcome, why, values }: Answer): string {
   if (why === 'noVote') return 'aborted: missing vote'
   if (why === 'noStep') return 'undone: timeout'
   if (outcome === 'abort') return why === 'duplicate' ? 'duplicate ID' : failureText(why)
-  // Only an audit returns several values, because a saga that writes reads at most one row.
+  // Only an audit returns several values. A saga with writes reads at most one row.
   return values.length > 1 ? `total $${total(values)}` : 'OK'
 }
 

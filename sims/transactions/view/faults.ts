@@ -6,8 +6,8 @@ import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /**
- * Explains faults only if there is a single, separate coordinator. With several coordinators, another one may take
- * over.
+ * Explains the effects of faults. Applies only if there is a single, separate coordinator, because otherwise another
+ * coordinator may take over.
  */
 export function explainFaults(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
   const participants = sites.filter(({ node }) => node.process === 'participant')

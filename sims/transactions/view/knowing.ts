@@ -1,4 +1,4 @@
-// The "See as one node" view: a server's own card, from its state and the messages that it has received.
+// The "See as one node" view: draws a server's card using only its own state and the messages that it has received.
 
 import { CLIENT, type KnownNode, type LocalHistory, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { TransactionMessage } from '../protocol/messages.ts'
@@ -30,7 +30,7 @@ function self(past: LocalHistory<TransactionsSystem>): KnownNode {
   })
 }
 
-/** The key of the row written by the latest log record that has writes. */
+/** The key of the most recently written row, according to the log. */
 function lastKey({ self: node }: LocalHistory<TransactionsSystem>): string | undefined {
   if (node.process !== 'participant') return undefined
   const record = node.disk.log.findLast((each) => 'effects' in each && each.effects.length > 0)

@@ -34,7 +34,8 @@ export function isRequestLost(tx: string, id: NodeId, view: PictureView): boolea
   if (outage === undefined || wait?.phase !== 'works') return false
   const { latencyMaxUs, workOrder } = view.settings
   const { silent, sentUs } = wait
-  // If sites execute sequentially, only the first participant without a reply has been sent its request.
+  // If sites execute sequentially, the request has been sent only to the first of the participants that have not
+  // replied.
   if (!(workOrder === 'inOrder' ? silent[0] === id : silent.includes(id))) return false
   return (
     outage.fromUs <= sentUs + latencyMaxUs &&

@@ -17,8 +17,8 @@ interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
 }
 
 /**
- * The range of step lines on the card. The minimum is three because a deposit has three steps, even with fewer
- * participants.
+ * The minimum and maximum number of step lines on the card. The minimum is three because a deposit has three steps,
+ * even with fewer than three participants.
  */
 const STEP_LINES = { least: 3, most: 4 }
 
@@ -39,7 +39,10 @@ export function orchestratorParts(site: Site): NodePart[] {
   ]
 }
 
-/** The open saga to show: the oldest saga that is compensating, or else the oldest that writes, or else an audit. */
+/**
+ * Picks the open saga to show, in this order of priority: the oldest saga that is compensating, the oldest saga with
+ * writes, and an audit.
+ */
 function findOpen({ state }: Site): Saga | undefined {
   const open = Object.values(state.sagas)
   return (

@@ -33,7 +33,10 @@ const MAX_COLUMNS = 40
 export const MAX_RECENT_REQUESTS = 12
 /** How many of the latest transactions are searched for a split decision. */
 const RECENT_VERDICTS = 40
-/** A split decision stays on the cards, regardless of its age, while it is among this many most recent transactions. */
+/**
+ * A split decision stays on the cards, regardless of its age, as long as its transaction is one of the last
+ * `LATEST_VERDICTS` transactions.
+ */
 const LATEST_VERDICTS = 3
 
 export function picture(view: PictureView) {

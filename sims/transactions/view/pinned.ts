@@ -1,4 +1,5 @@
-// Keeps a stuck, blocked, split, aborted or compensated transaction on the cards while newer ones arrive.
+// Pins stuck, blocked, split, aborted or compensated transactions, so that they stay visible on the cards as newer
+// transactions arrive.
 
 import { isHalfDone } from '../observer/sagas.ts'
 import { hasSplitOutcome } from '../observer/truth.ts'

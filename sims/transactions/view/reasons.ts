@@ -11,7 +11,7 @@ import { isUndoingTimeout } from './orchestratorCard.ts'
 import { findSetback } from './overview.ts'
 import { nodeName, nodeNames, type Site } from './siteState.ts'
 
-/** A reply counts as late after this many times the longest one-way delay. */
+/** A reply counts as late once the wait exceeds this multiple of the longest one-way delay. */
 const LATE_AFTER_DELAYS = 5
 
 export function explainWait(site: Site, view: PictureView): string | undefined {
@@ -27,7 +27,7 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   ].find(Boolean)
 }
 
-/** Whether a reply awaited since `sinceUs`, on the site's own clock, is overdue. */
+/** Whether a reply is overdue. `sinceUs` is when the site began waiting, on its own clock. */
 export function isLate({ node, settings }: Site, sinceUs: number): boolean {
   return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
 }

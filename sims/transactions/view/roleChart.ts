@@ -1,7 +1,6 @@
-// State charts for the parties of a transaction: the two-phase commit coordinator and participants, the Paxos Commit
-// leaders and acceptors, a saga at its orchestrator, and a step at its site. They are drawn beside the run, and the
-// sweeps check every state change against them. A transition that passes through several states in one event is not
-// drawn.
+// State charts for each role in a transaction: the two-phase commit coordinator and participants, the Paxos Commit
+// leaders and acceptors, the saga orchestrator, and a saga step at its site. They are drawn beside the run, and tests
+// check every state change against them. A transition that passes through several states in one event is not drawn.
 
 import { undoName } from '../protocol/site/step.ts'
 import type { Memory } from '../protocol/state.ts'
@@ -14,7 +13,7 @@ interface Move {
   readonly from: string
   readonly to: string
   readonly event: string
-  /** null for a transition that is not drawn, because it combines several or can start from any state. */
+  /** Null hides the arrow. Used for transitions that combine several others or can start in any state. */
   readonly label: string | null
 }
 
@@ -26,7 +25,10 @@ export interface RoleChart {
    */
   readonly roles: Readonly<Record<string, string>>
   readonly moves: readonly Move[]
-  /** The state of a transaction, or of a step given by its name, at a node that is up. */
+  /**
+   * Returns the chart state of a transaction or saga step at a running node. `name` is the transaction id or the step
+   * name.
+   */
   readonly roleIn: (memory: Memory, name: string) => string
 }
 

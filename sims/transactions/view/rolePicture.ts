@@ -71,7 +71,7 @@ function stepsOf({ nodes, truth }: PictureView, tx: string): readonly Party[] {
   )
 }
 
-/** Returns a predicate for whether the latest event caused a given transition. */
+/** Returns a predicate that tests whether the latest event caused a given transition. */
 function moveMade({ before }: PictureView, chart: ChartName, parties: readonly Party[]) {
   const made =
     before === null || !isSite(before)

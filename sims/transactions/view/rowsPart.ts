@@ -68,8 +68,8 @@ function drawRow({ state, recent }: Site, key: string): RowPicture {
 }
 
 /**
- * The change to the first row written by `recent[age]`, such as "−$10". Empty if the previous value is older than the
- * recent records.
+ * Formats how much the record `recent[age]` changed the first row that it wrote, such as "−$10". Empty if the row's
+ * previous value is not in the recent records.
  */
 export function changeText({ node, recent }: Site, age: number): string {
   const [effect] = committedEffects(recent[age]!.record)

@@ -1,5 +1,5 @@
-// The input of participant and coordinator cards: a site's memory, or the state recovered from its disk while it is
-// down.
+// The data from which participant and coordinator cards are drawn: a site's memory or, while the site is down, the
+// state recovered from its disk.
 
 import { type Hue, type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
 import type { Setback } from '../observer/setbacks.ts'
@@ -48,7 +48,7 @@ export interface Site extends Context {
   readonly recent: readonly RecentRecord[]
 }
 
-/** The number of recent log records that a card reads, which bounds its cost however long the log is. */
+/** How many recent log records a card reads. The limit keeps the drawing cost independent of the log's length. */
 const RECENT_RECORDS = 60
 
 /**
@@ -84,7 +84,7 @@ export function hueAt({ state, requests }: Site, tx: string): Hue {
   return tx in state.deals || tx in state.sagas ? hueOfName(tx) : hueOfFinished(tx, requests)
 }
 
-/** A node's display name. A lesson that relabels its nodes puts the labels into their plans. */
+/** A node's display name. If a lesson relabels its nodes, the labels are stored in each node's `plan`. */
 export function nodeName({ node }: Site, id: NodeId): string {
   return (node.plan.labels as Readonly<Record<NodeId, string>> | undefined)?.[id] ?? id
 }

@@ -8,8 +8,8 @@ import { isRecent } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /**
- * Explains the participant's latest takeover. The text is shown while the takeover is recent, or while its outcome is
- * the participant's last log record.
+ * Explains the participant's latest takeover. The text is shown while the takeover is recent, or while the
+ * participant's last log record is the resulting commit or abort.
  */
 export function explainTakeover(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const takeover = truth.ledger.takeovers[site.node.id]

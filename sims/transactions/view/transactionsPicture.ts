@@ -119,7 +119,10 @@ function rowsText(rows: Memory['rows']): string {
     .join(' ')
 }
 
-/** The sum of all accounts. While any lock is held, a difference is attributed to a transfer in progress. */
+/**
+ * The sum of all account balances. If it differs from the initial total while any lock is held, the difference is
+ * attributed to a transfer in progress.
+ */
 function totalOf(keepers: readonly Node[], truth: Truth): LedgerPicture['total'] {
   const names = Object.keys(truth.initial).filter(isAccount)
   if (names.length === 0 || keepers.some(({ memory }) => memory === null)) return null

@@ -1,4 +1,4 @@
-// Explains from the current state why a client has no reply, and why a participant cannot release its locks.
+// Uses the current state to explain why a client has no reply, and why a participant cannot release its locks.
 
 import {
   type Fact,

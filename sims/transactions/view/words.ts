@@ -1,5 +1,5 @@
-// Sentence templates for the notes of participants, coordinators and clients. Each decision and rejection states its
-// reason.
+// Message templates for the notes that participants, coordinators and clients emit. Each decision and rejection states
+// its reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { type CodeOf, defineWords } from '../../../src/kit/index.ts'

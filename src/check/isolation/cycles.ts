@@ -73,8 +73,8 @@ export function explainCycle(found: Cycle, history: History): Violation {
 }
 
 /**
- * Explains a set of alternative cycles, where every possible version order contains at least one of them. The history
- * proves only the least severe of their anomalies, so that anomaly is reported.
+ * Explains a set of alternative cycles. Every possible version order contains at least one of these cycles, but it is
+ * not known which. Only the least severe of their anomalies is therefore proven, and that anomaly is reported.
  */
 export function explainAlternatives(cycles: readonly Cycle[], history: History): Violation {
   const rank = ({ anomaly }: Violation): number => ANOMALY_NAMES.indexOf(anomaly.name)
@@ -88,8 +88,8 @@ export function explainAlternatives(cycles: readonly Cycle[], history: History):
 }
 
 /**
- * Replaces runs of edges by a direct real-time edge. The graph omits transitive real-time edges, so a cycle may pass
- * through many unrelated transactions.
+ * Shortens a cycle by replacing consecutive edges with one direct real-time edge. The graph omits transitive real-time
+ * edges, so a cycle may pass through many unrelated transactions.
  */
 function shortenByRealTime(cycle: Cycle, history: History): Cycle {
   const starts = cycle.map(({ from }) => history[from]!.calledAt)

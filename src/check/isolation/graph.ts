@@ -18,7 +18,7 @@ export interface Version {
   readonly readers: readonly number[]
 }
 
-/** The writes to a register, or the appends to a list that no read returned. */
+/** Writes whose order is unknown: the writes to a register, or the list appends that no read observed. */
 export interface UnorderedWrites {
   readonly key: string
   /** Readers of the version that precedes all of these writes. */
@@ -32,8 +32,8 @@ export interface Graph {
 }
 
 /**
- * Limits the edges from each reader of the base version to the writers, because linking all pairs is quadratic. The
- * version order search adds the remaining edges on demand.
+ * Limits how many edges lead from each reader of the base version to the writers, because linking all pairs would be
+ * quadratic. The version order search adds the remaining edges on demand.
  */
 const MAX_EDGES_PER_BASE_READER = 16
 
@@ -91,8 +91,8 @@ function longestList({ reads }: KeyHistory, isCommitted: readonly boolean[]): re
 }
 
 /**
- * Builds the real-time edges between committed transactions. With `slack`, each transaction is treated as having
- * started that many invocations earlier.
+ * Builds the real-time edges between committed transactions. A `slack` of n relaxes the order: each transaction is
+ * treated as having started at the same time as the transaction n positions before it.
  */
 export function realTimeEdges({ history, isCommitted }: Transactions, slack = 0): readonly Dependency[] {
   const committed = [...history.keys()].filter((index) => isCommitted[index])
@@ -113,9 +113,10 @@ export interface EventEdge extends Edge {
 }
 
 /**
- * A serializable transaction is one event. Under snapshot isolation it is two: snapshot and commit. An `rw` edge leads from a
- * snapshot to a commit and every other edge the opposite way, so two adjacent `rw` edges do not connect. That is why snapshot
- * isolation allows write skew.
+ * Maps transactions to graph nodes (events). Under serializability, a transaction is one event. Under snapshot
+ * isolation it is two: snapshot and commit. An `rw` edge leads from a snapshot to a commit, and every other dependency
+ * leads from a commit to a snapshot, so two consecutive `rw` edges do not form a path. That is why snapshot isolation
+ * allows write skew.
  */
 export class Events {
   readonly count: number

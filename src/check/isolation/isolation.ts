@@ -23,11 +23,13 @@ import { VersionOrderSearch } from './versionOrder.ts'
 /** A violation, a reason why the check is undecided, or null if the level holds. */
 type Finding = Violation | Ambiguity | null
 
-/** How far snapshots may lag real time in successive search attempts, in transactions. */
+/**
+ * The slack values that the search tries in turn. Slack is how many transactions a snapshot may lag behind real time.
+ */
 const SLACKS = [0, 4, 16, 64]
 /**
- * Memory limit on the edges added for slack. A slack of n adds about n edges per transaction, so large histories use
- * less slack.
+ * Limits the number of edges added for slack, to bound memory use. A slack of n adds about n edges per transaction, so
+ * large histories use less slack.
  */
 const MAX_SLACK_EDGES = 2_000_000
 

@@ -45,8 +45,8 @@ export interface Ambiguity {
 export class Observations {
   readonly keys = new Map<string, KeyHistory>()
   /**
-   * Either the reason why the reads cannot be traced to writes, or a violation for a read that no isolation level
-   * allows. Null if there is no problem.
+   * The problem found, if any: either a reason why the reads cannot be traced to writes, or a read that violates every
+   * isolation level.
    */
   readonly problem: Ambiguity | Violation | null = null
   private readonly history: History

@@ -4,7 +4,7 @@ import type { Budget } from '../checkContext.ts'
 import { postorder } from '../components.ts'
 import type { Edge } from '../cycle.ts'
 
-/** The number of node moves that cost one budget step. Moving a node is much cheaper than visiting its edges. */
+/** Moving this many nodes costs one budget step. Moving a node is much cheaper than visiting its edges. */
 const MOVES_PER_STEP = 64
 
 export class TopologicalOrder<E extends Edge> {
@@ -14,7 +14,10 @@ export class TopologicalOrder<E extends Edge> {
   private readonly incoming: E[][]
   private readonly budget: Budget
 
-  /** `edges` must be acyclic. `preferred` lists every node; nodes move earlier only where an edge requires it. */
+  /**
+   * `edges` must be acyclic. `preferred` lists all nodes in the preferred order. A node is moved earlier only if an
+   * edge requires it.
+   */
   constructor(preferred: readonly number[], edges: readonly E[], budget: Budget) {
     this.budget = budget
     this.incoming = preferred.map(() => [])
@@ -51,8 +54,8 @@ export class TopologicalOrder<E extends Edge> {
   }
 
   /**
-   * Finds the edge's source and those of its ancestors that do not yet precede the edge's target. Maps each of these
-   * nodes to the next edge on its path toward the source.
+   * Searches backward from `edge.from` for the nodes that are not yet ordered before `edge.to`. Maps each node found to
+   * the next edge on its path to `edge.from`.
    */
   private findAncestors(edge: E): ReadonlyMap<number, E> {
     const ancestors = new Map([[edge.from, edge]])

@@ -1,6 +1,7 @@
-// Searches for an order of the unordered writes that keeps the dependency graph acyclic. The problem is NP-complete, but
-// completion order is usually almost right. The search starts there and only decides pairs of writes that conflict. On a dead
-// end it reverses the latest decision involved and keeps unrelated ones (dynamic backtracking).
+// Searches for an order of the unordered writes that keeps the dependency graph acyclic. The problem is NP-complete,
+// but completion order is usually almost right. The search starts from that order, and makes decisions only about pairs
+// of writes that conflict. At a dead end, it reverses the latest decision involved and keeps the unrelated decisions
+// (dynamic backtracking).
 
 import type { Budget } from '../checkContext.ts'
 import { endOf, type History } from '../history.ts'
@@ -40,7 +41,7 @@ interface Choice {
 
 interface Conflict {
   readonly cycle: Cycle
-  /** The conflicts that forced edges of the cycle. */
+  /** The earlier conflicts that forced some of this cycle's edges into the graph. */
   readonly causes: readonly Conflict[]
   /** The free decisions on which this conflict depends. */
   readonly decisions: Set<Choice>
@@ -51,8 +52,8 @@ interface SearchEdge extends EventEdge {
 }
 
 /**
- * The number of version comparisons that cost one budget step. Checking a version against its neighbor is much cheaper
- * than a graph search.
+ * This many version comparisons cost one budget step. Checking a version against its neighbor is much cheaper than a
+ * graph search.
  */
 const SCANS_PER_STEP = 8
 

@@ -1,5 +1,5 @@
-// Finds violations without searching. It detects two cases: an operation saw a value although every write of that value
-// had certainly been overwritten, or a value was replaced more often than it was written.
+// Finds violations without searching. It detects two cases: an operation saw a value that had certainly been
+// overwritten, or a value was replaced more often than it was written.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -7,7 +7,7 @@ import type { CellStep } from './cellOperations.ts'
 
 type StepOf = (operation: HistoryOperation) => CellStep
 
-/** The part of a cell that a single operation determines: the value, or only the last item of a list. */
+/** What a single operation reveals about a cell: its whole value or, for a list, only the last item. */
 type CellTag = string
 
 /** Returns completed operations that contradict each other, or null if these quick checks find none. */
@@ -33,8 +33,8 @@ export function findCellConflict(
 }
 
 /**
- * Returns the operations that replaced a value more often than it had been written, or null. `given` is 1 for the
- * initial value and 0 otherwise.
+ * Checks whether a value was replaced more often than it had been written. Returns the operations that replaced it if
+ * so, and null otherwise. `given` is 1 for the initial value and 0 otherwise.
  */
 function findExcessReplacements(
   takers: readonly HistoryOperation[],
@@ -82,8 +82,8 @@ function findStaleObservation(
 }
 
 /**
- * Adds an operation's observation and keeps at most two: that of the most recently invoked operation, and the most
- * recent one with a different value.
+ * Adds an operation's observation to `latest`. At most two observations are kept: the newest by invocation time, and
+ * the newest that has a different value.
  */
 function addObservation(
   latest: readonly ValueObservation[],

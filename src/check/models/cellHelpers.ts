@@ -42,8 +42,8 @@ export function createHelperLookup(
 }
 
 /**
- * Adds the open operations that could explain `operation`. Returns false if the index cannot determine them: when a
- * list is also overwritten, or for a cas that returned false.
+ * Adds the open operations that could explain the result of `operation`. Returns false if the index cannot answer that,
+ * which happens for a list that is also overwritten and for a cas that returned false.
  */
 function collectHelpers(
   operation: HistoryOperation,

@@ -1,4 +1,4 @@
-// Builds a model from a set of allowed operations on keys that each hold a value or a list.
+// Builds a model from a set of allowed operations. Each key holds either a value or a list.
 
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'

@@ -6,7 +6,7 @@ import { isList, textOf, type Value } from '../values.ts'
 import { type Cell, cellOf, displayValue, type Item, itemOf, List } from './cell.ts'
 import type { Step } from './model.ts'
 
-/** A compiled operation, with the facts about it that do not depend on the current state. */
+/** A compiled operation, with precomputed properties that do not depend on the current state. */
 export interface CellStep extends Step<Cell> {
   /** The only state in which the operation is legal, or null if there are several. */
   readonly needs: Cell | null
@@ -71,7 +71,10 @@ const cas: CellOperation = {
   },
 }
 
-/** Appending to a non-list treats it as an empty list. The output is the resulting list, or null. */
+/**
+ * Appends an item. A current value that is not a list is treated as an empty list. The output is the resulting list, or
+ * null.
+ */
 const append: CellOperation = {
   problem: ({ output }) =>
     output === null || isList(output)
@@ -88,7 +91,7 @@ const append: CellOperation = {
   refusal: ({ output }, held) => checkMessage('appendsOther', displayValue(output), held),
 }
 
-/** A mutex operation: legal only in state `needs`, which it changes to `gives`. */
+/** Builds a mutex operation that is legal only in state `needs` and changes the state to `gives`. */
 function mutexTransition(needs: Cell, gives: Cell): CellOperation {
   return {
     problem: () => null,

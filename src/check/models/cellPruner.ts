@@ -22,8 +22,8 @@ export class CellPruner implements Pruner<Cell> {
   private readonly givers = new Queues<Cell>()
   private readonly appenders = new Queues<Item>()
   /**
-   * Counts of unplaced operations. `openNeeders` counts the open ones that require a given cell. `vagueLeft` counts
-   * those that depend on the state without requiring one particular cell.
+   * Counts of unplaced operations. `openNeeders` maps each cell value to the number of open operations that require it.
+   * `vagueLeft` counts the operations that depend on the state but do not require one particular value.
    */
   private readonly openNeeders = new Map<Cell, number>()
   private vagueLeft = 0
@@ -76,8 +76,8 @@ export class CellPruner implements Pruner<Cell> {
   }
 
   /**
-   * True if an operation other than `exception` must still observe the cell, and no other operation can write it in
-   * time.
+   * True if overwriting this value would be a dead end: an operation other than `exception` must still observe it, and
+   * no other operation can write it again in time.
    */
   private isMissed(cell: Cell, exception: number): boolean {
     const needer = this.needers.first(cell, this.isPlaced, exception)

@@ -1,5 +1,5 @@
-// Derives the order of a key's updates when only one is possible: for a register whose values are each written once, or
-// a list whose items are each appended once.
+// Derives the order of a key's updates when only one order is possible. That is the case for a register in which each
+// value is written once, and for a list in which each item is appended once.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
@@ -19,8 +19,8 @@ export function forcedOrder(
 }
 
 /**
- * The zone of a written value. If `from < to`, the register held the value for that whole interval. Otherwise it held
- * the value at some point between them.
+ * The zone of a written value, as defined by Gibbons and Korach. If `from < to` (a forward zone), the register held the
+ * value for that whole interval. Otherwise (a backward zone), it held the value at some point in the interval.
  */
 interface Zone {
   readonly write: HistoryOperation | null
@@ -51,15 +51,18 @@ function orderOfWrites(
 }
 
 /**
- * Sorts writes by the lower bound of their zones. A write whose zone allows a choice of time can take effect at that
- * bound, or just after another zone that it would otherwise split.
+ * Sorts writes by the lower bound of their zones. A write with a backward zone can take effect at that bound. If the
+ * bound lies inside another write's forward zone, the write takes effect just after that zone.
  */
 function writesByZone(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)
   return [...zones].sort((a, b) => begins(a) - begins(b)).flatMap(({ write }) => write ?? [])
 }
 
-/** Orders appends as in the longest list returned, followed by the acknowledged appends that are not in it. */
+/**
+ * Orders the appends to match the longest list that any operation returned. Acknowledged appends that are missing from
+ * that list come last.
+ */
 function orderOfAppends(
   operations: readonly HistoryOperation[],
   initial: Value,

@@ -35,8 +35,8 @@ export function findListConflict(
 }
 
 /**
- * Finds a read that returned a shorter list than an earlier completed operation implies. Returns both operations, or
- * null.
+ * Finds a read that returned a list that is too short, given an operation that completed before it. Returns both
+ * operations, or null.
  */
 function findShrunkenList(
   closed: readonly HistoryOperation[],

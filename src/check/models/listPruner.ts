@@ -1,5 +1,5 @@
-// Search pruning for append-only lists. The longest list returned determines every earlier state, and a read cannot be
-// placed once the list has grown past its result.
+// Search pruning for append-only lists. The longest list that any operation returned determines every earlier state. A
+// read cannot be placed once the list is longer than the read's result.
 
 import { type HistoryOperation, isOpen } from '../history.ts'
 import { isList, type Value } from '../values.ts'

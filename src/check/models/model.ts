@@ -18,8 +18,9 @@ export interface Model {
   partOf(operation: HistoryOperation): string
   start(): Machine
   /**
-   * The only order of one part's updates that can be linearizable, or null if there may be several. Read-only
-   * operations are not included. Callers pass only those open operations that can affect a completed operation.
+   * Returns the order of one part's updates if only one order can be linearizable, or null if there may be several.
+   * Read-only operations are not included. Callers must first drop the open operations that cannot affect a completed
+   * operation.
    */
   forced(operations: readonly HistoryOperation[], initial: Value): readonly HistoryOperation[] | null
 }
@@ -33,8 +34,8 @@ export interface Machine<S = unknown> {
   /** Filters one part's operations, dropping the open ones that cannot affect any completed operation. */
   serving(operations: readonly HistoryOperation[]): readonly HistoryOperation[]
   /**
-   * Returns operations of one part that violate linearizability, if that can be seen without a search, and null
-   * otherwise. `state` is the initial state.
+   * Looks for a linearizability violation in one part without a search. Returns the conflicting operations, or null if
+   * it finds none. `state` is the initial state.
    */
   seenAtOnce(operations: readonly HistoryOperation[], state: S): readonly HistoryOperation[] | null
   /**
@@ -74,8 +75,8 @@ export interface Pruner<S = unknown> {
   /** True if, starting from this initial state, some operation can never be placed. */
   isHopeless(state: S): boolean
   /**
-   * True if this transition makes some completed operation impossible to place, or if the operation is open and no
-   * other operation needs its effect.
+   * True if placing this operation is pointless: either the state change makes some completed operation impossible to
+   * place, or the operation is open and no other operation needs its effect.
    */
   isVain(index: number, before: S, after: S): boolean
   /** True if the operation is a blind write that no unplaced operation could observe. */

@@ -31,8 +31,8 @@ function relevantOpenOperations(
 }
 
 /**
- * The open operations that write a value which some operation needs. If an open cas is retained, its expected value
- * becomes needed too.
+ * Returns the open writes whose values some other operation needs. If an open cas is retained, its expected value
+ * counts as needed too.
  */
 function neededWrites(
   open: readonly HistoryOperation[],

@@ -1,4 +1,4 @@
-// Expands abbreviated histories, as used with Elle: those without invocations, and those without processes.
+// Expands abbreviated histories, which omit invocations or process ids. Such histories are used with Elle.
 
 import { isList, textOf, type Value } from '../values.ts'
 import { BadHistory } from './badHistory.ts'

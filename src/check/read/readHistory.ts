@@ -45,7 +45,8 @@ export function readHistory(
   onOps: (read: number) => void = () => {},
   checkSize: (operations: number) => void = () => {},
 ): ReadHistory {
-  // Convert CR-only line endings. Otherwise a comment would never end, and everything would be reported on line 1.
+  // Convert CR-only line endings. Otherwise a line comment would extend to the end of the file, and every error would
+  // be reported on line 1.
   const text = given.includes('\n') ? given : given.replaceAll('\r', '\n')
   const invocations = countInvocations(text)
   if (invocations > MAX_LINES / 2) throw new BadHistory(null, TOO_LONG)
@@ -113,8 +114,8 @@ function operationOf({ begin, calledAt, end, endedAt }: Pair, arePairs: boolean)
 }
 
 /**
- * The outcome and output of an operation. A failed operation had no effect, except that a cas reporting a mismatch
- * counts as a successful read.
+ * The outcome and output of an operation. A failed operation had no effect. As an exception, a cas that failed because
+ * of a mismatch counts as a successful read.
  */
 function completionResult(
   end: ParsedOp | null,

@@ -7,8 +7,8 @@ import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
 
 /**
- * One attempt is limited both in steps and as a fraction of the budget. All attempts together are limited to a multiple
- * of the budget.
+ * Each attempt is limited to a fixed number of steps and to a fraction of the budget. All attempts together are limited
+ * to a multiple of the budget.
  */
 const MAX_STEPS_PER_ATTEMPT = 100_000
 const MAX_ATTEMPT_BUDGET_SHARE = 1 / 20
@@ -51,8 +51,8 @@ export class Attempts {
   }
 
   /**
-   * The operations for one attempt: `closed` plus all others as open. Irrelevant open operations are dropped if that is
-   * cheap to determine.
+   * Returns the operations for one attempt: those in `closed` unchanged, and all others treated as open. Irrelevant
+   * open operations are dropped if they are cheap to identify.
    */
   private with(closed: readonly HistoryOperation[]): readonly HistoryOperation[] {
     const kept = new Set(closed)
@@ -73,5 +73,7 @@ export class Attempts {
   }
 }
 
-/** The helper index is used only if the history is more than this many times larger than the chosen subset. */
+/**
+ * The index of open operations is used only if the history is more than this many times as large as the chosen subset.
+ */
 const MIN_RATIO_FOR_HELPER_INDEX = 4

@@ -25,7 +25,7 @@ export class AvailableOperations {
   }
 
   /**
-   * The next element in the ring, or for a removed element its successor at the time of removal. The sentinel is
+   * The next element in the ring. For a removed element, returns its successor at the time of removal. The sentinel is
    * followed by the first element.
    */
   after(index: number): number {

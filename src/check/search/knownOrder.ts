@@ -6,16 +6,16 @@ import type { Rules } from './rules.ts'
 
 export interface Placement {
   /**
-   * The resulting order. If `isWhole` is false, it ends where real time or a result contradicts the given order of
-   * updates.
+   * The resulting order. If `isWhole` is false, the order is cut off at the point where the given order of updates
+   * contradicts real time or an operation's result.
    */
   readonly order: readonly HistoryOperation[]
   readonly isWhole: boolean
 }
 
 /**
- * Places the operations of one part around the given order of updates. `operations` must not be empty. Open operations
- * that are not in `changes` are omitted.
+ * Interleaves one part's other operations with its updates, which are given in order in `changes`. `operations` must
+ * not be empty. Open operations that are not in `changes` are omitted.
  */
 export function placeAroundUpdates(
   changes: readonly HistoryOperation[],
@@ -61,8 +61,8 @@ function statesAfter(
 }
 
 /**
- * The smallest number of updates, at least `floor`, after which the read-only operation is legal. Null if there is
- * none.
+ * Finds the earliest legal position for a read-only operation, as the number of updates that precede it. The result is
+ * at least `floor`, or null if there is no such position.
  */
 function firstSlot(
   operation: HistoryOperation,

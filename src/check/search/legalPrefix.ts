@@ -1,10 +1,13 @@
-// Finds the legal prefix of an order that was built with some operations treated as open, or that ends in a
-// contradiction.
+// Finds the legal prefix of an order. The rest of the order may be illegal because some operations were treated as open
+// when it was built, or because it ends in a contradiction.
 
 import { endOf, groupOperations, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
 
-/** The longest prefix of `order` that is legal for the operations' actual results and skips no required predecessor. */
+/**
+ * The longest prefix of `order` in which every operation returns its recorded result and comes after all its required
+ * predecessors.
+ */
 export function legalPrefix(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],

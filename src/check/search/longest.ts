@@ -1,4 +1,4 @@
-// When no complete legal order exists, finds the longest partial order and the operations that cannot follow it.
+// When no complete legal order exists, finds the longest legal prefix and the operations that cannot follow it.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import type { LongestOrder } from '../verdict.ts'
@@ -7,7 +7,7 @@ import { legalPrefix } from './legalPrefix.ts'
 import { Replay } from './replay.ts'
 import type { Rules } from './rules.ts'
 
-/** Describes a partial order: the state after each operation, and why each candidate cannot be placed next. */
+/** Describes a legal prefix: the state after each operation, and why each candidate cannot be placed next. */
 export function buildLongestOrder(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -37,8 +37,8 @@ export function missingFrom(
 }
 
 /**
- * Binary-searches for the longest prefix of the operations, in completion order, that has a legal order, and returns
- * that order. A prefix that includes all of `broken` has no legal order. The next shorter prefix usually does, so it is
+ * Sorts the operations by completion, and binary-searches for the longest prefix that has a legal order. Returns that
+ * order. A prefix that includes all of `broken` has no legal order. The next shorter prefix usually has one, so it is
  * tried first.
  */
 export function orderOfLongestPrefix(

@@ -39,8 +39,8 @@ function sessionsOf(operations: readonly HistoryOperation[]): number[][] {
 }
 
 /**
- * Within each group, adds an edge to every operation from each of its direct real-time predecessors (the transitive
- * reduction).
+ * Builds the transitive reduction of real-time order within each group: every operation gets an edge from each of its
+ * direct predecessors.
  */
 function intervalEdges(
   operations: readonly HistoryOperation[],

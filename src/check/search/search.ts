@@ -53,7 +53,7 @@ export class Search {
   /** Operations tried so far. */
   steps = 0
   private readonly problem: Problem
-  /** The longest partial order that reached a dead end. */
+  /** The longest legal prefix that ended in a dead end. */
   private longest: readonly number[] = []
   private longestPlaced = -1
 
@@ -70,14 +70,14 @@ export class Search {
 
   // Candidates for the next position.
   private readonly available: AvailableOperations
-  /** The number of available required operations in each equivalence class. */
+  /** For each equivalence class, the number of required operations that are available to be placed. */
   private readonly availableOf = new Map<number, number>()
   private readonly waits: Int32Array
   /** The next candidate to try, or a ring's sentinel once that ring is exhausted. */
   private cursor: number
   /**
-   * `goal` is the available required operation that completes first. While `isAiming` is true, only the goal and the
-   * candidates that enable it are tried.
+   * Among the required operations that are available, `goal` is the one that completes first. While `isAiming` is true,
+   * only the goal and the candidates that enable it are tried.
    */
   private goal = -1
   private isAiming = false
@@ -120,7 +120,7 @@ export class Search {
     return 'order'
   }
 
-  /** The complete order if one was found, and otherwise the partial order with the most required operations. */
+  /** The complete order if one was found, and otherwise the legal prefix with the most required operations. */
   best(): readonly number[] {
     return this.placed > this.longestPlaced ? this.frames.map(({ index }) => index) : this.longest
   }
@@ -198,8 +198,8 @@ export class Search {
   }
 
   /**
-   * True for a blind write that would overwrite an unobserved open operation, or that should wait until `dead` is
-   * placed.
+   * True if this operation is a blind write that must not be placed yet: either it would overwrite an open operation
+   * that nothing has observed, or `dead` must be placed first.
    */
   private isHiding(index: number): boolean {
     const { steps, mustPlace, partOf } = this.problem
@@ -217,7 +217,10 @@ export class Search {
     return !watch?.isVain(placeInPart[index]!, this.values[before], this.values[after])
   }
 
-  /** True if some available operation that depends on the state would be legal directly after the given operation. */
+  /**
+   * True if this operation's effect can be observed, that is, if some available state-dependent operation would be
+   * legal directly after it.
+   */
   private isSeen(index: number, after: number): boolean {
     const { partOf, steps } = this.problem
     const { available } = this

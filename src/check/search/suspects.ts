@@ -4,9 +4,9 @@ import { endOf, type HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
 
 /**
- * Looks for a small violating set among the operations that share a value with `stuck` and those that came just before
- * it. The number taken from each group doubles with every attempt, up to `most`. Returns null if no attempt finds a
- * violation.
+ * Looks for a small violating set in two groups of operations: those that share a value with `stuck`, and those that
+ * came just before `stuck`. The number taken from each group doubles with every attempt, up to `most`. Returns null if
+ * no attempt finds a violation.
  */
 export function suspectsAround(
   stuck: HistoryOperation,

@@ -1,5 +1,5 @@
-// One attempt to find a legal order. It uses the known or forced order of updates if there is one, and searches
-// otherwise.
+// One attempt to find a legal order. If the order of updates is known or can be derived, it is used directly. Otherwise
+// the attempt runs a search.
 
 import { endOf, groupOperations, type HistoryOperation, isOpen } from '../history.ts'
 import { placeAroundUpdates } from './knownOrder.ts'
@@ -44,14 +44,14 @@ export class Trial {
   }
 
   /**
-   * The complete order if one was found, and otherwise the longest partial order. Open operations are included only if
+   * The complete order if one was found, and otherwise the longest legal prefix. Open operations are included only if
    * needed.
    */
   best(): readonly HistoryOperation[] {
     return this.order
   }
 
-  /** Searches for the longest partial order when no complete one exists. Returns true if the search was exhaustive. */
+  /** Searches for the longest legal prefix when no complete order exists. Returns true if the search was exhaustive. */
   lengthen(budget: number): boolean {
     return this.goOn(searchFor(this.operations, this.rules, false), budget) === 'none'
   }
@@ -108,7 +108,8 @@ function countCompleted(operations: readonly HistoryOperation[]): number {
 }
 
 /**
- * Creates a search. With `seesAhead`, it prunes dead ends: it decides faster, but may miss the longest partial order.
+ * Creates a search. If `seesAhead` is true, the search prunes dead ends. It then reaches a verdict faster, but may miss
+ * the longest legal prefix.
  */
 function searchFor(operations: readonly HistoryOperation[], rules: Rules, seesAhead: boolean): Search {
   const { model, machine, precedence } = rules

@@ -14,7 +14,10 @@ export interface Twins {
   readonly sooner: readonly (readonly number[])[]
 }
 
-/** `operations` must list completed operations before open ones, each in invocation order. */
+/**
+ * Finds the twins of each operation. `operations` must list completed operations before open ones, with each group in
+ * invocation order.
+ */
 export function twinsAmong(
   operations: readonly HistoryOperation[],
   kinds: Int32Array,

@@ -1,5 +1,5 @@
-// Every option of a design: its standard spelling, its aliases, and where it applies. The parser, the serializer, the
-// property panel and the reference page all read this one list. Defaults belong to the load system.
+// The catalog of design options, with each option's standard spelling, aliases and scope. The parser, the serializer,
+// the property panel and the reference page all read this one list. The default values are defined by the load system.
 
 import { modeOf, PRIMARY_MODES, type ReplicationMode } from '../database.ts'
 import type { Component, Options } from '../design.ts'
@@ -51,8 +51,8 @@ export function connectionOptions(caller: Kind): readonly OptionSpec[] {
 }
 
 /**
- * The replication mode implied by an option such as `2 replicas` or `W=2`, for use when no mode is named. Null if there
- * is none.
+ * Infers the replication mode from an option such as `2 replicas` or `W=2`, for use when the text names no mode.
+ * Returns null if no option implies a mode.
  */
 export function impliedMode(options: Options): ReplicationMode | null {
   const specs = DATABASE_OPTIONS.filter(({ key, modes }) => modes !== undefined && key in options)

@@ -40,8 +40,8 @@ function defineForm(spelling: string, read: Form['read']): Form {
 }
 
 /**
- * Returns the quantity's value for this option, or null if the unit does not fit. A unitless number is accepted as a
- * count, or, next to a keyword, as a share or a rate per second.
+ * Returns the quantity's value for this option, or null if the unit does not fit. A unitless number is always accepted
+ * as a count. It is accepted as a share or a per-second rate only if it comes with a keyword.
  */
 function valueFor({ type }: OptionSpec, spelling: string, { type: unit, value }: Quantity): number | null {
   if (unit !== 'number') return unit === type ? value : null

@@ -1,4 +1,4 @@
-// The options of users and of the servers that handle their requests.
+// The options for the users component and for servers.
 
 import { MS } from '../../kit/util/time.ts'
 import type { Kind } from '../kinds.ts'

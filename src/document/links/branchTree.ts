@@ -1,5 +1,5 @@
-// Packs the other branches of a session, and the run being compared, into a link. Each branch is stored as a diff
-// against the displayed run, so a branch of an unmodified scenario takes only a few characters.
+// Packs a session's other branches and its comparison run into a link. Each branch is stored as a diff against the
+// displayed run, so a branch of an unmodified scenario takes only a few characters.
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
@@ -87,7 +87,9 @@ function isWhole(value: unknown, most: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= most
 }
 
-/** Unpacks a comparison that has its own settings and rules, and validates them as for any document. */
+/**
+ * Unpacks a comparison run that has its own settings and rules, and validates them like those of any other document.
+ */
 function unpackLinkComparison(value: unknown, own: RunDocument, sims: readonly Sim[]): LinkComparison | null {
   if (!Array.isArray(value)) return null
   const [name, settings, broken] = value as unknown[]

@@ -44,7 +44,7 @@ const VERSION = 6
 /** The result of reading a link. `family` holds the other branches, if the link has any. */
 export interface LinkReadResult extends DocumentReadResult {
   readonly family?: LinkBranchTree
-  /** The practice task for which the run is opened, if any. */
+  /** The practice task that the link opens, if any. */
   readonly task?: string
 }
 
@@ -113,8 +113,8 @@ export function writeFile(document: RunDocument): string {
 const ADDRESS = /^[\w/.:~-]+$/
 
 /**
- * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link without these
- * parameters predates them, so it uses version 1 of both.
+ * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that omits
+ * these parameters was created before they existed, so it uses version 1 of both.
  */
 async function readFragment(
   fragment: string,

@@ -1,5 +1,6 @@
 // A mark is a short prefix of a run's fingerprint, taken after 8, 12, 16, 24, 32 … events. Two runs have the same marks
-// until they diverge, so the marks show where a run differs if its link was written by another version.
+// until they diverge. If a link from another version of Netsplit replays differently, its marks show where the
+// difference begins.
 
 import { formatThousands } from '../../kit/util/result.ts'
 
@@ -29,7 +30,7 @@ export function readMarks(text: string): readonly string[] | null {
 
 /**
  * Describes where this run diverges from the recorded one. `given` holds the recorded marks, and `own` holds this run's
- * marks. If not null, `by` is an event number at which the runs are already known to differ. Returns null if the marks
+ * marks. `by` is an event number at which the runs are already known to differ, or null. Returns null if the marks
  * match and `by` is null.
  */
 export function divergenceText(

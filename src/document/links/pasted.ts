@@ -30,7 +30,8 @@ function joinWrappedLines(text: string): string {
 }
 
 /**
- * True if the link ends with the `v` parameter, which is always written last and so shows that the link is complete.
+ * True if the link ends with the `v` parameter. That parameter is always written last, so its presence shows that the
+ * link is complete.
  */
 function isWhole(link: string): boolean {
   return /[?&]v=\d+\W*$/.test(link)

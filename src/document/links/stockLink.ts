@@ -1,5 +1,5 @@
-// Builds links to unmodified scenarios. This is a separate module so that the page can show such links before it has
-// loaded the full link reader and writer.
+// Builds links to unmodified scenarios. This is a separate module so that the page can show such links without loading
+// the full link parser and serializer.
 
 import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'

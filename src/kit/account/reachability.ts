@@ -50,8 +50,8 @@ export function waitFor(ids: readonly NodeId[]): string {
 }
 
 /**
- * Returns a condition that names the running clients that cannot reach any of these servers, or an empty list if there
- * are no such clients.
+ * Returns a condition that lists the clients that are running but cannot reach any of these servers. Returns an empty
+ * list if there are no such clients.
  */
 export function strandedClients(
   view: View & Pick<WorldView, 'nodes'>,

@@ -8,7 +8,10 @@ import type { AnySystem, NoteCode, SystemTypes } from '../../engine/systemTypes.
 export type AccountView<S extends SystemTypes = AnySystem> = WorldView<S> & { readonly truth: S['truth'] }
 
 export interface AccountWords<S extends SystemTypes = AnySystem> {
-  /** Describes the notes that are worth reporting, in the past tense. `view` is the state after the event. */
+  /**
+   * Formatters for the notes that are worth reporting, by note code. The text is in the past tense. `view` is the state
+   * after the event.
+   */
   readonly events?: {
     readonly [Code in NoteCode<S>]?: (
       fields: S['notes'][Code]['fields'],
@@ -23,18 +26,18 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   conditions?(view: AccountView<S>): readonly Condition[]
   /** The node's role, such as "the leader" in "You crashed the leader, n1". */
   role?(node: NodeId, view: AccountView<S>): string | null
-  /** Describes an order without a subject, such as "added n5". Return null for the default wording. */
+  /** Describes an order as a verb phrase with no subject, such as "added n5". Return null for the default wording. */
   order?(order: Order, node: NodeId): string | null
   /** Names of the client orders that do not start an operation in the history. */
   readonly commands?: readonly string[]
   /**
-   * Set if it matters which client sends a request. Descriptions of the user's requests then name the client: "You ran
-   * COMMIT as c1".
+   * Set if it matters which client sends a request. The description of a user's request then includes the client, as in
+   * "You ran COMMIT as c1".
    */
   readonly namesClient?: true
   /**
-   * True if the operation was started by this order. Needed if a client may skip an order or add operations of its own
-   * around it.
+   * True if this order started the operation. Implement it if a client may skip an order, or may run extra operations
+   * before or after it.
    */
   isOperationOf?(order: Order, operation: Operation): boolean
   /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */
@@ -46,9 +49,9 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   /** Describes how a request that a fault interrupted succeeded, as a clause. Return null to use its reply. */
   fate?(operation: Operation, view: AccountView<S>): string | null
   /**
-   * Finds the request that the harm in this row affected. Implement it if the system's requests start at the same times
-   * regardless of server faults. An action is then blamed if the same request is unharmed in a rerun without the
-   * action, regardless of how common such harms are.
+   * Returns the request that was harmed in this row. Implement it if server faults never change when the system's
+   * requests start. Blame is then decided per request rather than from the rate of such harms: an action is blamed if
+   * the same request is unharmed in a rerun without that action.
    */
   findHarmed?(row: number, view: AccountView<S>): Operation | undefined
   /** Formats the count of each kind of harm. The keys are outcome fields or detail ids. */
@@ -56,8 +59,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   /** Timers that model user arrivals. "Why?" stops tracing causes at these timers. Default: `workload`. */
   readonly arrivalTimers?: readonly string[]
   /**
-   * The note field and the message field that identify a request. "Why?" uses them to follow one request through timers
-   * that serve many requests.
+   * The names of the note field and the message field that hold the request id. "Why?" uses them to follow one request
+   * through timers that are shared by many requests.
    */
   readonly requestFields?: { readonly note: string; readonly message: string }
 }
@@ -75,7 +78,7 @@ export interface AccountEvent {
    * rejoined".
    */
   readonly subject?: string
-  /** A second line for further events of this topic: "3 more elections followed". */
+  /** Formats a follow-up line for later events with the same topic, such as "3 more elections followed". */
   readonly repeats?: (count: number) => string
   /** The second line is as important as the first, as when it names the leader that remained. */
   readonly isRepeatImportant?: boolean
@@ -92,7 +95,8 @@ export interface Condition {
    */
   readonly tone: 'stuck' | 'safe' | 'event'
   /**
-   * Written in the past tense, or in both tenses ("n1 [waits|waited]") to use the present while the condition lasts.
+   * Write the text in the past tense, or give both tenses, as in "n1 [waits|waited]". The present tense is then used
+   * while the condition lasts.
    */
   readonly text: string
   readonly subject?: string
@@ -104,8 +108,8 @@ export interface Condition {
 }
 
 /**
- * The event to return for a note that records a failed request. It is needed in systems whose history holds only a
- * sample of the requests.
+ * Return this event for a note that records a failed request. It is needed in systems whose history holds only a sample
+ * of the requests.
  */
 export const FAILED_REQUEST: AccountEvent = { topic: 'errors', text: '' }
 

@@ -31,7 +31,7 @@ export interface Course {
   /** The id appears in links and stored progress, so it must not change. */
   readonly id: string
   readonly title: string
-  /** Courses are listed in ascending order. A story's default course is the first that contains it. */
+  /** Courses are listed in ascending order. If a story is in several courses, it defaults to the first of them. */
   readonly order: number
   readonly says: string
   readonly parts: readonly CoursePart[]

@@ -1,4 +1,4 @@
-// A challenge as the page shows it. Plain data, with every sentence ready for display.
+// The display data for a challenge. It is plain data, and all text is already formatted.
 
 export interface ChallengeBrief {
   /** The id of the challenge's scenario: "load/url-shortener". */

@@ -1,5 +1,5 @@
-// Ids for the faults of a drill. These faults are stored like the user's own, so only the id distinguishes them,
-// including in links and run files.
+// Ids for the faults that a drill injects. These faults are stored in the same way as user-injected faults, including
+// in links and run files, so only the id tells them apart.
 
 export const createDrillId = (index: number): string => `drill${index + 1}`
 

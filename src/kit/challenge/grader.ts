@@ -1,4 +1,4 @@
-// The interface that a system implements to have designs graded. The lab creates the runs, and the system injects
+// The interface that a system implements to support design grading. The lab creates the runs, and the system injects
 // faults and takes measurements.
 
 import type { Intervention } from '../../engine/intervention.ts'
@@ -42,7 +42,7 @@ export interface TrialResult {
 export interface Measurement {
   /** Null if there was nothing to measure, which fails the requirement. */
   readonly value: number | null
-  /** The time in the run that shows the measured result, and an explanation of what happens then. */
+  /** The time in the run at which the measured result is visible. `explanation` says what happens at that time. */
   readonly atUs: number
   readonly explanation: string | null
   readonly component: string | null

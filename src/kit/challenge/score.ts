@@ -7,7 +7,10 @@ export interface RequirementScore {
   readonly text: string
   /** `skipped` means that nothing was measured, because the design lacks a request path that the challenge requires. */
   readonly status: 'passed' | 'failed' | 'skipped'
-  /** The metric that the figures refer to: the first limit that was missed, or else the requirement's first limit. */
+  /**
+   * The metric that `measured` and `required` refer to. It is the first metric that missed its limit or, if none did,
+   * the requirement's first metric.
+   */
   readonly metric: string | null
   /** The worst value across all runs. Null if the requirement has no numeric limit, or if nothing was measured. */
   readonly measured: Figure | null
@@ -18,7 +21,10 @@ export interface RequirementScore {
   readonly seed: string | null
   /** Describes which time range of the worst run was measured, and what was counted. */
   readonly method: string | null
-  /** Names the bottleneck or the data loss. A passed requirement has an explanation only if its drill did not apply. */
+  /**
+   * Describes the bottleneck or the data loss. A requirement that passed has an explanation only if its drill did not
+   * apply to the design.
+   */
   readonly explanation: string | null
   /** The component to blame, if there is one. */
   readonly component: string | null
@@ -33,7 +39,7 @@ export interface Figure {
 /** A design's cost, and the design text as it will be graded. Both are known without running the design. */
 export interface PricedDesign extends Cost {
   readonly line: string
-  /** One sentence for each part of the design that the challenge overrides. */
+  /** One sentence for each design choice that the challenge overrides. */
   readonly overrides: readonly string[]
 }
 

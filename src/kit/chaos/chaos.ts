@@ -29,7 +29,7 @@ export interface ChaosOptions {
   readonly fromUs: number
   /** All faults are healed at this time. */
   readonly untilUs: number
-  /** The name of a timer that may be made to fire on several servers at once, or null if there is none. */
+  /** The name of a timer that a fault may force to fire on several servers at once, or null if there is none. */
   readonly timer: string | null
   /** Disruptive orders to send to random servers, such as an early timeout. */
   readonly chaosOrders: readonly Order[]
@@ -43,7 +43,7 @@ export interface ChaosOptions {
   readonly settings?: Settings
 }
 
-/** A fault class, which draws a set of commands to apply at the same time. */
+/** A fault class is a function that picks a random set of commands to apply at the same time. */
 type FaultClass = (dice: RandomSource, options: ChaosOptions) => readonly Command[]
 
 const CLASSES: Readonly<Record<string, FaultClass>> = {
@@ -121,7 +121,8 @@ function drawFaults(options: ChaosOptions): Intervention[] {
   const dice = createRandomSource(options.seed, 'chaos')
   const used = drawClasses(dice)
   const meanPauseUs = dice.pick([20_000, 100_000, 500_000])
-  // Some runs have only short faults, because a restart during an election finds different bugs than a long outage.
+  // Some runs have only short faults, because a quick restart during an election exposes different bugs than a long
+  // outage does.
   const longestUs = dice.pick([40_000, 300_000, 2_000_000])
   const list: Intervention[] = []
   let atUs = options.fromUs
@@ -197,7 +198,8 @@ function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions)
 }
 
 /**
- * Draws the fault classes of a run. Most runs get only a few, so that the same faults overlap often, and some get many.
+ * Picks the fault classes for a run. Most runs get only a few classes, so that faults of those classes overlap often.
+ * Some runs get many.
  */
 function drawClasses(dice: RandomSource): readonly string[] {
   const left = Object.keys(CLASSES)

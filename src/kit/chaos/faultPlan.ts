@@ -1,5 +1,5 @@
-// Fault plans are scripted sequences of faults. They do harm only with a specific order and timing, which random faults
-// would almost never produce. If a system offers plans, some chaos runs use one instead of random faults.
+// Fault plans are scripted sequences of faults. They target bugs that need a specific order and timing, which random
+// faults would almost never produce. If a system offers plans, some chaos runs use a plan instead of random faults.
 
 import type { Command } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -25,12 +25,13 @@ export interface Step {
 
 export interface FaultPlan<S extends SystemTypes = AnySystem> {
   /**
-   * Combinations of settings under which the plan can do harm. A run of the plan uses one of them, overriding the
-   * individually drawn settings.
+   * The combinations of settings under which the plan can cause a failure. A run that uses the plan picks one
+   * combination, which overrides the randomly picked settings.
    */
   readonly settings: readonly SomeSettings<S>[]
   /**
-   * Returns true if the plan can do harm to this cluster. If it returns false, another cluster is drawn for the run.
+   * Returns true if the plan can cause a failure in this cluster. If it returns false, another cluster is picked for
+   * the run.
    */
   readonly suits?: (topology: readonly ScenarioNode[]) => boolean
   /** Returns the steps in any order, or none if there are too few nodes for the plan. */

@@ -54,7 +54,7 @@ export function cutOutboundLinks(node: NodeId, servers: readonly NodeId[]): Shap
   return { name: `nobody hears ${node}`, links: oneWay([node], without(servers, [node])) }
 }
 
-/** Splits the servers into two halves that can both still reach the node `over`. */
+/** Splits the servers into two halves. Both halves can still reach the bridge node, `over`. */
 export function bridge(over: NodeId, servers: readonly NodeId[]): Shape {
   const others = without(servers, [over])
   const middle = Math.floor(others.length / 2)
@@ -67,7 +67,7 @@ export function bridge(over: NodeId, servers: readonly NodeId[]): Shape {
  */
 export function majoritiesRing(servers: readonly NodeId[]): Shape {
   const n = servers.length
-  const reach = Math.ceil(Math.floor(n / 2) / 2) // `reach` is the number of neighbors on each side, so 1 + 2·reach is the smallest such majority.
+  const reach = Math.ceil(Math.floor(n / 2) / 2) // `reach` is the number of neighbors on each side. It is the smallest value for which 1 + 2·reach nodes form a majority.
   const links: Link[] = []
   servers.forEach((a, i) => {
     servers.forEach((b, j) => {

@@ -60,7 +60,10 @@ function parseId(sim: Sim, id: string): Scenario | null {
   return topology && settings ? chaosScenario(sim, topology, settings) : null
 }
 
-/** Returns only those settings that must differ from the defaults for `chaosNodes` to add the same nodes. */
+/**
+ * Returns the minimal subset of `settings` that makes `chaosNodes` add the same nodes when all other settings have
+ * their defaults.
+ */
 function settingsBehindNodes(sim: Sim, settings: Settings): Settings {
   const { chaosNodes } = sim
   if (chaosNodes === undefined) return {}

@@ -1,7 +1,7 @@
-// Client logic for servers that may be down, slow or not the leader. The client runs one operation at a time. It
-// follows redirects, and on a timeout it retries at the next server with the same sequence number, so that servers can
-// deduplicate the command. It gives up after `clientRetries` retries. Each system defines its own requests and handles
-// the replies.
+// Client logic for talking to servers that may be down, slow or no longer the leader. The client runs one operation at
+// a time. It follows redirects, and on a timeout it retries at the next server with the same sequence number, so that
+// servers can deduplicate the command. It gives up after `clientRetries` retries. Each system defines its own requests
+// and handles the replies.
 
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
@@ -20,7 +20,7 @@ interface AnyTask {
 
 /** The client state common to all systems. Each system may extend it. */
 export interface RequesterMemory<Task> {
-  /** The session id: the node id, plus the boot time after a restart. */
+  /** The session id. It is the node id, with the boot time appended if the client has restarted. */
   readonly clientId: string
   /** Sequence number of the latest operation. */
   sequenceNum: number
@@ -60,8 +60,8 @@ export interface RequesterSpec<Task, Memory, M extends Message> {
 }
 
 /**
- * The linear backoff step, which is multiplied by the number of attempts so far. It applies after a rejection that has
- * no usable redirect.
+ * The step of the linear backoff: the delay is this value times the number of attempts so far. The client backs off
+ * after a rejection that has no usable redirect.
  */
 const BACKOFF_US = 25_000
 
@@ -126,8 +126,8 @@ export class Requester<Task extends AnyTask, Memory extends RequesterMemory<Task
   }
 
   /**
-   * Follows a redirect immediately. If there is no leader hint, or after as many redirects as there are servers, the
-   * client instead backs off before it tries the next server. Returns true if the client backs off.
+   * Follows a redirect immediately. If there is no leader hint, or if the client has already followed as many redirects
+   * as there are servers, it backs off and then tries the next server instead. Returns true if the client backs off.
    */
   onRedirect(
     memory: Memory,

@@ -1,5 +1,5 @@
-// The loop that clients share: run one operation at a time, queue the rest, retry after `clientTimeoutUs`, and give up
-// after `clientRetries` retries. It owns the `retry` timer.
+// The retry loop shared by all clients: run one operation at a time, queue the rest, retry after `clientTimeoutUs`, and
+// give up after `clientRetries` retries. It owns the `retry` timer.
 
 import type { Json } from '../../engine/json.ts'
 import type { Ctx, Outcome } from '../../engine/process.ts'

@@ -42,7 +42,10 @@ export interface NodeKind {
   readonly options: readonly string[]
 }
 
-/** Describes the clusters that can be built for a system. It is plain data, so that it can be sent to the page. */
+/**
+ * Describes the clusters that can be built for a system. It is plain data, so that the worker can send it to the main
+ * thread.
+ */
 export interface ClusterKit {
   /** The kinds of node. The first is the default. */
   readonly kinds: readonly NodeKind[]
@@ -51,7 +54,8 @@ export interface ClusterKit {
   /** Alternative names for kinds, in the singular, such as "database" for a participant. */
   readonly aliases?: Readonly<Record<string, string>>
   /**
-   * Set if the first node of the first kind starts as the primary. A node named as the primary is then sorted first.
+   * Set if the system starts with a primary, which is the first node of the first kind. If the text designates a node
+   * as the primary, that node is sorted first.
    */
   readonly hasPrimary?: true
   /**
@@ -65,8 +69,8 @@ export interface ClusterKit {
     readonly max?: number
   }[]
   /**
-   * The key of the replication factor setting, and one phrase that sets it. Text such as "5 nodes, 3 replicas" also
-   * changes this setting.
+   * `key` names the replication factor setting, and `phrase` is one phrase that sets it. Text such as "5 nodes, 3
+   * replicas" also changes this setting.
    */
   readonly copies?: { readonly key: string; readonly phrase: string }
 }

@@ -56,8 +56,8 @@ export function parseFreeForm(text: string, kit: ClusterKit): ClusterReading {
 }
 
 /**
- * Extracts the replication factor. Next to "5 nodes" or "3 shards", "2 replicas" means copies of each key rather than
- * additional nodes.
+ * Extracts the replication factor. If the text also says "5 nodes" or "3 shards", then "2 replicas" means two copies of
+ * each key rather than two additional nodes.
  */
 function takeCopies(
   groups: readonly Group[],
@@ -193,8 +193,8 @@ function complete(
 type Placed = Group & { readonly region: string | null }
 
 /**
- * Assigns a region to each node, and returns one entry per node. Nodes without a region go to the first region, unless
- * no node of their kind has a region, in which case they are spread over all regions.
+ * Assigns a region to each node, and returns one entry per node. If no node of a kind has a region, the nodes of that
+ * kind are spread over all regions. Otherwise, nodes without a region go to the first region.
  */
 function assignRegions(
   groups: readonly Group[],

@@ -9,7 +9,7 @@ import { distanceBetween, locatedIn } from './distances.ts'
 import { readWithSpans } from './text.ts'
 import { extractSettings, meaningOf } from './vocabulary.ts'
 
-/** An error message and the node that it concerns. `node` is omitted if it concerns the whole cluster. */
+/** An error message and the node that it refers to. `node` is omitted if the error is about the whole cluster. */
 export interface ClusterProblem {
   readonly error: string
   readonly node?: ClusterNode
@@ -101,8 +101,8 @@ function kindProblem(nodes: readonly ClusterNode[], { kinds }: ClusterKit): Clus
 }
 
 /**
- * Returns an error message for an unknown or repeated option. An option must match an example in its first word and
- * word count.
+ * Returns an error message for an unknown or repeated option. A valid option has the same first word and the same
+ * number of words as one of the examples.
  */
 function optionProblem({ id, options }: ClusterNode, examples: readonly string[]): string | null {
   const formOf = (option: string) => option.replace(/ \S+/g, ' _')

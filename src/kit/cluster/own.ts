@@ -11,7 +11,7 @@ import { type Builder, nodesOfLine } from './nodes.ts'
 export interface OwnCluster extends Builder {
   /** Title of the custom scenario, such as "Build a Raft cluster and break it". */
   readonly title: string
-  /** Settings that enable the client workload and make timeouts long enough for three continents. */
+  /** Settings that enable the client workload, with timeouts long enough for a cluster that spans three continents. */
   readonly settings: Settings
   /** The sandbox's initial cluster and settings. Default: the first preset, with the same settings. */
   readonly sandbox?: SandboxStart
@@ -66,8 +66,8 @@ export function withOwn(
 const OPENS_US = 2_000_000
 
 /**
- * Opens the scenario at OPENS_US or at the first successful write, whichever is later. The first write can be later in
- * a large cluster that spans continents.
+ * Opens the scenario at OPENS_US or at the first successful write, whichever is later. That write can come after
+ * OPENS_US in a large cluster that spans continents.
  */
 function opensAt(story: Story): Row {
   const written = story.history.find(({ f, outcome }) => f !== 'read' && outcome === 'ok')

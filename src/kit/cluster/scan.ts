@@ -1,4 +1,5 @@
-// Splits a cluster written in free form ("3 nodes in eu, 2 in us") into groups of nodes, regions and distances.
+// Splits a free-form cluster description, such as "3 nodes in eu, 2 in us", into groups of nodes, regions and
+// distances.
 
 import { ParseError, parseSmallNumber, SMALL_NUMBER } from '../topology/grammar.ts'
 import { isRegionName, LATENCY, parseDistance, parseLatencyUs } from '../topology/regionText.ts'
@@ -168,8 +169,8 @@ class Scanner {
   }
 
   /**
-   * Handles "in eu". Assigns the region to the preceding groups, stopping at one that already has a region or that
-   * states a total.
+   * Handles "in eu". Assigns the region to the preceding groups, working backward until it reaches a group that already
+   * has a region or that gives a total count.
    */
   private place(first: string): true {
     const regions = [this.addRegion(first)]

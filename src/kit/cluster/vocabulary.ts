@@ -7,7 +7,8 @@ import type { ClusterKit } from './cluster.ts'
 export interface Meaning {
   readonly kind: string
   /**
-   * `any` is for generic words such as "nodes". The count of such a group may be a total that other groups subdivide.
+   * `any` is the role of generic words such as "nodes". The count of such a group may be a total that includes the
+   * other groups.
    */
   readonly role: 'any' | 'primary' | 'replica' | 'shard' | 'spare' | 'other'
 }

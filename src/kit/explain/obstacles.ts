@@ -1,5 +1,5 @@
-// Helpers that find injected faults blocking a node: crashed or paused nodes and cut links. Each system's "Why not?"
-// explanations build on them.
+// Helpers that find the injected faults that are blocking a node: crashes, pauses and cut links. Each system's "Why
+// not?" explanations build on these helpers.
 
 import type { ActiveFault } from '../../engine/intervention.ts'
 import type { Message, NodeId } from '../../engine/process.ts'

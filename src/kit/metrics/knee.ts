@@ -25,8 +25,8 @@ export interface ComponentLoad {
   /** Present if the component's servers use `resource` unevenly. */
   readonly imbalance?: Imbalance
   /**
-   * Present for an autoscaled component. It is measured at its maximum size, which the autoscaler may never reach in
-   * practice.
+   * Set for an autoscaled component. The component is measured at its maximum size, which the autoscaler may never
+   * reach in practice.
    */
   readonly autoscaling?: { readonly servers: number; readonly isAboveTarget: boolean }
 }
@@ -57,8 +57,8 @@ export interface LoadPoint {
   /** p99 latency of finished requests, including failures; null if none finished. */
   readonly p99Us: number | null
   /**
-   * The queue that is falling furthest behind, or null if all queues keep up. `share` is the fraction of its arrivals
-   * that add to the backlog.
+   * The queue that is falling furthest behind, or null if all queues keep up. `share` is its backlog growth as a
+   * fraction of its arrivals.
    */
   readonly backlog: { readonly box: string; readonly growthPerS: number; readonly share: number } | null
   /** The load on each component, the bottleneck first. */
@@ -89,7 +89,7 @@ export interface Knee {
   readonly over: LoadPoint | null
   /** The component that saturates at `over`; null if no load failed, or if requests fail even in an idle system. */
   readonly bottleneck: ComponentLoad | null
-  /** The load at which the tightest resource would be fully used, extrapolated from `most`. */
+  /** The load at which the most heavily used resource would saturate, extrapolated from `most`. */
   readonly saturationPerS: number | null
 }
 
@@ -98,7 +98,7 @@ export const MAX_ERROR_RATE = 0.01
 export const MAX_LOAD_PER_S = 10_000
 const MIN_LOAD_PER_S = 0.1
 const LOAD_FACTORS = [0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 6, 8, 12]
-/** Bisection stops when the sustained and the failed load are within this ratio. */
+/** Bisection stops when the lowest failing load is within this factor of the highest sustained load. */
 const RESOLUTION = 1.04
 const IDLE_UTILIZATION = 0.05
 

@@ -11,7 +11,7 @@ export interface Metric {
    */
   readonly amount: number | null
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
-  /** The total that a count is part of: the 5 in "3 of 5". */
+  /** If the amount is a count out of a total, this is the total: the 5 in "3 of 5". */
   readonly of?: number
   /** The amount is still growing, because the measured request is still pending. */
   readonly isSoFar?: true

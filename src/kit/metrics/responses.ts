@@ -1,5 +1,5 @@
-// Response time metrics that avoid survivorship bias: a pending request counts with its wait so far, and a failed
-// request ranks as slower than every answered request.
+// Response time metrics that avoid survivorship bias. A pending request is included using the time it has waited so
+// far, and a failed request is ranked as slower than every answered request.
 
 import type { Operation } from '../../engine/observer.ts'
 import { errorFraction, groupByStatus, type IsAnswer } from '../outcome/requests.ts'
@@ -52,8 +52,8 @@ export function longestWait({ waitingUs }: ResponseTimes): Metric {
 }
 
 /**
- * Returns the nearest-rank latency percentile, with `at` from 0 to 1. A pending operation counts only if it has already
- * waited longer than the candidate value.
+ * Returns the nearest-rank latency percentile, with `at` from 0 to 1. A pending operation is included only if it has
+ * already waited longer than the resulting percentile.
  */
 export function latencyPercentile(
   title: string,

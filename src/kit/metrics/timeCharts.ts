@@ -3,7 +3,7 @@
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { PictureView } from '../system/sim.ts'
 
-/** A system's running totals and levels, sampled every `everyUs` from the start of the run. */
+/** A system's cumulative counters and instantaneous values, sampled every `everyUs` from the start of the run. */
 export interface Samples {
   readonly everyUs: number
   /** One row per sample. The first sample is taken at time 0. */
@@ -48,7 +48,7 @@ export interface TimeCharts {
   readonly charts: readonly TimeChart[]
 }
 
-/** A chart of a level, such as replication lag, with one line for each id that `at` returns. */
+/** A chart of an instantaneous value, such as replication lag. It has one line for each id that `at` returns. */
 export interface Levels<S extends SystemTypes = AnySystem> extends Pick<TimeChart, 'id' | 'title' | 'unit'> {
   readonly at: (view: PictureView<S>) => readonly { readonly id: string; readonly value: number }[]
 }

@@ -14,7 +14,9 @@ export interface EventRef {
 export interface Incidents {
   count: number
   first: EventRef | null
-  /** A sentence that explains what allowed the first incident: "Async replication does not protect against this." */
+  /**
+   * A sentence that explains why the first incident was possible: "Async replication does not protect against this."
+   */
   explanation: string | null
   /**
    * The events at which the incidents occurred. The list may hold all of them or only the latest. The "What happened"
@@ -88,7 +90,7 @@ export function harmfulDetail(id: string, title: string, incidents: Incidents, t
   return { id, title, value: incidents.count, harm: { ...incidents, text } }
 }
 
-/** True if the current event acknowledged a write of this client. The client must run one operation at a time. */
+/** True if the current event acknowledged one of this client's writes. The client must run one operation at a time. */
 export function isWriteAcknowledged(
   { history, row }: Pick<WorldView, 'history' | 'row'>,
   client: string,

@@ -35,9 +35,9 @@ export interface Harm {
   readonly count: number
   /** Summary with the count: "1 acknowledged write lost". */
   readonly text: string
-  /** What allowed the harm, if known: "Async replication does not protect against this." */
+  /** Why the harm was possible, if known: "Async replication does not protect against this." */
   readonly explanation: string | null
-  /** The number of the harm's first event. It is 1-based, like the event number of a violation. */
+  /** The 1-based number of the event at which the harm first occurred. Violations use the same numbering. */
   readonly event: number
   readonly atMs: number
 }

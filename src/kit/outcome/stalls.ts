@@ -1,4 +1,4 @@
-// Finds outages that a long client timeout hides: a fault keeps every client waiting, but no request is late.
+// Finds outages that are hidden by a long client timeout: a fault keeps every client waiting, but no request times out.
 
 import { faultsAfter } from '../../engine/faultsInForce.ts'
 import type { ActiveFault, Intervention } from '../../engine/intervention.ts'
@@ -9,7 +9,9 @@ export interface Span {
   readonly untilUs: number
 }
 
-/** An interval during which a request was pending, still within its timeout, and no client received a reply. */
+/**
+ * A silence is an interval in which no client received a reply, although a request was pending and had not timed out.
+ */
 export interface Silence extends Span {
   /** The event at which the oldest pending request started. */
   readonly request: EventRef
@@ -18,7 +20,7 @@ export interface Silence extends Span {
 /** Shorter silences are too frequent to record, and too short to matter. */
 export const MIN_SILENCE_US = 100_000
 /**
- * A silence counts as a stall only if it is longer, by this margin, than every silence before the first fault. A system
+ * A silence counts as a stall only if it exceeds the longest silence before the first fault by this margin. A system
  * that is always slow therefore has no stalls.
  */
 export const STALL_MARGIN_US = 1_000_000

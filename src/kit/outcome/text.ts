@@ -81,7 +81,7 @@ const HARM_TITLES: Readonly<Record<string, string>> = {
   slow: 'delayed requests',
 }
 
-/** Returns the title of a kind of harm without a count, for tallies over many runs. */
+/** Returns the title of a kind of harm, without a count. Used for tallies over many runs. */
 export function harmTitle({ details }: MeasuredOutcome, kind: string): string {
   return HARM_TITLES[kind] ?? details.find(({ id }) => id === kind)!.title
 }

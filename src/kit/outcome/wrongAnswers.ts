@@ -1,5 +1,5 @@
-// A key-value store's observer maintains this list of wrong replies: stale reads, and acknowledged writes that were
-// later lost. They are marked on the client's lane and counted in the outcome.
+// Tracks wrong replies for the observer of a key-value store: stale reads, and acknowledged writes that were later
+// lost. They are marked on the client's lane and counted in the outcome.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
@@ -8,7 +8,7 @@ import { type EventRef, type Findings, incidentsAt, type OutcomeView } from './f
 
 export interface WrongOperation extends WrongAnswer {
   readonly operation: number
-  /** The event that showed the reply to be wrong, and an explanation of what allowed it. */
+  /** The event that revealed the reply to be wrong, and an explanation of why that was possible. */
   readonly incident: EventRef & { readonly explanation: string | null }
 }
 
@@ -62,7 +62,9 @@ export function countWrongAnswers({
   return { lostWrites: incidentsAt(among(false)), staleReads: incidentsAt(among(true)) }
 }
 
-/** Builds the explanation of a harm from the reason why a guarantee does not apply. */
+/**
+ * Builds the explanation for a harm that the current settings allow. `reason` says why the guarantee does not apply.
+ */
 export function allowedBecause(reason: string | null): string | null {
   return reason === null ? null : `These settings allow it: ${reason}.`
 }

@@ -7,7 +7,7 @@ import { hueOf } from './picture.ts'
 /** One node's copy of a key. */
 export interface Copy {
   readonly node: string
-  /** Identifies the content: equal copies have the same name. */
+  /** An identifier for the content. Equal copies have the same name. */
   readonly name: string
   readonly text: string
   /** A number that selects the hue. Consecutive numbers get different hues, and a number below 1 gets none. */
@@ -49,7 +49,7 @@ export function agreementOn(
   return { key, isApart: shows.filter((each) => !each.isBehind).length > 1, shows }
 }
 
-/** Assigns each copy the hue of its tone, or the next free hue if that one is taken. */
+/** Assigns each copy the hue that its `tone` selects, or the next free hue if that hue is taken. */
 function distinctHues(firsts: readonly Copy[], elsewhere: readonly Hue[]): readonly Hue[] {
   const taken = new Set(elsewhere)
   return firsts.map(({ tone }) => {

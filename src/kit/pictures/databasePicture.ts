@@ -26,7 +26,10 @@ export interface VersionPicture {
   readonly value: number
   readonly xmin: number
   readonly xmax: number | null
-  /** An uncommitted version, the latest committed one, or one that a committed transaction has replaced or deleted. */
+  /**
+   * `uncommitted`: the version is not committed yet. `current`: it is the latest committed version. `old`: a committed
+   * transaction has replaced or deleted it.
+   */
   readonly state: 'uncommitted' | 'current' | 'old'
   /** The sessions whose open transaction would currently read this version. */
   readonly visibleTo: readonly string[]

@@ -42,7 +42,7 @@ export interface ReplicaPicture {
   readonly lag: string | null
   /** The failover manager has removed this replica from the configuration. */
   readonly isStale?: true
-  /** Replaces the mode label on the link from the leader while this replica is not replicating normally. */
+  /** Set while this replica is not replicating normally. It replaces the mode label on the link from the leader. */
   readonly link?: 'stopped' | 'catch-up'
 }
 

@@ -57,7 +57,7 @@ export interface LocalHistory<S extends SystemTypes = AnySystem> {
 /** A node's picture without the fields that the lab adds. */
 export type KnownNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites' | 'isHearsay'>
 
-/** The state of a message's sender at the time of sending, as far as the message reveals it. */
+/** What a message reveals about its sender's state at the time it was sent. */
 export interface SenderClaim {
   readonly glyph: Glyph
   readonly letter: string

@@ -22,8 +22,8 @@ export function findFirstConflict(
 }
 
 /**
- * Returns a function that gives each term's hue. Hues repeat every four terms. If several of `terms` have the same hue,
- * only the first of them gets it, and the others are gray.
+ * Returns a function that maps each term to a hue. Hues repeat every four terms. If several entries of `terms` map to
+ * the same hue, the first gets that hue and the others are gray.
  */
 export function assignHues(terms: readonly number[]): (term: number) => Hue {
   return (term) => ((terms.find((each) => hueOf(each) === hueOf(term)) ?? term) === term ? hueOf(term) : null)

@@ -1,4 +1,4 @@
-// The stage's record of recently lost messages.
+// Display data for the list of recently lost messages on the stage.
 
 /** A lost message, or the lost copies of one broadcast. */
 export interface LossPicture {

@@ -6,7 +6,7 @@
 
 import type { Hue } from './picture.ts'
 
-/** The legend explains each state in the system's own words: see `Legend`. */
+/** Each system describes what these states mean in its `Legend`. */
 type ValueState = 'committed' | 'pending' | 'stale' | 'lost'
 
 export interface PartValue {
@@ -16,7 +16,7 @@ export interface PartValue {
   readonly hue?: Hue
   /** True if the value is not on disk, so that a crash now would lose it. */
   readonly isVolatile?: boolean
-  /** Set by the lab, not by systems: the value changed a moment ago. */
+  /** True if the value has just changed. Set by the lab, not by systems. */
   readonly isChanged?: true
 }
 
@@ -25,8 +25,8 @@ export interface LogEntryPicture extends PartValue {
   /** A label printed next to the index, such as "t2" for term 2. */
   readonly tag?: string
   /**
-   * A second label next to the index, such as "×2". A changed tag marks the entry as replaced, but a changed note does
-   * not.
+   * A second label next to the index, such as "×2". Unlike a change of `tag`, a change of `note` does not mark the
+   * entry as replaced.
    */
   readonly note?: string
 }
@@ -42,15 +42,15 @@ export interface LogPart {
    */
   readonly entries: readonly LogEntryPicture[]
   /**
-   * The number of entries by which this log trails the longest copy. Set only if the log is too far behind to be drawn
-   * aligned with that copy.
+   * How many entries this log is behind the longest copy. Set only if the log is too far behind to be drawn in
+   * alignment with that copy.
    */
   readonly shorterBy?: number
   /** The unsynced entries that a crash lost, such as "x=1". This text is drawn after the other entries. */
   readonly unsynced?: string
   /** Shown if there are no entries: "snapshot up to 12". Default: "empty". */
   readonly empty?: string
-  /** Set by the lab, not by systems: entries that were removed or overwritten a moment ago. */
+  /** The entries that were just removed or overwritten. Set by the lab, not by systems. */
   readonly discarded?: readonly LogEntryPicture[]
 }
 
@@ -70,7 +70,7 @@ export interface TablePart {
   readonly total: number
 }
 
-/** Short items side by side: a queue, or a set such as the keys on a disk. */
+/** A row of short items, used for a queue or for a set such as the keys on a disk. */
 export interface QueuePart {
   readonly kind: 'queue'
   readonly title: string

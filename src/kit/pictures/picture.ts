@@ -64,15 +64,18 @@ export interface NodePicture {
   readonly value?: string
   /** The node's role in a word or two: "leader", "failover manager". */
   readonly role?: string
-  /** The node's status in one phrase: "follower, term 3". It is shown under a client, and read out for a server. */
+  /**
+   * The node's status in one phrase: "follower, term 3". It is shown under a client. For a server it is used in text
+   * descriptions, such as the outline.
+   */
   readonly caption: string
   /**
    * The last line of the node's card, in about 34 characters: what the node is waiting for, or why it cannot proceed.
    */
   readonly detail: string | null
   /**
-   * Explains the rule behind an unusual state, in a sentence of up to 110 characters. Shown beside the card while the
-   * state lasts.
+   * Explains which protocol rule caused an unusual state, in a sentence of up to 110 characters. Shown beside the card
+   * while the state lasts.
    */
   readonly reason?: string
   /**
@@ -90,7 +93,10 @@ export interface NodePicture {
   readonly unsyncedWrites: number
   /** The node has voted to commit and is blocked until it learns the outcome. */
   readonly isInDoubt?: true
-  /** Set if the node is drawn from another node's latest information about it, which may be out of date. */
+  /**
+   * Set in a local view if this picture is based on what another node last heard about this node, which may be out of
+   * date.
+   */
   readonly isHearsay?: true
 }
 
@@ -136,7 +142,7 @@ export interface TrailPicture {
   readonly hue: Hue
   /** For a lost message, the fraction of the link that it had traveled and the reason for the loss; otherwise null. */
   readonly lost: { readonly share: number; readonly reason: string } | null
-  /** Set if the message is known to have been sent, but not whether it arrived. */
+  /** Set if the message is known to have been sent, but it is unknown whether it arrived. */
   readonly isOpen?: true
 }
 
@@ -153,7 +159,7 @@ export interface LinkPicture {
   readonly a: string
   readonly b: string
   readonly cut: 'none' | 'forth' | 'back' | 'both'
-  /** Describes the fault that degrades this link, which is then drawn as a spring; null if there is none. */
+  /** Describes the fault that degrades this link, or null if there is none. A degraded link is drawn as a spring. */
   readonly disturbed: string | null
 }
 
@@ -171,10 +177,7 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
-  /**
-   * The time since the message was sent. Set only if the message is old enough for the sender's card to have changed
-   * since.
-   */
+  /** The age of the message. Set only if the message is so old that the sender's card may no longer match it. */
   readonly ageUs?: number
   /** Set if the message has reached a paused node, which has not processed it yet. */
   readonly isQueued?: true
@@ -184,14 +187,14 @@ export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' |
   readonly flaw: string | null
 }
 
-/** Information about a whole story that the stage uses to position the nodes. */
+/** Hints that the stage uses to position the nodes. They are derived from the whole story. */
 export interface LayoutHints {
   /** Nodes that exchange messages. */
   readonly pairs: readonly (readonly [string, string])[]
   readonly partitions: readonly WallPicture['sides'][]
   /**
-   * If true, `pairs` must not be drawn as links, because they would reveal to an interview candidate which nodes
-   * communicate after the question.
+   * If true, `pairs` must not be drawn as links. The links would show an interview candidate which nodes communicate
+   * later in the run, before the question is answered.
    */
   readonly isHidden?: boolean
 }
@@ -221,7 +224,7 @@ export interface KeyShownPicture {
   /** Different values get different hues until the hues run out. */
   readonly hue: Hue
   readonly nodes: readonly string[]
-  /** True if this copy only lags another one, without conflicting with it. */
+  /** True if this copy is merely behind another copy and does not conflict with it. */
   readonly isBehind: boolean
 }
 
@@ -269,14 +272,16 @@ export interface LanePicture {
   readonly untilUs: number | null
   readonly style: 'leads' | 'follows' | 'stands' | 'down' | 'paused'
   readonly hue: Hue
-  /** Set if the interval is drawn from another node's information about this node, which may be out of date. */
+  /**
+   * Set in a local view if the interval is based on what another node last heard about this node, which may be out of
+   * date.
+   */
   readonly isHearsay?: true
 }
 
 export interface ChartState {
   readonly id: string
   readonly title: string
-  /** Nodes that are in this state now. */
   readonly nodes: readonly string[]
 }
 

@@ -5,7 +5,10 @@ import type { PictureView } from '../system/sim.ts'
 import type { RingPicture } from './ringPicture.ts'
 
 export interface PlacementQuery {
-  /** The id of the scheme to evaluate. Schemes are queried one at a time, so that other requests are not blocked. */
+  /**
+   * The id of the scheme to evaluate. Schemes are queried one at a time, so that a long query does not block other
+   * requests to the lab.
+   */
   readonly scheme: string
   /** The number of nodes; null to use the run's current nodes. */
   readonly nodes: number | null
@@ -13,7 +16,10 @@ export interface PlacementQuery {
   readonly tokens: number | null
   /** The number of keys; null to use the run's keys. */
   readonly keys: number | null
-  /** `latest` repeats the run's latest change. `leave` removes a node from the middle of the list. */
+  /**
+   * The membership change to simulate. `latest` repeats the run's latest change. `leave` removes a node from the middle
+   * of the list.
+   */
   readonly change: 'latest' | 'join' | 'leave'
 }
 
@@ -23,18 +29,21 @@ export interface PlacingPicture {
   /** The placement before and after the change. It has key counts per node, but no individual keys. */
   readonly ring: RingPicture
   /**
-   * The share of keys that moved unnecessarily. A move is unnecessary if both nodes were members before and after the
-   * change.
+   * The share of keys that moved unnecessarily. A move is unnecessary if both its source and its destination were
+   * members before and after the change.
    */
   readonly needless: number
   /**
-   * Load relative to the fair share: that of the fullest node before and after the change, and the standard deviation
-   * across nodes after the change.
+   * Load divided by the mean load. These fields give the value for the fullest node before and after the change, and
+   * the standard deviation across nodes after the change.
    */
   readonly maxOverMeanBefore: number
   readonly maxOverMean: number
   readonly sdOverMean: number
-  /** The largest share of the departed nodes' keys that any one node took over; null if no node left. */
+  /**
+   * When nodes leave, the largest share of their keys that any single node takes over. Null if the change removes no
+   * node.
+   */
   readonly heir: number | null
 }
 

@@ -7,8 +7,8 @@ import type { WhyNotQuestion } from '../explain/question.ts'
 import type { PictureView } from '../system/sim.ts'
 
 /**
- * Selects a request. `typical`, `slowest` and `refused` choose among the requests that ended recently, `next` is the
- * most recently started request, and a number selects the request with that number.
+ * Selects a request. `typical`, `slowest` and `refused` choose among the requests that ended recently. `next` is the
+ * most recently started request. A number selects a request by its id.
  */
 export type RequestSelector = 'typical' | 'slowest' | 'refused' | 'next' | number
 

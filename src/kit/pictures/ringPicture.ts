@@ -19,7 +19,7 @@ export interface RingNodePicture {
   readonly id: string
   readonly hue: Hue
   readonly weight: number
-  /** A node that is not a member stores no keys, or only temporarily. */
+  /** A node that is not a member stores no keys, except temporarily. */
   readonly isMember: boolean
   readonly isUp: boolean
   /** The maximum share of the ring that the node may own; null if there is no bound. */
@@ -41,8 +41,8 @@ export interface RingKeyPicture {
   /** The key's position on the ring. */
   readonly at: number
   /**
-   * The nodes assigned to store the key, primary owner first, now and before the latest change. Both lists hold indices
-   * into `nodes`.
+   * The nodes assigned to store the key, with the primary owner first. `owners` is the current list, and `ownersBefore`
+   * is the list before the latest change. Both hold indices into `nodes`.
    */
   readonly owners: readonly number[]
   readonly ownersBefore: readonly number[]
@@ -64,7 +64,9 @@ export interface RingFlightPicture {
   readonly arrivesUs: number
 }
 
-/** A client or node whose view of the ring differs from the one drawn, so that it routes some keys to other nodes. */
+/**
+ * A client or node with an outdated view of the ring. It routes some keys to different nodes than the drawn ring does.
+ */
 export interface RingBehindPicture {
   readonly who: string
   /** A label for the outdated view of the ring, such as "view 1". */
@@ -93,7 +95,10 @@ export interface RingPicture {
   readonly rule?: readonly [string, string]
   /** Why some keys are unavailable: "without C". */
   readonly outageReason?: string
-  /** The key that a client is looking up, as an index into `keys`, and the calculation in two short lines. */
+  /**
+   * The lookup that a client is performing. `key` is an index into `keys`, and `steps` shows the calculation in two
+   * short lines.
+   */
   readonly lookup?: { readonly key: number; readonly steps: readonly [string, string] }
   /** The scheme before the latest change; null if nothing has changed yet. */
   readonly schemeBefore: string | null

@@ -47,7 +47,10 @@ export interface TablePicture {
   readonly note?: string
   /** Column headings, if the columns are not log entries. */
   readonly names?: readonly string[]
-  /** Overrides the legend text for marks that do not have their usual meaning from a leader-based replicated log. */
+  /**
+   * Overrides the legend text. Use it if a mark means something different than it does in a leader-based replicated
+   * log.
+   */
   readonly key?: {
     readonly bar?: string
     readonly matched?: string

@@ -4,8 +4,8 @@
 import type { Hue } from './picture.ts'
 
 /**
- * An interval in which a transaction waits for rows on a node, holds locks on them, or holds them while in doubt. Drawn
- * as a bar on the node's lane.
+ * An interval in which a transaction is waiting for row locks on a node, holding them, or holding them while in doubt.
+ * Drawn as a bar on the node's lane.
  */
 export interface HoldPicture {
   readonly node: string
@@ -71,7 +71,10 @@ export interface LedgerPicture {
     /** True if the row shows the effect of an unfinished transaction, which may still be rolled back. */
     readonly isHalf: boolean
   }[]
-  /** Transactions that have taken effect on some nodes but not on others. `isWrong` is true if that is permanent. */
+  /**
+   * Transactions that have taken effect on some nodes but not on others. `isWrong` is true if the inconsistency is
+   * permanent.
+   */
   readonly halves: readonly { readonly text: string; readonly isWrong: boolean }[]
   /** The sum over all nodes, such as "200 in all", and whether it differs from the expected sum. */
   readonly total: { readonly text: string; readonly isWrong: boolean } | null

@@ -66,7 +66,10 @@ type BySettings<S extends SystemTypes, T> = T | ((settings: SettingsOf<S>) => T)
 export interface SettingControl {
   readonly title: string
   readonly options: readonly SettingOption[]
-  /** The control changes the client workload rather than the system, so comparison replays leave it unchanged. */
+  /**
+   * Set if the control changes the client workload rather than the system. The comparison run leaves such a control
+   * unchanged.
+   */
   readonly isWorkload?: true
   /** Ids of the figures that the setting exists for. Its comparison shows them even if they do not differ. */
   readonly keyFigures?: readonly string[]
@@ -80,9 +83,7 @@ export interface SettingControl {
 export interface SettingOption extends TradeoffSide {
   /** The text on the option's button, if `name` is too long to fit. */
   readonly label?: string
-  /**
-   * The name of another option that prevents the anomaly allowed by this one. Comparison replays try that option first.
-   */
+  /** The name of another option that prevents this option's anomaly. The comparison run tries that option first. */
   readonly fixedBy?: string
   /**
    * The settings that the option applies. Only the first setting determines whether the option is shown as selected.
@@ -104,8 +105,8 @@ export interface OutcomeFigure {
 }
 
 /**
- * A fault whose time window is too short to hit manually. It is injected automatically, right after the next matching
- * note.
+ * A fault whose time window is too short to hit by hand. Once armed, it is injected automatically, right after the next
+ * matching note.
  */
 export interface Trigger<S extends SystemTypes = AnySystem> {
   /** The id is stored in links, so it must not change. */

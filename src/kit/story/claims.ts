@@ -1,4 +1,4 @@
-// Queries on a finished run and common claims, shared by the stories of all systems.
+// Queries on a finished run, and common assertions (claims) about it. The stories of all systems share them.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { NodeView, Operation } from '../../engine/observer.ts'
@@ -29,7 +29,7 @@ export function isOk(story: Story, client: string, nth = 0): boolean {
   return operation(story, client, nth)?.outcome === 'ok'
 }
 
-/** True if the operation had been invoked but had not completed just after the event at `row`. */
+/** True if the operation was pending just after the event at `row`. */
 export function isWaiting(operation: Operation | null, row: Row): boolean {
   if (operation === null || operation.invokedRow > row) return false
   return operation.completedRow === null || operation.completedRow > row

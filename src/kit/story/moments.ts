@@ -18,7 +18,7 @@ export function findNote<S extends SystemTypes, Code extends NoteCode<S>>(
   })
 }
 
-/** Marks steps that occur only in a modified run of the lesson. */
+/** Marks these steps as occurring only when the lesson's run has been modified. */
 export function forChangedRuns<S extends SystemTypes>(beats: readonly Beat<S>[]): Beat<S>[] {
   return beats.map((beat) => ({ ...beat, isForChangedRuns: true }))
 }

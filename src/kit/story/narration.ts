@@ -1,5 +1,5 @@
-// Evaluates a scenario's narration on one run: the captions that apply, each at its row, and the prediction question.
-// The page, the run comparison and the command line all use it, so that they agree.
+// Evaluates a scenario's narration against one run. The result is the applicable captions with their rows, and the
+// prediction question. The page, the run comparison and the CLI all use this module, so that they agree.
 
 import { fill } from '../system/words.ts'
 import type { NarratedMoment, Prediction, Row, Scenario, StepFigure, Story } from './scenario.ts'

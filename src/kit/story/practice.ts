@@ -45,7 +45,10 @@ export interface Practice<S extends SystemTypes = AnySystem> {
   /** One sentence that states exactly what the learner must achieve. */
   readonly task: string
   readonly allowed: Allowance
-  /** Changes to the scenario's run, typically removing the actions that the learner must perform. */
+  /**
+   * Changes to apply to the scenario's run before the task starts. They typically remove the actions that the learner
+   * must perform.
+   */
   readonly start?: Change<S>
   /** The time at which the task opens, shortly before the learner can act. */
   readonly fromMs: number
@@ -71,7 +74,9 @@ export function violationGoal<G extends InvariantSpec<never>>(
   }
 }
 
-/** A goal about a whole period: it is met at time `ms` if the run has lasted that long and `holds` is true. */
+/**
+ * Builds a goal that covers a whole period. It is met at time `ms` if the run has lasted that long and `holds` is true.
+ */
 export function holdsUntilGoal<S extends SystemTypes = AnySystem>(
   ms: number,
   missing: string,

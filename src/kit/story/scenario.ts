@@ -40,8 +40,8 @@ export interface ScenarioNode {
   /** The position where the user placed the node on the board. It does not affect the simulation. */
   readonly place?: BoardPlace
   /**
-   * The node's region and options as written in the cluster text. The run itself stores them elsewhere, for example on
-   * the node's disk.
+   * The node's region and options, as written in the cluster text. The simulation does not read this field; it stores
+   * the same information elsewhere, for example on the node's disk.
    */
   readonly written?: Partial<Pick<ClusterNode, 'region' | 'options'>>
 }
@@ -52,8 +52,8 @@ export type Row = number
 type Fields = Readonly<Record<string, Scalar | undefined>>
 
 /**
- * A note as stories see it. Stories read the named `fields`; `params` holds the same values by position, as in the
- * trace.
+ * A note in the form that stories use. Stories read the named `fields`; `params` holds the same values by position, as
+ * in the trace.
  */
 export type StoryNote<S extends SystemTypes = AnySystem, Code extends NoteCode<S> = NoteCode<S>> = {
   readonly row: Row
@@ -122,8 +122,8 @@ export type StepFigure = 'log' | 'chart' | 'sequence'
 /** One step of a story. Its caption is shown only in runs where it applies. */
 export interface Beat<S extends SystemTypes = AnySystem> {
   /**
-   * Locates the step by what happens in the run, not by a fixed time. Returns null if the step does not apply to this
-   * run, or not yet; it is then omitted.
+   * Locates the step by what happens in the run, not by a fixed time. Returns null if the step does not occur in this
+   * run or has not occurred yet, in which case the step is omitted.
    */
   readonly at: (story: Story<S>) => NarratedMoment | Row | null
   /**
@@ -135,8 +135,8 @@ export interface Beat<S extends SystemTypes = AnySystem> {
   /** The step occurs only in a modified run. The unmodified scenario never reaches it. */
   readonly isForChangedRuns?: true
   /**
-   * Set on the step at which the user's prediction is marked right or wrong. Default: the first step from which the
-   * prediction's `answer` no longer changes.
+   * Set on the step that reveals whether the user's prediction was right. Default: the step at which the result of the
+   * prediction's `answer` becomes final.
    */
   readonly showsAnswer?: true
 }
@@ -156,7 +156,8 @@ export interface Prediction<S extends SystemTypes = AnySystem> {
   readonly question: string
   readonly options: readonly PredictionOption<S>[]
   /**
-   * Returns the index of the correct option for this run, or null if none is correct. The question is then not shown.
+   * Returns the index of the correct option for this run. Returns null if no option is correct, in which case the
+   * question is not shown.
    */
   readonly answer: (story: Story<S>) => number | null
 }
@@ -176,7 +177,7 @@ export interface Claim<S extends SystemTypes = AnySystem> {
   readonly isUsual?: true
 }
 
-/** An interview prompt's follow-up questions. */
+/** The follow-up questions for a system design interview prompt. */
 export interface Design {
   readonly asks: readonly { readonly question: string; readonly answer: string }[]
 }
@@ -204,8 +205,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly after?: string
   readonly seed: string
   /**
-   * The scenario's seed under version 1 of the random streams, if it was different. Version 1 links without a seed use
-   * it.
+   * The seed that the scenario had under random stream version 1, if it differs from the current seed. It is the
+   * default seed for links that use version 1.
    */
   readonly seedOfDice1?: string
   readonly topology: readonly ScenarioNode[]
@@ -214,8 +215,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   /** The grammar version of `line`. Defaults to 1. */
   readonly grammar?: Grammar
   /**
-   * The values that these fields had in grammar version 1, before they were corrected. Links and files without a
-   * grammar version still use them.
+   * The original values of the fields that were corrected after grammar version 1. Links and files without a grammar
+   * version still use these values.
    */
   readonly inGrammar1?: Partial<Pick<Scenario, 'line' | 'topology' | 'interventions' | 'durationUs'>>
   /** The user can replace `line` with their own design or cluster text. */
@@ -229,8 +230,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   /** Returns the row at which the scenario opens, paused. */
   readonly opensAt: (story: Story<S>) => Row | null
   /**
-   * The primary button: its label, and the command that it injects at the playhead. 'next' advances to the next step
-   * instead.
+   * The primary button: its label, and the command that it injects at the playhead. If `does` is 'next', the button
+   * advances to the next step instead.
    */
   readonly press: {
     readonly label: string
@@ -246,8 +247,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
     readonly change: Change<S>
     readonly claims: readonly Claim<S>[]
     /**
-     * False if the variant violates guarantees other than the one that its rule switch names. The switch then does not
-     * link to this scenario.
+     * Set to false if the variant violates other guarantees besides the one that its disabled rule is declared to
+     * break. The rule switch then does not link to this scenario as an example.
      */
     readonly isRuleExample?: false
     readonly tradeoff?: Tradeoff<Story<S>>

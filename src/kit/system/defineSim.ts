@@ -69,8 +69,8 @@ export function defineSim<S extends SystemTypes = AnySystem>(definition: NoInfer
 }
 
 /**
- * Builds the `leader` function for a system with one fixed leader and no failover. The leader is the running node with
- * this process.
+ * Builds the `leader` function for a system with one fixed leader and no failover. The leader is the node that runs
+ * this process, as long as that node is up.
  */
 export function soleLeader(process: string): Sim['leader'] {
   return (nodes) => nodes.find((node) => node.process === process && node.up)?.id ?? null

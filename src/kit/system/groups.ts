@@ -1,4 +1,4 @@
-// The fields of a system, in the groups that `defineSim` takes.
+// The fields of a system definition, grouped as `defineSim` expects them.
 
 import type { Distribution } from '../../engine/distribution.ts'
 import type { Command } from '../../engine/intervention.ts'
@@ -158,7 +158,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly randomDesigns?: RandomDesigns
   /** Settings that make clients generate operations automatically. Sweeps run with them. */
   readonly traffic: SomeSettings<S>
-  /** For each setting, the values that a chaos run picks from. They should cover the extremes. */
+  /** The candidate values of each setting in a chaos run. They should cover the extremes. */
   readonly swarm: IfTyped<S, Swarm<S['settings']>, Readonly<Record<string, readonly Settings[string][]>>>
   /**
    * Combinations of settings that only make sense together, such as short timeouts on a fast network. A chaos run picks
@@ -180,8 +180,9 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   /** Operator actions that depend on the topology, for chaos runs without a fault plan. */
   readonly chaosOperations?: FaultPlan<S>['steps']
   /**
-   * Returns the nodes that hold locks and cannot decide their transaction, each with the time at which it became
-   * blocked. Used by the search target "blocked transaction".
+   * Returns the nodes that are blocked, meaning that they hold locks for a transaction whose outcome they cannot
+   * decide. Each entry includes the time at which the node became blocked. Used by the search target "blocked
+   * transaction".
    */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
 }
@@ -202,7 +203,7 @@ export interface SimControls<S extends SystemTypes = AnySystem> {
     order: Order,
     topology: readonly ScenarioNode[],
   ) => string | null
-  /** The timer that the `align` command makes fire on several nodes at once, or null if there is none. */
+  /** The timer that the `align` command fires on several nodes at once, or null if there is none. */
   readonly alignable: {
     readonly timer: TimerName<S>
     readonly process: string
@@ -210,9 +211,12 @@ export interface SimControls<S extends SystemTypes = AnySystem> {
   } | null
 }
 
-/** How messages are shown. `describeMessages` builds this from a table. */
+/** The functions that format and style messages for display. `describeMessages` builds them from a table. */
 export interface SimMessages {
-  /** One compact line, without the addresses: "AppendEntries term=2 prev=1/1 +2 commit=1". */
+  /**
+   * Formats the message as one compact line, without its sender and receiver: "AppendEntries term=2 prev=1/1 +2
+   * commit=1".
+   */
   readonly describe: (message: Message) => string
   readonly look: (message: Message) => {
     readonly mark: Mark
@@ -221,20 +225,20 @@ export interface SimMessages {
     /** The text on the message's arrow in a lesson; null for background traffic. Default: the label. */
     readonly caption?: string | null
     /**
-     * Builds a caption from the complete message. `trigger` is the recorded message that the sender was handling, if
-     * any.
+     * Builds a caption from the complete message. `trigger` is the message that caused this one to be sent, if any, as
+     * recorded in the trace.
      */
     readonly fullCaption?: (completeMessage: Message, trigger?: Message) => string
   }
-  /** Describes the arrival of a message that caused no more specific note. */
+  /** Fallback description of a message's arrival, used if its handler recorded no note. */
   readonly arrival: (message: Message, from: NodeId, to: NodeId) => string
 }
 
 /** How a moment of a run is drawn. */
 export interface SimView<S extends SystemTypes = AnySystem> {
   /**
-   * Memory fields that are only internal bookkeeping of a process or observer. They are omitted from an event's list of
-   * changed fields, but still appear in the node's state. Default: none.
+   * Memory fields that a process or observer uses only for internal bookkeeping. They are omitted from an event's list
+   * of changed fields, but still appear in the node's state. Default: none.
    */
   readonly housekeeping?: readonly string[]
   /** Returns the current leader, or null. Used for the "leader alone" partition and for the suggested first action. */
@@ -245,13 +249,13 @@ export interface SimView<S extends SystemTypes = AnySystem> {
     readonly nodes: readonly DrawnNode[]
     readonly table: TablePicture | null
     readonly charts: readonly ChartPicture[]
-    /** Key placement, for systems about partitioning. */
+    /** Key placement, for systems that shard data. */
     readonly ring?: RingPicture | null
     /** Each key's copies across nodes, for systems that replicate keys. */
     readonly keys?: readonly KeyPicture[]
     /** Locks or leases, drawn as bars on the lanes, for systems without transactions. */
     readonly holds?: readonly HoldPicture[]
-    /** Locks, waits and progress, for systems about transactions. */
+    /** Locks, waits and progress, for systems that run transactions. */
     readonly transactions?: TransactionsPicture | null
     /** Sessions and row versions, for a system that is a single database. */
     readonly database?: DatabasePicture
@@ -260,11 +264,11 @@ export interface SimView<S extends SystemTypes = AnySystem> {
   }
   /** Tracing of individual requests, if the system supports it. Loaded on demand. */
   readonly requests?: () => Promise<Requests<S>>
-  /** Returns the style and hue that a node's lane has after this note, or null if the note does not change the lane. */
+  /** Returns the new style and hue of a node's lane after this note, or null if the note does not change the lane. */
   readonly lane: (code: string, params: readonly Scalar[]) => Pick<LanePicture, 'style' | 'hue'> | null
   /**
-   * Returns the logical clock label that a note shows on the sequence diagram, or null. Called only for notes listed in
-   * `keptNotes`.
+   * Returns the logical clock label to draw on the sequence diagram for a note, or null. Called only for notes listed
+   * in `keptNotes`.
    */
   readonly clockLabel?: (code: string, params: readonly Scalar[]) => ClockLabel | null
   /** Returns an operation's label, such as "x=7" or "read x", and its reply text. */
@@ -281,7 +285,7 @@ export interface SimView<S extends SystemTypes = AnySystem> {
 /** How events are described and explained. */
 export interface SimNarration<S extends SystemTypes = AnySystem> {
   readonly words: Words
-  /** The notes that stepping and run-until can stop at, with their category. */
+  /** The notes at which stepping and run-until searches can stop, each mapped to its category. */
   readonly landmarks: KeyedBy<NoteCode<S>, 'election' | 'commit' | 'change' | 'client error'>
   /**
    * The notes that explain unusual decisions, most important first. The stage briefly shows each such note beside its
@@ -298,19 +302,19 @@ export interface SimNarration<S extends SystemTypes = AnySystem> {
    */
   readonly describeOrder?: (order: Order) => string | null
   /**
-   * Timeouts: timers that fire because an expected message did not arrive. Their cause is whatever blocked that
-   * message.
+   * The timers that are timeouts, meaning that they fire because an expected message did not arrive. A timeout is
+   * attributed to whatever blocked that message.
    */
   readonly waits: readonly TimerName<S>[]
   /**
-   * Returns the evidence behind a decision that a periodic check or heartbeat merely triggered. "Why?" follows this
-   * evidence instead of the trigger.
+   * Returns the real reason for a decision that was made during a periodic check or heartbeat. "Why?" follows this
+   * reason instead of the timer or heartbeat that triggered the decision.
    */
   readonly basisOf?: (code: string, params: readonly Scalar[]) => DecisionBasis | null
   /**
-   * Timers that servers set to continue a client's request. Messages sent when they fire are attributed to that
-   * operation. All other server timers are background work, such as heartbeats. "restart" also attributes the messages
-   * that a server sends on restarting. Default: none.
+   * Timers that servers set to continue a client's request. Messages sent when such a timer fires are attributed to
+   * that request. All other server timers count as background work, such as heartbeats. Include "restart" to attribute
+   * the messages that a server sends after a restart to client requests as well. Default: none.
    */
   readonly onBehalf?: readonly (TimerName<S> | 'restart')[]
 }
@@ -331,11 +335,11 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   /** Hooks for the capacity search, for systems under load. */
   readonly underLoad?: CapacityModel
   /**
-   * Classifies each simulated future by its behavior at the end of the run. Used by systems in which the result of
-   * interest is not which node is the leader.
+   * Classifies each Monte Carlo run by its behavior at the end. Systems provide this if the result of interest is
+   * something other than which node becomes leader.
    */
   readonly ending?: {
-    /** Each future runs for `afterUs`, and only the last `overUs` of that time is evaluated. */
+    /** Each Monte Carlo run lasts for `afterUs`, and only the last `overUs` of that time is evaluated. */
     readonly afterUs: number
     readonly overUs: number
     /**
@@ -354,11 +358,17 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   readonly leadership?: {
     /** The label for time without a leader: "no primary". */
     readonly without: string
-    /** True if a leader counts only while it can reach a majority of all servers, or of its `electorate`. */
+    /**
+     * True if a node counts as leader only while it can reach a majority of the voters. The voters are all servers,
+     * unless `electorate` is given.
+     */
     readonly isByMajority: boolean
     readonly electorate?: Electorate
   }
-  /** Samples the running totals and levels during a run. The values must always be in the same order. */
+  /**
+   * Samples the system's cumulative counters and instantaneous values during a run. The values must always be in the
+   * same order.
+   */
   readonly gauges?: (nodes: readonly NodeOf<S>[], nowUs: number) => readonly number[]
   /**
    * Returns the positions of the request totals among the gauge values. The "What clients see" chart needs them if the

@@ -17,7 +17,7 @@ export type GuaranteesOf<List extends Guarantees, Fields> = {
   readonly [G in List[number] as G['id']]: SignatureOf<G['fields'], Fields>
 }
 
-/** The settings that a guarantee's `unless` reads. */
+/** The type of the settings that a guarantee's `unless` function reads. */
 type SettingsRead<G> = G extends { readonly unless: (settings: infer Values) => unknown } ? Values : unknown
 type Compiled<G> = G extends Guarantees[number] ? Guarantee<G['id'], G['fields'], SettingsRead<G>> : never
 

@@ -1,12 +1,12 @@
-// The interface that a replication protocol implements to run behind a database in a design. The host queues requests,
-// simulates their service time, and then submits them to the protocol's unmodified server process.
+// The interface that a replication protocol implements so that a database in a design can use it. The host queues
+// requests, simulates their service time, and then submits them to the protocol's unmodified server process.
 
 import type { AnyProcess, Ctx, Message, NodeId, NodeState, Settings } from '../../engine/process.ts'
 import type { Sim } from './sim.ts'
 
 export interface HostedRequest {
   /**
-   * The client session, to which the reply is addressed. The protocol executes a write once per session and serial
+   * The client session, which is also the address for the reply. The protocol deduplicates writes by session and serial
    * number.
    */
   readonly session: string
@@ -59,7 +59,7 @@ interface HostedLog<Disk, Memory> {
   termAt(disk: Disk, index: number): number
   /** Returns the number of entries that the server has applied. */
   applied(memory: Memory): number
-  /** Returns the latest write of a session that the server has executed. */
+  /** Returns the latest write that the server has executed for this session. */
   session(memory: Memory, id: string): { readonly sequenceNum: number; readonly index: number } | undefined
   /** Returns the term in which the server considers itself the leader; 0 if it does not. */
   leaderTerm(state: NodeState<Disk, Memory>, id: NodeId): number

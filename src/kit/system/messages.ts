@@ -1,5 +1,6 @@
-// Describes how messages are displayed, using a table with one row per message type. A recorded message keeps only its
-// scalars and the lengths of its lists, so a row may use only those, except in `fullCaption`.
+// Defines how messages are displayed, using a table with one row per message type. The trace records only a message's
+// scalar fields and the lengths of its lists. The functions in a row may therefore read only those values, except for
+// `fullCaption`, which gets the complete message.
 
 import type { Message, NodeId } from '../../engine/process.ts'
 import type { Hue, Mark } from '../pictures/picture.ts'
@@ -21,8 +22,8 @@ export interface MessageRow<M> {
    */
   readonly fullCaption?: (message: M, trigger?: Message) => string
   /**
-   * Describes an arrival that caused no note. Default: "n2 hears from n1: " followed by the message's one-line
-   * description.
+   * Fallback description of a message's arrival, used if its handler recorded no note. Default: "n2 hears from n1: "
+   * followed by the message's one-line description.
    */
   readonly arrival?: (message: M, from: NodeId, to: NodeId) => string
 }

@@ -1,8 +1,9 @@
-// A note is declared once, as a signature and a sentence:
+// A note is declared once, as a signature and a text template:
 //
-//   'grants(worker, token)': '{node} grants the lock to {worker}, with token {token}'
+// 'grants(worker, token)': '{node} grants the lock to {worker}, with token {token}'
 //
-// Handlers pass the values in that order, and the trace stores them by position. Readers get them by name.
+// Handlers pass the values in that order, and the trace stores them by position. Code that reads the note gets them by
+// name.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { SystemTypes } from '../../engine/systemTypes.ts'
@@ -49,8 +50,8 @@ export type NamedNote<Notes extends Signatures, Code extends keyof Notes = keyof
 }[Code]
 
 /**
- * Compiles a system's text templates. Throws if a template uses a field that its signature lacks. A reason's signature
- * lists the fields of the note that uses it.
+ * Compiles a system's text templates. Throws if a template uses a field that is not in its signature. A template in
+ * `reasons` is declared with the same fields as the note that refers to it.
  */
 export function defineWords<Table extends Sentences>(declared: {
   readonly notes: Table
@@ -83,7 +84,7 @@ function compileAll(table: Sentences): Sentences {
   return compiled
 }
 
-/** Replaces each field name in a sentence with its position. */
+/** Replaces each field name in a template with the field's position. */
 export function compileSentence(code: string, names: readonly string[], sentence: string): string {
   const signature = `${code}(${names.join(', ')})`
   if (names.length > MAX_FIELDS) throw new Error(`${signature} has more than ${MAX_FIELDS} fields.`)
@@ -105,7 +106,7 @@ export function nameFields(
   return fields
 }
 
-/** @public The declaration build must be able to name it. */
+/** @public Exported because the generated type declarations refer to it. */
 export interface RecordedNote {
   readonly code: string
   readonly params: readonly Scalar[]
@@ -115,8 +116,8 @@ export interface RecordedNote {
 export interface NoteReader<Notes extends Signatures> {
   readNote<Note extends RecordedNote>(note: Note): Omit<Note, keyof RecordedNote> & NamedNote<Notes>
   /**
-   * Builds a system's `lane` or `truth` function from one case per note code. The resulting function returns null for
-   * other notes.
+   * Builds a system's `lane` or `truth` function from a table of handlers, keyed by note code. The resulting function
+   * returns null for other notes.
    */
   matchNotes<Value>(
     cases: { readonly [Code in keyof Notes]?: (fields: Notes[Code]['fields']) => Value | null },

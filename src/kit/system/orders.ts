@@ -1,4 +1,4 @@
-// Builds a system's `orderProblem` from a table of the orders that each process takes.
+// Builds a system's `orderProblem` validator from a table of the orders that each process accepts.
 
 import type { Json } from '../../engine/json.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
@@ -6,8 +6,8 @@ import { quoted } from '../util/result.ts'
 import type { Sim } from './sim.ts'
 
 /**
- * Validates one field of an order. Returns what the field must be, such as "a whole number", or null if the value is
- * valid. A missing field is passed as undefined.
+ * Validates one field of an order. Returns null if the value is valid, and otherwise a description of the expected
+ * value, such as "a whole number". A missing field is passed as undefined.
  */
 export type FieldCheck = (
   value: Json | undefined,

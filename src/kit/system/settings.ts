@@ -15,7 +15,7 @@ export type SettingsFrom<List extends readonly SettingSpec[]> = {
   readonly [Spec in List[number] as Spec['key']]: ValueOf<Spec>
 }
 
-/** For some of the settings, the values from which chaos runs draw. */
+/** The candidate values of each setting in a chaos run. Settings may be omitted. */
 export type Swarm<Values> = { readonly [Key in keyof Values]?: readonly Values[Key][] }
 
 type KeyWithBadDefault<Spec> = Spec extends SettingSpec
@@ -25,8 +25,8 @@ type KeyWithBadDefault<Spec> = Spec extends SettingSpec
   : never
 
 /**
- * Causes a compile error if a setting's default is not one of its choices. It requires a field `defaultIsNotOffered`,
- * which no list has, so that the error message names the setting.
+ * Causes a compile error if a setting's default is not one of its choices. In that case the type requires a nonexistent
+ * field, `defaultIsNotOffered`, so that the compiler's error message names the setting.
  */
 type ValidDefaults<Spec> = [KeyWithBadDefault<Spec>] extends [never]
   ? unknown

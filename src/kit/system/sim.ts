@@ -31,8 +31,8 @@ export type SettingSpec<Key extends string = string> = {
   readonly title: string
   readonly help: string
   /**
-   * The effective maximum of a count setting: the number of nodes that run `process`, reduced by `minus`, or the value
-   * of another `setting`.
+   * The effective maximum of a count setting. It is the number of nodes that run `process`, less `minus`. If `setting`
+   * is given, the value of that setting is also an upper bound.
    */
   readonly cap?: { readonly process: string; readonly minus?: number; readonly setting?: string }
 } & (
@@ -100,7 +100,7 @@ export interface NodeAction {
   readonly choice?: NodeChoice
 }
 
-/** A prompt shown before an order is sent, in which the user picks the nodes for one of the order's fields. */
+/** A prompt that is shown before an order is sent. It asks the user to pick the nodes for one of the order's fields. */
 export interface NodeChoice {
   readonly field: string
   readonly label: string
@@ -125,8 +125,8 @@ export interface RetainedNote {
 }
 
 /**
- * Determines which servers are voters when a leader needs a majority. Needed for systems in which not every server is
- * always a voter.
+ * Determines which servers count toward a leader's majority. Needed for systems in which some servers may be
+ * non-voters.
  */
 export interface Electorate {
   readonly first: (plan: Plan, servers: readonly NodeId[]) => readonly NodeId[]
@@ -166,7 +166,7 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
    * picture.
    */
   readonly isBrief?: boolean
-  /** The previous state of the node at which the current event happened. Null before the first event. */
+  /** The state of the current event's node just before the event. Null before the first event. */
   readonly before: NodeOf<S> | null
   readonly inFlight: readonly {
     readonly from: NodeId

@@ -9,7 +9,10 @@ import type { Scalar } from '../../engine/json.ts'
 import { formatThousands } from '../util/result.ts'
 
 export interface Words {
-  /** The template for each note, by code. At most 25 words, cause before effect, no full stop. */
+  /**
+   * The template for each note, by code. A template has at most 25 words, states the cause before the effect, and has
+   * no final period.
+   */
   readonly notes: Readonly<Record<string, string>>
   /** The names of a note's parameters, by its code. */
   readonly fields?: Readonly<Record<string, readonly string[]>>

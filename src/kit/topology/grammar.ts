@@ -38,8 +38,8 @@ export class ParseError extends Error {
 const MAX_REPAIRS = 5
 
 /**
- * Runs `parse` and converts a `ParseError` into an error result. The result's suggestion is the whole repaired text,
- * and is included only if that text parses.
+ * Runs `parse` and converts a `ParseError` into an error result. The result suggests a corrected version of the whole
+ * text, but only if that version parses.
  */
 export function tryParse<T>(text: string, parse: (text: string) => T): TextReading<T> {
   let first: Refusal | null = null

@@ -13,7 +13,10 @@ const REGION = new RegExp(
   'i',
 )
 
-/** True for names that are recognized as regions even without brackets. With `name[…]`, any name can be a region. */
+/**
+ * True for names that are recognized as regions even without brackets. Any other name can be made a region with the
+ * `name[…]` syntax.
+ */
 export function isRegionName(name: string): boolean {
   return REGION.test(name) || ZONE.test(name)
 }
@@ -25,7 +28,7 @@ export function isUnnamedZone(name: string): boolean {
 
 export const BETWEEN_ZONES_US = 2_000
 
-/** Returns the one-way latency between two regions if the text does not specify it. */
+/** Returns the default one-way latency between two regions, for use when the text does not specify one. */
 export function defaultDistanceUs(a: string, b: string, betweenRegionsUs: number): number {
   const regionOf = (zone: string) => /^[a-z]{2}-[a-z]+-?\d/i.exec(zone)?.[0]
   return ZONE.test(a) && ZONE.test(b) && regionOf(a) === regionOf(b) ? BETWEEN_ZONES_US : betweenRegionsUs

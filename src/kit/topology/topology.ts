@@ -33,7 +33,7 @@ export interface Box extends Span {
 /** One occurrence of a component's name in the text. */
 export interface Mention extends Span {
   readonly box: string
-  /** The caller at this occurrence; null at the start of a chain. */
+  /** The component's caller in this mention; null at the start of a chain. */
   readonly by: string | null
   /** Position in the caller's call sequence. Components that are called in parallel have the same step. */
   readonly step: number
@@ -164,8 +164,8 @@ class Reader {
     const { mentions, regions, distances } = this
     const boxes = [...this.boxes.values()]
     const nodes = boxes.reduce((sum, { count }) => sum + count, 0)
-    // Check the node count only for designs. For clusters, the cluster parser checks it, because it can name the first
-    // node over the limit.
+    // Check the node count only for designs. The cluster parser does its own check, so that its error can name the
+    // first node over the limit.
     if (this.parts === 'boxes' && nodes > MAX_NODES)
       this.fail(`This design has ${nodes} nodes; the limit is ${MAX_NODES}, users included`)
     return { boxes, mentions, regions, distances }

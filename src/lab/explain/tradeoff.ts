@@ -41,11 +41,17 @@ type Figure = Metric & { readonly better: NonNullable<TradeoffRow<Story>['better
 interface Column {
   readonly frame: Frame
   readonly figures: readonly Figure[]
-  /** The titles of the violated guarantees. Those that the variant's rule switch is meant to break come first. */
+  /**
+   * The titles of the violated guarantees. If the variant disables a rule, the guarantees that depend on that rule come
+   * first.
+   */
   readonly broken: readonly string[]
 }
 
-/** A smaller relative difference between durations is treated as random noise, so neither run is marked as better. */
+/**
+ * If two durations differ by less than this fraction, the difference is treated as random noise and neither run is
+ * marked as better.
+ */
 const MIN_RELATIVE_DIFFERENCE = 0.1
 export const MAX_DEFAULT_ROWS = 4
 

@@ -1,6 +1,6 @@
-// The page's `Lab` client, independent of the transport to the host. Calls run one at a time, in order. Queued absolute
-// seeks are coalesced so that scrubbing builds no backlog; relative steps are never dropped. If the host stops, pending
-// commands are discarded and pending queries wait for the next host.
+// The main thread's `Lab` client, which is independent of the transport to the host. Calls run one at a time, in order.
+// Queued absolute seeks are coalesced so that scrubbing builds no backlog; relative steps are never dropped. If the
+// host stops, pending commands are discarded and pending queries wait for the next host.
 
 import type { RunInfo } from '../run/frame.ts'
 import type { LabState } from '../session/state.ts'
@@ -36,10 +36,10 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   let state: LabState = emptyState()
   /** The call that the host is executing. */
   let current: PendingCall | null = null
-  /** The run for which `recordOn` was last sent, used to detect a lack of progress. */
+  /** The run for which `recordOn` was last sent. If the run is still the same afterwards, the call made no progress. */
   let partial: RunInfo | null = null
   let latest: Promise<unknown> = Promise.resolve()
-  /** Arguments of the last `open`. A restart uses them if no session is open yet. */
+  /** The arguments of the last `open` call. A restart uses them if no session is open yet. */
   let opened: Extract<Call, { verb: 'open' }>['args'] = ['']
   let queue: PendingCall[] = []
   const listeners = new Set<() => void>()
@@ -103,8 +103,8 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   /**
-   * Returns the call to make when the queue is empty: continue recording an incomplete run, as long as each call makes
-   * progress.
+   * Returns the background call to make when the queue is empty. The call continues recording an incomplete run, and is
+   * repeated as long as it makes progress.
    */
   function rest(): PendingCall | undefined {
     const { run } = state
@@ -190,8 +190,8 @@ function isAbsoluteSeek({ verb, args }: Call): boolean {
 }
 
 /**
- * Connects the page to a worker. `begin` starts the worker and is called again on a restart: `connectLab(() => new
- * Worker(…))`.
+ * Connects the main thread to a worker. `begin` starts the worker and is called again on a restart: `connectLab(() =>
+ * new Worker(…))`.
  */
 export function connectLab(begin: () => Wire): Lab {
   let state = emptyState()
@@ -200,7 +200,7 @@ export function connectLab(begin: () => Wire): Lab {
     return state
   }
   const onEnd = (ended: HostConnection) => {
-    // No call may be pending, so make a call now to let the lab detect that the worker has stopped.
+    // The lab detects a stopped worker only when a call fails. There might be no pending call, so make one now.
     if (ended === line) void lab.fingerprint()
   }
   let line = connectOverWire(begin(), told, onEnd)

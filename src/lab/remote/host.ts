@@ -1,5 +1,5 @@
-// Executes the page's calls against a session. The same host runs in the worker and, without one, in Node and tests. If
-// a call fails, the reply still contains a usable state and an error message.
+// Executes calls from the main thread against a session. The same host runs in the worker and, when there is no worker,
+// directly in Node and in tests. If a call fails, the reply still contains a usable state and an error message.
 
 import { defaultPlace, type RunDocument, readDocument, scenarioOf } from '../../document/document.ts'
 import { type LinkReadResult, readRun } from '../../document/links/link.ts'
@@ -115,8 +115,8 @@ export class Host {
   }
 
   /**
-   * Loads all systems without blocking other calls. A load failure is reported later, by the call that needs that
-   * system.
+   * Loads all systems without blocking other calls. If a system fails to load, the error is reported later by the call
+   * that needs it.
    */
   private async fetchSystems(): Promise<Answer> {
     await this.registry.all().catch(() => {})
@@ -124,8 +124,8 @@ export class Host {
   }
 
   /**
-   * Lists the gallery's sections. An idle page calls this to prepare for offline use, so it also prefetches the chunk
-   * with the analysis tools.
+   * Lists the gallery's sections. The page calls this when it is idle to prepare for offline use, so this method also
+   * prefetches the code chunk that contains the analysis tools.
    */
   private async gallery(): Promise<GallerySection[]> {
     const [sims] = await Promise.all([this.registry.all(), import('../run/charts/charts.ts').catch(() => {})])
@@ -136,8 +136,8 @@ export class Host {
   }
 
   /**
-   * Reports an error on the session, which the failed call left unchanged. If the session's state cannot be computed,
-   * falls back to a new default session.
+   * Reports an error on the session. A failed call leaves the session unchanged, but if its state cannot be computed,
+   * this falls back to a new default session.
    */
   private async recover(session: Session, trouble: InputProblem): Promise<Answer> {
     try {
@@ -161,8 +161,8 @@ async function stateOf(session: Session): Promise<LabState> {
 }
 
 /**
- * True if the link can be opened in the existing session. A handout always gets its own session, so that undo and
- * branches cannot reach the author's run or another candidate's.
+ * True if the link can be opened in the existing session. A handout always gets its own session, so that a candidate
+ * cannot use undo or branches to see the author's run or another candidate's run.
  */
 function canReuseSession(session: Session, { document }: LinkReadResult): boolean {
   const isHanded = session.state.isHanded || document.handout !== undefined

@@ -1,5 +1,5 @@
-// The page's interface to a session: a state store and a set of commands. The run itself is in a worker, and every
-// command resolves to a new state. This module does not depend on React.
+// The main thread's interface to a session: a state store and a set of commands. The run itself is in a worker, and
+// every command resolves to a new state. This module does not depend on React.
 
 import type { DesignModel } from '../../design/model.ts'
 import type { RunDocument } from '../../document/document.ts'
@@ -55,8 +55,8 @@ export interface Lab {
    */
   seek(target: Target, asksFirst?: boolean): Promise<LabState>
   /**
-   * Adds an intervention at the playhead. On the main branch, or if later events were already viewed, this creates a
-   * new branch and leaves the original run unchanged.
+   * Adds an intervention at the playhead. If the current branch is the main branch, or the user has already viewed
+   * later events, this creates a new branch and leaves the original run unchanged.
    */
   inject(command: Command): Promise<LabState>
   /** Adds several interventions as one undoable action: “Take down dublin”. */
@@ -68,8 +68,8 @@ export interface Lab {
   /** Disables, moves, copies, reorders or deletes interventions, including planned ones. The result is a branch. */
   editInterventions(edit: InterventionEdit): Promise<LabState>
   /**
-   * Replaces the list of user-added interventions. An entry with the id of a planned intervention moves that
-   * intervention. Planned interventions listed in `without` are omitted.
+   * Replaces the list of user-added interventions. If an entry has the id of a planned intervention, that planned
+   * intervention is moved instead. Planned interventions listed in `without` are omitted.
    */
   setInterventions(list: readonly Intervention[], without?: readonly string[]): Promise<LabState>
   /**
@@ -114,7 +114,10 @@ export interface Lab {
   menu(node: string | null): Promise<readonly MenuItem[]>
   /** Returns the causal chain behind an event, a message or a node's field, as of the playhead. */
   why(asked: WhyQuery): Promise<Chain>
-  /** Returns explanations of why expected events have not happened: for one node, or the most relevant ones overall. */
+  /**
+   * Explains why expected events have not happened. Returns the explanations for `node` or, if no node is given, the
+   * most relevant ones overall.
+   */
   whyNot(node?: string | null): Promise<readonly WhyNotQuestion[]>
   /** Returns the story's practice tasks and the current run's progress on the active one. */
   practice(): Promise<PracticePicture>
@@ -126,9 +129,9 @@ export interface Lab {
    */
   placing(ask: PlacementQuery): Promise<PlacingPicture | null>
   /**
-   * Seeks to the next event (the previous one with `step: -1`) that matches any of the conditions: "commit", "n3
-   * memory.role = leader". A forward search stops at an unanswered question. The run is extended as needed, by at most
-   * one minute or 200,000 events. Any other move cancels the search.
+   * Seeks to the next event (the previous one with `step: -1`) that matches any of the conditions, such as "commit" or
+   * "n3 memory.role = leader". A forward search stops at an unanswered question. The run is extended as needed, by at
+   * most one minute or 200,000 events. Any other command that moves the playhead or changes the run cancels the search.
    */
   runUntil(wish: Until | string | readonly (Until | string)[], options?: UntilOptions): Promise<UntilResult>
   /** Returns every operation up to the playhead, with the checkers' verdicts. */
@@ -158,8 +161,8 @@ export interface Lab {
   /** Returns every message, timer, write and operation that a fault affected. Null if the id is not that of a fault. */
   receipt(fault: string): Promise<ImpactPicture | null>
   /**
-   * Returns the run as columns for the space-time diagram. The result covers only the rows after those in `have`, or
-   * starts at the beginning if `have` is null.
+   * Returns the run as columns for the space-time diagram. `have` describes the rows that the caller has already
+   * loaded, and only later rows are returned. If `have` is null, the result starts at the first row.
    */
   diagram(have: LoadedRows | null): Promise<DiagramPart>
   /** Returns time series of the metrics for the run and for the comparison run. */
@@ -190,13 +193,13 @@ export interface Lab {
    */
   loads(): Promise<readonly number[]>
   tryLoad(perS: number): Promise<LoadPoint>
-  /** Returns the run document including the playhead. Simulated futures start from it. */
+  /** Returns the run document, including the playhead. Monte Carlo runs start from this document. */
   moment(): Promise<RunDocument>
   /** Lists every scenario that can be opened, grouped by system. */
   gallery(): Promise<readonly GallerySection[]>
   /**
-   * Turns brief frames on or off. A brief frame omits the data that only the Inspect view shows, so that its cost does
-   * not grow with the run.
+   * Turns brief frames on or off. A brief frame omits the data that only the Inspect view shows, so the cost of
+   * building it does not grow with the length of the run.
    */
   setBrief(isBrief: boolean): void
   /** Clears `LabState.trouble`. */

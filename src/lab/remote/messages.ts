@@ -1,5 +1,5 @@
-// The protocol between the page and the worker that holds the run. Replies carry only the changed parts of the state,
-// so a seek transfers one frame rather than the whole run.
+// The protocol between the main thread and the worker that holds the run. Replies carry only the changed parts of the
+// state, so a seek transfers one frame rather than the whole run.
 
 import type { LabState } from '../session/state.ts'
 import type { Answer, Call } from './host.ts'

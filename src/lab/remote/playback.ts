@@ -167,7 +167,10 @@ function nextStop(context: PlaybackContext, elapsedMs: number): Stop | null {
   return firstOf(ahead.filter(({ us }) => us > cursorUs && us <= until))
 }
 
-/** Returns the first stop that the cursor passed before that part of the run had been recorded, or null. */
+/**
+ * The cursor can run ahead of the recording. When more of the run has been recorded, this returns the first stop in the
+ * new part that the cursor has already passed, or null.
+ */
 function passedStop(
   { cursorUs }: PlaybackContext,
   { stops, knownUs }: Extract<PlaybackEvent, { type: 'RUN' }>,

@@ -1,5 +1,5 @@
-// If the lab stops, rejects a pending call with the reason. This is for callers that have no restart button and would
-// otherwise wait forever.
+// Rejects a pending call if the lab stops, using the reason for the stop as the error. This is for callers that have no
+// restart button and would otherwise wait forever.
 
 import type { Lab } from './lab.ts'
 

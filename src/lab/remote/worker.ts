@@ -1,4 +1,4 @@
-// The worker's side of the wire: passes the page's calls to a host and posts the replies.
+// The worker end of the connection. It passes calls from the main thread to a host and posts the replies.
 
 import type { Registry } from '../../document/registry.ts'
 import type { LabState } from '../session/state.ts'

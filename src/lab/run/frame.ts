@@ -1,5 +1,5 @@
-// A frame is one moment of a run, ready to draw. The worker sends one to the page after every seek. It is computed
-// entirely from that moment, so no view depends on playback history.
+// A frame is one moment of a run, ready to draw. The worker sends a frame to the main thread after every seek. A frame
+// is computed entirely from its moment, so no view depends on playback history.
 
 import type { Command, FaultImpact, Intervention, Json } from '../../kit/engineTypes.ts'
 import type { Metric } from '../../kit/metrics/metric.ts'
@@ -55,7 +55,7 @@ export interface FeedLine {
   readonly kind: 'boot' | 'deliver' | 'lost' | 'timer' | 'synced' | 'intervention'
   /** One plain sentence, at most 25 words. */
   readonly text: string
-  /** Additional sentences about the event, such as reasons, rejections and actions not taken. */
+  /** Additional sentences about the event, such as why the node acted, rejected a request or chose not to act. */
   readonly also: readonly string[]
   /** The rule or paper section behind the event, such as "§5.4.1". */
   readonly rule: string | null
@@ -153,7 +153,7 @@ export interface Frame {
   readonly settings: Readonly<Record<string, number | boolean | string>>
   /** The rules that are disabled at this moment. If there are any, the run is unsafe. */
   readonly brokenRules: readonly string[]
-  /** The number of events in the current event's microsecond, including the current event. */
+  /** The number of events that occur in the same microsecond as the current event, including that event itself. */
   readonly ties: number
 }
 
@@ -203,11 +203,11 @@ export interface RunInfo {
     readonly show?: StepFigure
   }[]
   /**
-   * Set once the user has intervened. It holds the steps for the lesson view, and the time up to which that view
-   * measures the outcome.
+   * Set once the user has intervened. `steps` are the steps to show in the lesson view, and that view measures the
+   * outcome up to `untilUs`.
    */
   readonly experiment?: { readonly steps: RunInfo['beats']; readonly untilUs: number }
-  /** For runs with continuous traffic, the outcome up to the story's opening. */
+  /** The outcome of the warm-up period before the story opens. Set only for runs with continuous traffic. */
   readonly warmUp?: RunOutcome
   /** The positions at which stepping stops: the story's steps and the user's interventions. */
   readonly stops: readonly { readonly row: number; readonly atUs: number }[]

@@ -19,7 +19,7 @@ export function collectLinkedBranches(
 ): LinkBranchTree | null {
   const { current } = branches
   const other = against !== null && 'branch' in against ? branches.named(against.branch) : null
-  // A link to a handout includes every branch that the candidate tried.
+  // If the run was shared with an interview candidate, the link includes every branch that the candidate tried.
   const tried = branches.isHanded ? branches.pictures().map(({ id }) => branches.named(id)) : []
   const related = [...new Set([current, other, ...tried].flatMap((branch) => ancestry(branches, branch)))]
   if (related.length === 1 && against === null) return null

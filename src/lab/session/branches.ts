@@ -1,5 +1,5 @@
-// Operations on the tree of runs. Edits never discard a run: on the main branch, or if later events were already
-// viewed, an edit creates a new branch. Every operation can be undone, in reverse order.
+// Operations on the tree of runs. Edits never discard a run: an edit creates a new branch if it is made on the main
+// branch, or if the user has already viewed later events. Every operation can be undone, in reverse order.
 
 import { produce } from 'immer'
 import type { RunDocument } from '../../document/document.ts'
@@ -26,7 +26,7 @@ const MAX_BRANCH_NAME_LENGTH = 60
 /** The size of the undo history. Older actions can still be edited, but can no longer be undone. */
 const MAX_UNDO_ENTRIES = 500
 
-/** A branch as the page lists and draws it. */
+/** Display data for one branch. */
 export interface BranchPicture {
   readonly id: string
   readonly name: string
@@ -55,7 +55,7 @@ export class Branches {
     this.asideIds = evictedBranchIds(tree)
   }
 
-  /** The whole tree, for external storage. Its identity changes with every operation. */
+  /** The whole tree, for external storage. Every operation replaces it with a new object. */
   get whole(): Tree {
     return this.tree
   }
@@ -150,7 +150,8 @@ export class Branches {
   }
 
   /**
-   * Applies a recipe to the current document, in place or in a new branch. Returns false if the recipe changed nothing.
+   * Applies an Immer recipe to the current document, either in place or in a new branch. Returns false if the recipe
+   * changed nothing.
    */
   edit(title: string, playhead: Playhead, recipe: Recipe, of: BranchEditKind = 'run'): boolean {
     const { current } = this

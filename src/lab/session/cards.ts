@@ -1,4 +1,4 @@
-// Plain-data summaries of scenarios and systems for the gallery and the toolbar. They can be posted to the page.
+// Plain-data summaries of scenarios and systems for the gallery and the toolbar. They can be posted to the main thread.
 
 import type { Place } from '../../document/document.ts'
 import type { ClusterKit } from '../../kit/cluster/cluster.ts'
@@ -30,8 +30,8 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
 }
 
 /**
- * Returns the rule switches that a scenario demonstrates. The rules that its variant disables count only if the variant
- * changes nothing else, because otherwise the variant does not isolate the effect of the switch.
+ * Returns the rule switches that a scenario demonstrates. Rules disabled by the variant are included only if they are
+ * its only change, because any other change would obscure their effect.
  */
 export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
   const { rules: contrasted = [], ...more } = contrast?.change ?? {}

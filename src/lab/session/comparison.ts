@@ -112,7 +112,7 @@ export class Comparison {
     return this.partingRow(mine)
   }
 
-  /** Recomputes the other run and resets the divergence point if the current document has changed. */
+  /** If the current document has changed, recomputes the other run and resets the divergence point. */
   private keepUp(branches: Branches): void {
     if (branches.document === this.beside) return
     this.beside = branches.document
@@ -216,8 +216,8 @@ function isSameMessage(a: Trace, b: Trace, row: number): boolean {
 }
 
 /**
- * Pairs up every metric that either run has, with outcome metrics first. If a system metric has the same title as an
- * outcome metric, its value is used instead.
+ * Pairs up the metrics of both runs, with outcome metrics first. A system metric overrides an outcome metric that has
+ * the same title.
  */
 function compareMetrics(here: Frame, there: Frame): Consequence[] {
   const both = [here, there].map(({ clients, metrics }) => [

@@ -1,4 +1,4 @@
-// Adapts a scenario's card for a user-written story, or for a handout whose question is unanswered.
+// Adapts a scenario's card for a user-written story, or for a shared run whose question has not been answered yet.
 
 import type { OwnStory } from '../../document/ownStory.ts'
 import type { ScenarioCard } from './state.ts'

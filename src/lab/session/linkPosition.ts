@@ -1,5 +1,5 @@
-// Seeks to the position that a link specifies, and detects whether the run there differs from the one that was
-// recorded.
+// Seeks to the position stored in a link, and checks whether the replayed run differs from the run that was originally
+// shared.
 
 import type { DocumentReadResult, RunDocument, SavedMoment } from '../../document/document.ts'
 import { divergenceText } from '../../document/links/marks.ts'
@@ -37,7 +37,7 @@ function seekToSavedMoment(recording: Recording, at: SavedMoment | null, from: P
   return recording.stay({ row: at.row, us: at.us })
 }
 
-/** Describes where this run diverges from the run that the link was recorded from. Returns null if they match. */
+/** Describes where the replayed run diverges from the run that was originally shared. Returns null if they match. */
 function describeVersionMismatch(
   { fingerprint, marks }: RunDocument,
   recording: Recording,

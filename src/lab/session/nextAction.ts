@@ -8,8 +8,8 @@ import { NEXT } from '../run/words/next.ts'
 import type { LabState } from './state.ts'
 
 /**
- * At the opening of an unmodified run, returns the action that the scenario defines. Otherwise returns Next, or null if
- * no step is left.
+ * At the start of an unmodified story, returns the scenario's primary action. Otherwise returns the Next action, or
+ * null if no step is left.
  */
 export function nextActionOf(
   recording: Recording,

@@ -1,5 +1,5 @@
-// The story's prediction question: the user's answer, the feedback shown, and how much of the run may be revealed
-// before the user answers.
+// State of the story's prediction question: the user's answer, the feedback, and how much of the run may be revealed
+// until the user answers.
 
 import type { Horizon } from '../run/diagram/visibleRun.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -39,7 +39,10 @@ export function predictionState(
   return { chosen, skipped, feedback, answer, ...(answerRow !== undefined && { answerRow }) }
 }
 
-/** Returns the row of an unanswered question that a seek from `from` to `to` would skip over, or null. */
+/**
+ * If seeking from `from` to `to` would skip an unanswered question, returns that question's row. Otherwise returns
+ * null.
+ */
 export function questionBetween(
   prediction: PredictionChoice,
   { telling: { predict } }: Recording,

@@ -56,18 +56,21 @@ import type { LabState, LineProblem } from './state.ts'
 import type { ProbeResult, Script } from './story/script.ts'
 import type { Search, SliceResult } from './until/search.ts'
 
-/** Maximum number of general "why not" questions. They are returned when no question concerns the selected node. */
+/** Maximum number of general "why not" questions to return when there are none about the selected node. */
 const MAX_GENERAL_QUESTIONS = 3
 
 export interface LinkOptions {
   readonly at?: 'start' | 'playhead'
-  /** The views that the page shows. */
+  /** The views that are open on the page. */
   readonly see?: readonly string[]
-  /** A link for an audience has no notes or branches, its question is unanswered, and `at` defaults to the start. */
+  /**
+   * If set to 'audience', the link omits notes and branches, leaves the question unanswered, and by default opens at
+   * the start.
+   */
   readonly for?: 'audience'
 }
 
-/** The page can call every public method by name. */
+/** Every public method can be called by name from the main thread. */
 export class SessionQueries {
   protected readonly sims: readonly Sim[]
   protected readonly branches: Branches
@@ -117,8 +120,8 @@ export class SessionQueries {
   }
 
   /**
-   * The unanswered question of a run that was shared with a candidate or an audience, or null. All events after that
-   * question must stay hidden.
+   * If the run was shared with a candidate or an audience and its question is still unanswered, returns that question;
+   * otherwise null. All events after the question must stay hidden.
    */
   get curtain(): RunInfo['predict'] {
     return this.branches.isHanded && this.prediction === UNANSWERED ? this.recording.telling.predict : null
@@ -290,8 +293,8 @@ export class SessionQueries {
   }
 
   /**
-   * Adds the user's own actions and their consequences to the steps of a lesson. The host calls this method before
-   * publishing the state.
+   * Adds the user's own actions and their consequences to the steps of a lesson. The worker host calls this method
+   * before publishing the state.
    */
   async explainExperiment(): Promise<void> {
     const { recording } = this

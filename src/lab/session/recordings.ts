@@ -31,8 +31,8 @@ export class Recordings {
   }
 
   /**
-   * Returns the run of a document and makes it the current run. Its intended length is extended to at least the length
-   * of the previous run.
+   * Returns the run for a document and makes it the current run. Its target duration is extended so that it is at least
+   * as long as the previous run.
    */
   of(document: RunDocument): Recording {
     const last = this.kept.at(-1)
@@ -64,7 +64,7 @@ export class Recordings {
     return new Recording(placeOf(this.place, document), document, this.nearest(document))
   }
 
-  /** Returns the cached run with the longest recorded prefix in common with `document`, or null if there is none. */
+  /** Returns the cached run that shares the longest recorded prefix with `document`, or null if there is none. */
   private nearest(document: RunDocument): Recording | null {
     let best: { readonly one: Recording; readonly us: number } | null = null
     for (const one of this.kept) {

@@ -1,5 +1,5 @@
-// Redacts the state of a run that was shared with a candidate or an audience, while its question is unanswered. Events
-// after the question are removed here, in one place, so that no view can show them by mistake.
+// Redacts the state of a run shared with a candidate or an audience until the run's question is answered. Events after
+// the question are removed here, in one place, so that no view can show them by mistake.
 
 import type { Chain } from '../explain/why/why.ts'
 import type { RunInfo } from '../run/frame.ts'

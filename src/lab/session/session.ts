@@ -37,7 +37,7 @@ import { resolveCustomStory } from './story/customStory.ts'
 import { applyRenamesToStory } from './story/renames.ts'
 import { type BranchEditKind, MAIN } from './tree.ts'
 
-/** The page can call every public method by name. */
+/** Every public method can be called by name from the main thread. */
 export class Session extends SessionQueries {
   /** Restores an earlier session from `kept` if it is given. Otherwise starts with the link's run. */
   constructor(
@@ -71,7 +71,7 @@ export class Session extends SessionQueries {
     this.shown = null
   }
 
-  /** Records the next slice of the run, if the run has not yet reached its intended length. */
+  /** Records the next slice of the run, unless the run has reached its target duration. */
   recordOn(): void {
     this.recording.recordOn()
     this.recordings.makeRoom()
@@ -134,8 +134,8 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * Replaces the user-added interventions. An entry with the id of a planned intervention moves it, and `without` lists
-   * planned interventions to omit.
+   * Replaces the user-added interventions. If an entry has the id of one of the scenario's interventions, that
+   * intervention is moved. `without` lists the scenario's interventions to omit.
    */
   setInterventions(given: readonly Intervention[], without: readonly string[] = []): void {
     const { place } = this.recording

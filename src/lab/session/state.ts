@@ -30,7 +30,10 @@ export interface ScenarioCard {
   readonly sides?: readonly string[]
   /** The rule switches that the scenario or its variant flips. */
   readonly switches?: readonly string[]
-  /** Set if the scenario is a short demonstration of what this rule switch breaks, rather than a full lesson. */
+  /**
+   * Set to a rule switch if the scenario is only a short demonstration of what breaks without that rule, rather than a
+   * full lesson.
+   */
   readonly showsRule?: string
   /** For a system design scenario: suggested extensions, faults and questions. */
   readonly design: Design | null
@@ -55,7 +58,7 @@ export interface SimCard {
   readonly settings: readonly SettingSpec[]
   readonly rules: readonly RuleSwitch[]
   readonly alignable: { readonly timer: string; readonly title: string } | null
-  /** Duration of each simulated future, or null for the default. */
+  /** Duration of each Monte Carlo run, or null for the default. */
   readonly futureUs: number | null
   readonly legend: Legend | null
   /** The building blocks for a user-defined cluster. Null for systems without a cluster editor. */
@@ -82,7 +85,7 @@ export interface LabState {
    * The editable user-written story. Null if there is none, or if the run was shared with a candidate or an audience.
    */
   readonly story: OwnStory | null
-  /** The playhead position in the form that story steps use. */
+  /** The playhead position, in the same format as the position of a story step. */
   readonly here: StoryMoment
   /** True if the current story was written by the user rather than supplied by the scenario. */
   readonly isOwnStory: boolean
@@ -112,7 +115,7 @@ export interface LabState {
   readonly canRedo: boolean
   /** Title of the last undoable action: "Crash n1". */
   readonly lastAction: string | null
-  /** Every run of this session, the main line first. */
+  /** All runs of this session, starting with the main branch. */
   readonly branches: readonly BranchPicture[]
   /** Branches evicted from `branches` to make room for newer ones, most recent first. */
   readonly aside: readonly EvictedBranchPicture[]
@@ -143,7 +146,7 @@ export interface LineProblem {
   readonly error: string
   readonly from: number
   readonly to: number
-  /** The whole text, corrected. */
+  /** The full text with the suggested correction applied. */
   readonly suggestion?: string
 }
 
@@ -153,6 +156,9 @@ export interface LineEdit {
   readonly title?: string
   /** Maps old node names to new ones, so that interventions follow a renamed node. */
   readonly renamed?: Readonly<Record<string, string>>
-  /** Defaults to the grammar of `LabState.line`. To upgrade a text, set it again with grammar 2. */
+  /**
+   * Defaults to the grammar version of `LabState.line`. To upgrade a design's text, submit the same text with grammar
+   * 2.
+   */
   readonly grammar?: Grammar
 }

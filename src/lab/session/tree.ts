@@ -8,8 +8,8 @@ import type { Playhead } from '../run/timeline/seek.ts'
 
 export const MAIN = 'main'
 /**
- * Limit on visible and evicted branches together. Beyond it, the oldest evicted branch that the user has not named is
- * deleted.
+ * Limit on the total number of branches, visible or evicted. Above this limit, the oldest evicted branch without a
+ * user-given name is deleted.
  */
 const MAX_STORED_BRANCHES = 200
 
@@ -18,7 +18,7 @@ export interface Branch {
   readonly name: string
   /** True if the user chose the name. */
   readonly isNamed: boolean
-  /** Id of the parent branch. Null for the main line. */
+  /** Id of the parent branch. Null for the main branch. */
   readonly parent: string | null
   /** Id of the practice task that the branch was created for. Its descendants inherit the task. */
   readonly task?: string
@@ -28,8 +28,8 @@ export interface Branch {
 }
 
 /**
- * The kind of edit: 'run' acts at the playhead, and 'list' changes the intervention list, possibly in the past.
- * Consecutive list edits share the branch that the first one created.
+ * The kind of edit: 'run' acts at the playhead, and 'list' changes the intervention list, possibly at an earlier time.
+ * Consecutive list edits all go into the same new branch.
  */
 export type BranchEditKind = 'run' | 'list'
 
@@ -41,7 +41,7 @@ export interface BranchPosition {
 
 /** The state of the tree after one edit. */
 export interface Version {
-  /** In creation order, starting with the main line. */
+  /** In creation order, starting with the main branch. */
   readonly branches: readonly Branch[]
   /** The user-written story, shared by all branches. */
   readonly story?: OwnStory | null
@@ -49,7 +49,7 @@ export interface Version {
   readonly title: string
   /** Null if the edit changed no run, such as renaming a branch. */
   readonly of: BranchEditKind | null
-  /** The position that undo restores; `after` is the one that redo restores. Null if the position does not change. */
+  /** Undo returns to `before`, and redo returns to `after`. Both are null if the edit does not change the position. */
   readonly before: BranchPosition | null
   readonly after: BranchPosition | null
 }
@@ -74,11 +74,11 @@ export interface Tree {
   readonly made: number
   readonly turns: number
   readonly visits: Record<string, Visit>
-  /** True if the run was shared with a candidate or an audience. The main line is then the run that they received. */
+  /** True if the run was shared with a candidate or an audience. The main branch is then the run that they received. */
   readonly isHanded?: boolean
 }
 
-/** Creates a tree that has only a main line. */
+/** Creates a tree that has only a main branch. */
 export function createTree(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
   const main = { id: MAIN, name: MAIN, isNamed: false, parent: null, madeUs: 0, document }
   const version = { branches: [main], story, title: '', of: null, before: null, after: null }

@@ -7,7 +7,7 @@ export interface Wire {
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void
   /** Message ports deliver nothing until this is called. */
   start?(): void
-  /** Registers a callback that receives the reason when the connection ends. */
+  /** Registers a callback that is called with the reason when the connection ends. */
   onEnd?(tell: (why: string) => void): void
   /** Terminates the other end immediately. */
   end?(): void

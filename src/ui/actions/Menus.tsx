@@ -55,7 +55,7 @@ interface ActionsButtonProps {
   /** The accessible name of the button and the menu. It may be longer than the button's text. */
   readonly label: string
   readonly children: ReactNode
-  /** Returns the actions. It is called while the menu is open, so that they are up to date. */
+  /** Returns the actions. The function is called while the menu is open, so that the list is up to date. */
   readonly actions: () => readonly Action[]
   readonly className?: string
 }

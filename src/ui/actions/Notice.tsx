@@ -12,7 +12,7 @@ export function Notice() {
   )
 }
 
-/** Clears each notice once there has been time to read it. */
+/** Clears each notice once the user has had time to read it. */
 export function useFadingNotice(): void {
   const { view } = useWorkspace()
   const notice = useViewPart((state) => state.notice)

@@ -4,7 +4,7 @@ import { createStore, useStore } from '../base/store.ts'
 import { useLabPart, type Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** The scenario whose story is being edited. Any other scenario opens without the editor. */
+/** The scenario whose story is being edited. The editor is not shown for any other scenario. */
 const writing = createStore<{ readonly scenario: string | null }>({ scenario: null })
 
 export function useIsWriting(): boolean {

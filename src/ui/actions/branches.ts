@@ -1,4 +1,4 @@
-// Branch commands: switch branches, compare with another branch, and return to the main line.
+// Branch commands: switch branches, compare with another branch, and return to the main branch.
 
 import type { BranchPicture } from '../../lab/session/branches.ts'
 import { milliseconds } from '../figures/shared/time.ts'
@@ -24,7 +24,7 @@ export function everyBranchAction(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Branch actions with keyboard shortcuts: main line, previous branch, next branch and compare. */
+/** Branch actions with keyboard shortcuts: main branch, previous branch, next branch and compare. */
 export function branchKeys(workspace: Workspace): readonly Action[] {
   const { lab } = workspace
   const { branches, compare } = lab.getState()
@@ -33,7 +33,7 @@ export function branchKeys(workspace: Workspace): readonly Action[] {
   const home = action({
     id: 'branch.home',
     title: 'Back to the main line',
-    // Escape first closes overlays, then clears the selection, and only then returns to the main line.
+    // Escape first closes overlays, then clears the selection, and only then returns to the main branch.
     keys: isFree ? ['Escape'] : [],
     group: 'Playback',
     why: current === undefined || current.id === MAIN ? 'this is the main line' : null,

@@ -1,4 +1,4 @@
-// The action that opens the cluster editor. The editor's own commands are loaded with it.
+// The action that opens the cluster editor. The editor's own commands are loaded together with the editor.
 
 import { ownLink } from '../../document/links/stockLink.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -22,8 +22,8 @@ export function clusterActions({ lab, view, player }: Workspace): readonly Actio
 }
 
 /**
- * Returns a link to the cluster editor with the story's settings, except its durations, which are too short for
- * cross-region latency.
+ * Returns a link that opens the cluster editor with the story's settings. Duration settings, such as timeouts, are
+ * omitted because the story's values are too short for cross-region latency.
  */
 export function linkToEditor({ sim, frame }: LabState, line: string): string {
   const settings = sim.settings

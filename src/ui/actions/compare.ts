@@ -7,7 +7,7 @@ import { type Action, action } from './action.ts'
 
 type Value = number | boolean | string
 
-/** Lists every available comparison: branches (starting with the main line), then settings, then rules. */
+/** Lists every available comparison: branches (starting with the main branch), then settings, then rules. */
 export function compareActions(workspace: Workspace): readonly Action[] {
   const { sim, branches } = workspace.lab.getState()
   return [
@@ -17,7 +17,10 @@ export function compareActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Lists comparisons with other values of a setting: every other choice or, for a number, half and double the value. */
+/**
+ * Lists comparisons with other values of a setting: all alternatives for a choice, or half and double the value for a
+ * number.
+ */
 export function compareSetting(workspace: Workspace, spec: SettingSpec): readonly Action[] {
   const { frame } = workspace.lab.getState()
   const now = frame.settings[spec.key] ?? spec.default

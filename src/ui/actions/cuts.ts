@@ -1,4 +1,4 @@
-// Named partition shapes, built from the cluster's servers around a pivot node.
+// Predefined partition shapes, such as "Leader alone". Each is defined relative to one server, the pivot.
 
 import { type Shape, type ShapeName, shape } from '../../kit/chaos/partitions.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -20,7 +20,7 @@ const TITLES: readonly (readonly [ShapeName, (pivot: string) => string])[] = [
   ['majorities-ring', () => 'Ring: each node reaches a different majority'],
 ]
 
-/** Lists the distinct partition shapes around the selected node or, without one, around the leader. */
+/** Lists the distinct partition shapes. The pivot is the selected node, or the leader if no node is selected. */
 export function cutShapes(state: LabState, selected: string | null = null): readonly CutShape[] {
   const nodes = servers(state.frame).filter(({ isOutside }) => !isOutside)
   const ids = nodes.map(({ id }) => id)

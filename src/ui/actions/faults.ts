@@ -49,8 +49,8 @@ export function actionsOn(
 }
 
 /**
- * Actions for a message that is drawn but not in flight. A story step also draws messages just before they leave and
- * after they arrive.
+ * Actions for a message that is drawn but not in flight. This happens at story steps, which also show messages that are
+ * about to be sent or have already arrived.
  */
 function arrowActions(workspace: Workspace, id: number): readonly Action[] {
   const arrow = workspace.lab.getState().frame.cluster.arrows?.find((each) => each.id === id)

@@ -14,7 +14,10 @@ import { type Action, action } from './action.ts'
  */
 const MAX_BYTES = 2_000_000
 const MAX_SHELF_BYTES = 20_000_000
-/** Delay before a download URL is revoked. Some browsers start reading it only after the click has returned. */
+/**
+ * Delay before a download URL is revoked. Some browsers start reading the URL only after the `click()` call has
+ * returned.
+ */
 const REVOKE_DELAY_MS = 10_000
 const SHELF = /"format":\s*"netsplit-shelf"/
 

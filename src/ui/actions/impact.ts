@@ -9,7 +9,7 @@ export function openImpact({ player, view }: Workspace, fault: string): void {
   view.set({ dialog: { kind: 'impact', fault } })
 }
 
-/** Lists a palette action for every fault that has started by the playhead. */
+/** Lists a palette action for every fault that started at or before the playhead. */
 export function impactActions(workspace: Workspace): readonly Action[] {
   const { run, frame } = workspace.lab.getState()
   const begun = run.interventions.filter((one) => one.atUs <= frame.atUs && isFault(one.do))

@@ -1,5 +1,5 @@
 // Queues key presses that arrive faster than the lab replies. Each key is resolved to an action only after all earlier
-// calls have completed, so that Undo undoes the action of the preceding key.
+// calls have completed, so that Undo reverts the action triggered by the previous key.
 
 import type { Offers } from '../state/offers.ts'
 import type { Action } from './action.ts'
@@ -8,18 +8,18 @@ export interface KeyQueueHost {
   /** True if no call is pending and the available actions are up to date. */
   readonly isSettled: () => boolean
   /**
-   * True if a lesson step is queued but has not reached the lab. Even a playhead move must then wait, or it would
-   * overtake the step.
+   * True if a lesson step is queued but has not been sent to the lab yet. In that case even a seek must wait, or it
+   * would run before the step.
    */
   readonly isStepping: () => boolean
   /** Waits for all pending calls, and resolves to the system actions available at that point. */
   readonly settle: () => Promise<Offers>
-  /** Returns the action bound to a key, or null. `offers` defaults to the cached ones. */
+  /** Returns the action bound to a key, or null. `offers` defaults to the cached system actions. */
   readonly find: (name: string, offers?: Offers) => Action | null
   readonly run: (action: Action) => void
 }
 
-/** Playhead moves need not wait, because the lab executes them in order anyway. */
+/** Seeks need not wait, because the lab executes them in order anyway. */
 function canRunImmediately({ id, why }: Action): boolean {
   return id.startsWith('move.') && why === null
 }

@@ -3,7 +3,9 @@
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** Shift+V toggles the local view. While it is shown, Escape leaves it before doing anything else. */
+/**
+ * Shift+V toggles the local view. While the local view is shown, exiting it takes priority over other uses of Escape.
+ */
 export function localViewActions(workspace: Workspace): readonly Action[] {
   const { lab, view } = workspace
   const { seen, frame } = lab.getState()

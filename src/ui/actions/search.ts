@@ -16,7 +16,7 @@ export function untilAction({ view, player }: Workspace): Action {
   })
 }
 
-/** While a search is running, Escape stops it before doing anything else. */
+/** While a search is running, stopping it takes priority over other uses of Escape. */
 export function stopSearchActions({ view }: Workspace): readonly Action[] {
   const { search } = view.get()
   if (search === null) return []

@@ -37,8 +37,8 @@ export function useKeys(workspace: Workspace): void {
 }
 
 function run(workspace: Workspace, { id, title, why, run }: Action): void {
-  // An open overlay blocks shortcuts, except for the palette. The palette bypasses the key queue, so any key that is
-  // still queued was pressed before it opened.
+  // Shortcuts are blocked while any overlay other than the palette is open. The palette is exempt because it opens
+  // without waiting in the key queue, so any key that is still queued was pressed before it opened.
   if (isOverlayOpen(workspace) && workspace.view.get().dialog?.kind !== 'palette') return
   if (isStopped(workspace)) return workspace.view.set({ notice: `${title}: start the lab again first` })
   if (why === null || id.startsWith('need.')) run()

@@ -24,7 +24,7 @@ export async function showCausalChain(
   })
 }
 
-/** The E key explains the selection or, without one, the current event. */
+/** The E key explains the selected item, or the current event if nothing is selected. */
 export function whyActions(workspace: Workspace): readonly Action[] {
   const { selection } = workspace.view.get()
   const { frame } = workspace.lab.getState()
@@ -95,7 +95,10 @@ async function goToCause(workspace: Workspace): Promise<void> {
   if (next !== undefined) player.seek({ row: next.row })
 }
 
-/** Steps along the displayed causal chain toward the queried event. From that event, steps to its first effect. */
+/**
+ * Moves one step along the displayed causal chain, toward the event that the user asked about. If the playhead is
+ * already on that event, moves to its first effect.
+ */
 async function goToEffect(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace
   const { row } = lab.getState().frame

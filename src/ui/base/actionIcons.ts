@@ -1,4 +1,4 @@
-// One icon per kind of action, shared by the toolbar, the account and the timeline.
+// One icon per kind of action, shared by the toolbar, the "What happened" panel and the timeline.
 
 import {
   Clock,

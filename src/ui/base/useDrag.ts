@@ -13,8 +13,8 @@ interface Drag {
 export interface DragHandlers {
   readonly accepts?: (target: Element) => boolean
   /**
-   * The element that coordinates are relative to. Defaults to the dragged element, so set it to a fixed element if the
-   * dragged one moves.
+   * The reference element for coordinates. It defaults to the dragged element. If that element moves during the drag,
+   * pass a stationary element instead.
    */
   readonly container?: HTMLElement
   readonly start: (event: Drag) => void

@@ -125,7 +125,7 @@ function usePrefetch(workspace: Workspace): void {
   useEffect(() => (isDue ? prefetchWhenIdle(() => fetchCatalogue(workspace)) : undefined), [workspace, isDue])
 }
 
-/** Shows a notice when a branch is set aside to make room for a new one. */
+/** Shows a notice when a branch is evicted from the visible list to make room for a new one. */
 function useSetAsideNotice({ view }: Workspace): void {
   const scenario = useLabPart((state) => state.scenario)
   const aside = useLabPart((state) => state.aside)
@@ -133,7 +133,8 @@ function useSetAsideNotice({ view }: Workspace): void {
   useEffect(() => {
     const before = known.current
     known.current = { scenario, aside }
-    // A different scenario means a different session, whose set-aside branches are not new.
+    // A different scenario means a different session. Its evicted branches were not evicted just now, so show no
+    // notice.
     if (before.scenario !== scenario) return
     const one = aside.find(({ id }) => before.aside.every((other) => other.id !== id))
     const where = 'Find it in the branch menu, under “Rename, remove or compare…”'

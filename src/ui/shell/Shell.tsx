@@ -1,4 +1,4 @@
-// The workspace layout: a header, the scene with the Inspect drawer below it, a side panel and the transport. Every
+// The workspace layout: a header, the scene with the Inspect drawer below it, a side panel and the playback bar. Every
 // mode fills these slots instead of defining its own layout.
 
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
@@ -30,7 +30,10 @@ interface Props {
   /** The content of the scene slot. */
   readonly children: ReactNode
   readonly side?: ReactNode
-  /** Set when the side panel needs user input. A side tool then appears below the panel instead of replacing it. */
+  /**
+   * Set when the side panel needs user input. A tool such as the comparison or the story editor then appears below the
+   * panel instead of replacing it.
+   */
   readonly keepsSide?: boolean
   readonly transport: ReactNode
   /** Content shown in place of the Inspect drawer. */
@@ -113,7 +116,8 @@ function usePresentingAttribute(): void {
 }
 
 /**
- * Requests reduced frames during playback. A separate component, so that play and pause do not re-render the workspace.
+ * Requests less detailed frames during playback. This is a separate component, so that play and pause do not re-render
+ * the workspace.
  */
 function BriefFrames({ needsDetails }: { readonly needsDetails: boolean }) {
   const { lab, player } = useWorkspace()

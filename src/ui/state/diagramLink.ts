@@ -16,7 +16,10 @@ const MARKS: readonly Mark[] = [
   'snapshot',
   'handover',
 ]
-/** Diagram units per link unit. Links use milliseconds because they are easier to read than microseconds. */
+/**
+ * Conversion factors from the units in links to the diagram's units. Links use milliseconds because they are easier to
+ * read than microseconds.
+ */
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 

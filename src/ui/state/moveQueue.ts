@@ -1,4 +1,4 @@
-// Runs a lesson's Next and Back moves one at a time, because each move starts where the previous one ended.
+// Runs a lesson's Next and Back commands one at a time, because each starts where the previous one ended.
 
 let last: Promise<unknown> = Promise.resolve()
 let pending = 0

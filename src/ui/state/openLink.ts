@@ -20,8 +20,8 @@ const UNEDITED_CLUSTER_LINK = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
 const SANDBOX = /^#\/\w+\/sandbox/
 
 /**
- * Matches a link with no time, interventions or view options, which may start playing when opened. Scripts open
- * scenarios by name, which does not match, so their runs start paused.
+ * Matches a link with no time, interventions or view options. Such a link may start playing when opened. Scripts open
+ * scenarios by name rather than by link, so their runs start paused.
  */
 const FRESH_LINK = /^#\/(?!.*[?&](t|x|see)=)/
 

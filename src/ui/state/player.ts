@@ -48,7 +48,7 @@ const STEP_ANIMATION_MS = 1_200
 
 const PREDICTION_PENDING_NOTICE = 'What do you expect? Choose, or step again to skip'
 
-/** `say` displays a notice that explains why a move had no effect. An empty string clears the notice. */
+/** `say` displays a notice that explains why a seek had no effect. An empty string clears the notice. */
 export function createPlayer(
   lab: Lab,
   say: (notice: string) => void,
@@ -86,13 +86,13 @@ export function createPlayer(
     for (const listener of momentListeners) listener()
   }
   /**
-   * Whether an unanswered prediction blocks this move, because the move would reveal later events. Stepping a second
-   * time skips the prediction.
+   * Whether to block this seek because it would reveal events after an unanswered prediction question. Stepping a
+   * second time skips the question.
    */
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
     if (!isQuestionOpen(state) || (target !== null && !isAhead(state, target))) return false
-    // A candidate must skip explicitly, so stepping twice does not count.
+    // An interview candidate must skip the question explicitly, so stepping twice does not skip it.
     const isStep = target !== null && 'by' in target && !state.isHanded
     if (isStep && heldAt === state.run) {
       void lab.predict('skip')
@@ -220,7 +220,10 @@ function isAhead({ run, frame }: LabState, target: Target): boolean {
     : target.row > frame.row
 }
 
-/** Whether the playhead has reached the story's prediction question, and it has been neither answered nor skipped. */
+/**
+ * True if the playhead has reached the story's prediction question, and the user has neither answered nor skipped the
+ * question.
+ */
 export function isQuestionOpen({ run: { predict }, frame, prediction }: LabState): boolean {
   if (predict === null || frame.row < predict.row) return false
   return prediction === null || (prediction.chosen === null && !prediction.skipped)

@@ -52,7 +52,7 @@ export function createPrefs(say: (notice: string) => void = () => {}): Store<Pre
 
 function applyAppearance({ theme, isLarge }: Prefs): void {
   const root = document.documentElement
-  // The browser is force-darkening the page, so a light theme would not stay light.
+  // The browser is applying forced dark mode, which would darken a light theme anyway.
   if (root.dataset.darkened !== undefined) root.dataset.theme = 'dark'
   else if (theme === 'system') delete root.dataset.theme
   else root.dataset.theme = theme

@@ -3,8 +3,8 @@
 import type { LabState } from '../../lab/session/state.ts'
 
 /**
- * Returns the run's name. When a story is compared with its variant, this is the name of the story's side of the
- * trade-off, such as "2PC" or "Saga". Other runs use their branch name.
+ * Returns the run's name. When a story is compared with its variant, this is the name of the approach that the story
+ * uses, such as "2PC" or "Saga". Other runs use their branch name.
  */
 export function nameOpenRun({ branches, scenario, compare }: LabState): string {
   const current = branches.find(({ isCurrent }) => isCurrent)

@@ -5,8 +5,8 @@ import { RATES } from './player.ts'
 import type { Workspace } from './workspace.ts'
 
 /**
- * Returns the initial playback speed. A system under load plays in real time, because its traffic is drawn as streams.
- * Custom clusters have longer timeouts than lessons, so they play faster than lessons.
+ * Returns the initial playback speed. A load simulation plays in real time, because its traffic is drawn as streams.
+ * Custom clusters play faster than lessons, because their timeouts are longer.
  */
 function watchableUsPerSecond({ frame, line }: LabState): number {
   if (frame.flow !== null) return 1_000_000

@@ -5,7 +5,7 @@ import { NEXT } from '../../lab/run/words/next.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import type { View } from './view.ts'
 
-/** Whether the story's custom opening button has yet to be pressed. */
+/** True if the story begins with a custom action button, and the user has not pressed it yet. */
 export function isAtOpening({ press, beat }: LabState): boolean {
   return press !== null && press.label !== NEXT && beat < 2
 }

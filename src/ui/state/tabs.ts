@@ -38,8 +38,8 @@ const LOCAL_TABS: readonly InspectTab[] = ['clients', 'logs', 'node']
 const DETAILED_TABS: readonly InspectTab[] = ['transactions', 'logs', 'node', 'events', 'clients', 'charts']
 
 /**
- * Lists the available tabs. The list must be the same for reduced and full frames, or tabs would appear and disappear
- * when playback starts and stops.
+ * Lists the available tabs. The list must not depend on details that frames omit during playback, or tabs would appear
+ * and disappear when playback starts and stops.
  */
 export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): readonly InspectTab[] {
   if (seen !== null) return LOCAL_TABS

@@ -144,14 +144,17 @@ export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
 }
 
 /**
- * Whether the design canvas is available. A candidate gets the canvas too, unless the design was shared with a custom
- * story that asks about it.
+ * Whether the design canvas is available. It is also available to an interview candidate, unless the design was shared
+ * together with a custom story.
  */
 export function hasCanvas({ sim, line, isHanded, isOwnStory }: LabState): boolean {
   return sim.kit === null && line?.isOwn === true && !(isHanded && isOwnStory)
 }
 
-/** Whether the run is shown step by step. A candidate gets the story view even for a cluster that has no story. */
+/**
+ * Whether the run is shown step by step. An interview candidate always gets this view for a cluster, even if the
+ * cluster has no story.
+ */
 export function isStory(state: LabState): boolean {
   return !state.isSandbox || state.isOwnStory || (state.isHanded && !hasCanvas(state))
 }

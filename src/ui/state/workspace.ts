@@ -19,13 +19,15 @@ export interface Workspace {
   /** All scenarios that can be opened. Empty until fetched from the lab. */
   readonly catalogue: Store<{ readonly list: readonly GallerySection[] }>
   readonly offers: Store<Offers>
-  /** Starts one worker per core, for simulating possible futures of the run. */
+  /** Starts one worker per core, for Monte Carlo runs with different seeds. */
   readonly startFutures: () => readonly WorkerWire[]
   /** Starts a second lab, for slow work that must not block the main lab. */
   readonly startSpare: () => SpareLab
   /** Starts one worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
-  /** The page's main workspace, in which files are opened. Set only in a replay, which has a lab of its own. */
+  /**
+   * The page's main workspace, which is used to open files. This field is set only in a replay, which has its own lab.
+   */
   readonly parent?: Workspace
 }
 
@@ -71,8 +73,8 @@ export function useLab(): LabState {
 }
 
 /**
- * Selects part of the displayed lab state, and re-renders only when that part changes. `part` must return the identical
- * value for an unchanged state.
+ * Selects part of the displayed lab state, and re-renders only when that part changes. `part` must return the same
+ * reference as long as the state is unchanged.
  */
 export function useLabPart<T>(part: (state: LabState) => T): T {
   const { lab } = useWorkspace()

@@ -1,13 +1,13 @@
 // Assigns partitions to nodes, and reassigns them when membership changes. A joining node takes partitions from the
-// fullest nodes, and a leaving node's partitions go to the emptiest. No partition moves between two unchanged nodes,
-// which is why the previous assignment must be stored.
+// most loaded nodes, and a leaving node's partitions go to the least loaded ones. No partition moves between two
+// unchanged nodes, which is why the previous assignment must be stored.
 
 import type { Member, PartitionAssignment } from './placement.ts'
 
 /** A member's partition count while an assignment is being computed. */
 interface MemberLoad {
   readonly member: Member
-  /** The member's fair number of partitions, by weight. */
+  /** The number of partitions that the member should have, in proportion to its weight. */
   readonly fair: number
   count: number
   /** Whether the member has joined or changed its weight, and therefore needs rebalancing. */
@@ -74,7 +74,10 @@ function take(hand: MemberLoad): string {
   return hand.member.id
 }
 
-/** Brings a member to its fair share, by taking partitions from the fullest members or giving them to the emptiest. */
+/**
+ * Brings a member to its fair share, by taking partitions from the most loaded members or giving them to the least
+ * loaded ones.
+ */
 function moveToFairShare(hand: MemberLoad, hands: readonly MemberLoad[], owners: string[]): void {
   const others = hands.filter((other) => other !== hand)
   if (others.length === 0) return

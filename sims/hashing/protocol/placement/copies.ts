@@ -1,10 +1,12 @@
-// Replica placement: the first nodes of a key's preference list that are in different failure domains. In Dynamo (SOSP
-// 2007, §4.3) the list skips tokens of nodes it already contains. Here it also skips nodes on the same host, rack or
-// zone, like HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's topology strategy.
+// Replica placement. A key's replicas are the first nodes in its preference list that are in different failure domains.
+// In Dynamo (SOSP 2007, §4.3), the list skips further tokens of nodes that it already contains. Here it also skips
+// nodes on the same host, rack or zone, as HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's topology strategy do.
 
 import type { Placement } from './placement.ts'
 
-/** The failure domain level that two replicas should not share. A zone contains racks, and a rack contains hosts. */
+/**
+ * The level at which replicas should be in different failure domains. A zone contains racks, and a rack contains hosts.
+ */
 export type FailureDomainLevel = 'zone' | 'rack' | 'host'
 
 const LEVELS: readonly FailureDomainLevel[] = ['zone', 'rack', 'host']
@@ -21,8 +23,9 @@ export function domainAt(domain: string, level: FailureDomainLevel): string {
 }
 
 /**
- * The member indices of up to `count` replicas, primary first. With fewer zones than replicas, the rest go to different
- * racks, then to different hosts, then follow the preference list. If `apart` is null, failure domains are ignored.
+ * Returns the member indices of up to `count` replicas, primary first. If there are fewer zones than replicas, the
+ * remaining replicas are spread over different racks, then over different hosts, and finally placed in preference list
+ * order. If `apart` is null, failure domains are ignored.
  */
 export function copiesOf(
   placement: Placement,

@@ -1,9 +1,9 @@
 // Jump consistent hash. Lamping and Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014.
 //
-// A pseudorandom sequence seeded by the key gives the cluster sizes at which the key would jump to the new bucket. The
-// last jump below the current size is its bucket. It needs no memory, balances almost perfectly, and a join moves
-// 1/(n+1) of the keys. But buckets are numbered, so only the last node can join or leave cheaply: removing one in the
-// middle renumbers all later ones.
+// A pseudorandom sequence seeded by the key gives the cluster sizes at which the key would jump to the newly added
+// bucket. The last jump below the current size determines the key's bucket. The algorithm needs no memory and balances
+// almost perfectly, and a join moves 1/(n+1) of the keys. But buckets are numbered, so only the last node can join or
+// leave cheaply: removing one in the middle renumbers all later ones.
 
 import { mix32 } from './hash.ts'
 import { assertMembers, rotatedIndices, type Scheme } from './placement.ts'
@@ -22,8 +22,8 @@ export const jump: Scheme = {
       members,
       owner: (hash) => jumpHash(0, hash, length),
       preference(hash) {
-        // The paper does not cover replicas. Each further replica is placed by rehashing the key, skipping nodes
-        // already chosen.
+        // The paper does not cover replicas. Each additional replica is placed by rehashing the key, skipping nodes
+        // that were already chosen.
         const places: number[] = []
         for (let copy = 0, key = hash; places.length < length && copy < 8 * length; copy++) {
           const place = jumpHash(0, key, length)
@@ -47,8 +47,8 @@ export function jumpHash(high: number, low: number, buckets: number): number {
   let next = 0
   while (next < buckets) {
     bucket = next
-    // Computes key * 2862933555777941757 + 1 in 32-bit halves: the full product of the low halves, with the cross terms
-    // added to the high half.
+    // Computes key * 2862933555777941757 + 1 using 32-bit halves. The low halves are multiplied in full, and the cross
+    // terms are added to the high half of the result.
     const product = timesPlusOne(lo)
     hi = (product.carry + Math.imul(hi, LOW) + Math.imul(lo, HIGH)) >>> 0
     lo = product.low

@@ -26,7 +26,7 @@ export const maglev: Scheme = {
   },
 }
 
-/** Builds the lookup table (the paper's pseudocode 1). A heavier node gets more turns. */
+/** Builds the lookup table (pseudocode 1 in the paper). A node with a higher weight gets more turns. */
 export function maglevTable(members: readonly Member[], { tableSize, salt }: PlacementOptions): Int32Array {
   const skips = members.map(({ id }) => 1 + (murmur3(id, salt ^ 0x5bd1e995) % (tableSize - 1)))
   const next = members.map(({ id }) => murmur3(id, salt ^ 0x2545f491) % tableSize)

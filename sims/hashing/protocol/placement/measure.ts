@@ -1,5 +1,5 @@
-// Measures placements: how balanced one is, and how many keys move between two. All measurements use the same keys, so
-// that schemes can be compared.
+// Measures how balanced a placement is, and how many keys move between two placements. All measurements use the same
+// keys, so that schemes can be compared.
 
 import { murmur3 } from './hash.ts'
 import type { Member, Placement } from './placement.ts'
@@ -29,7 +29,7 @@ export function countsOf(owners: Uint16Array, members: number): readonly number[
 }
 
 export interface Evenness {
-  /** The fullest member's load divided by its fair share. */
+  /** The most loaded member's load divided by its fair share. */
   readonly maxOverMean: number
   /**
    * The standard deviation of the members' relative loads around 1. A relative load is a member's load divided by its
@@ -89,7 +89,10 @@ function byKeys(a: Flow, b: Flow): number {
   return b.keys - a.keys || (a.from < b.from ? -1 : a.from > b.from ? 1 : a.to < b.to ? -1 : 1)
 }
 
-/** The minimum fraction of keys that must move if every member holds its fair share before and after. */
+/**
+ * The minimum fraction of keys that must move, assuming that every member holds its fair share both before and after
+ * the change.
+ */
 export function leastMoved(before: readonly Member[], after: readonly Member[]): number {
   const share = (members: readonly Member[], id: string) => {
     const own = members.find((member) => member.id === id)?.weight ?? 0
@@ -98,7 +101,10 @@ export function leastMoved(before: readonly Member[], after: readonly Member[]):
   return after.reduce((sum, { id }) => sum + Math.max(0, share(after, id) - share(before, id)), 0)
 }
 
-/** The largest fraction of a departed node's keys that any single node takes over. 0 if it held no keys. */
+/**
+ * The largest fraction of a removed node's keys that any single node takes over. Returns 0 if the removed node held no
+ * keys.
+ */
 export function maxTakeoverShare({ flows }: Moves, gone: string): number {
   const inherited = flows.filter(({ from }) => from === gone).map(({ keys }) => keys)
   const total = inherited.reduce((sum, keys) => sum + keys, 0)

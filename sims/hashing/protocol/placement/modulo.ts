@@ -1,4 +1,4 @@
-// Hash mod N. It balances well, but adding a node to n nodes moves n/(n+1) of the keys. This is the problem that
+// Hash mod N. It balances well, but growing from n to n+1 nodes moves n/(n+1) of the keys. This is the problem that
 // consistent hashing solves.
 
 import { assertMembers, rotatedIndices, type Scheme } from './placement.ts'

@@ -1,5 +1,6 @@
-// The interface of a placement scheme: a pure function from the members to an owner for every key. Each scheme is one
-// file and follows one paper. The shared interface lets them be compared on the same keys.
+// The interface of a placement scheme, which is a pure function that takes the members and assigns an owner to every
+// key. Each scheme has its own file and follows one paper. The shared interface allows schemes to be compared on the
+// same keys.
 
 /** A node that keys can be placed on. */
 export interface Member {
@@ -38,7 +39,7 @@ export const DEFAULT_OPTIONS: PlacementOptions = {
 
 /** The owner of each partition, for stateful schemes. Plain data, so that it can be sent in messages. */
 export interface PartitionAssignment {
-  /** The owner's id, by partition. */
+  /** The id of each partition's owner. */
   readonly owners: readonly string[]
   /** The start key of each partition, in order. Present only for range partitions. */
   readonly starts?: readonly string[]
@@ -73,9 +74,11 @@ export interface Scheme {
   readonly title: string
   readonly paper: string
   /**
-   * How many keys a membership change moves. `least`: none move between two unchanged nodes. `atEnd`: the same,
-   * provided that nodes join and leave at the end of the list. `few`: slightly more than the minimum. `most`: nearly
-   * all.
+   * How many keys move when membership changes.
+   * `least`: no key moves between two unchanged nodes.
+   * `atEnd`: like `least`, provided that nodes join and leave at the end of the list.
+   * `few`: slightly more than the minimum.
+   * `most`: nearly all keys.
    */
   readonly moves: 'least' | 'atEnd' | 'few' | 'most'
   /** Whether the scheme honours weights. */
@@ -92,8 +95,8 @@ export interface Scheme {
       ) => PartitionAssignment)
     | null
   /**
-   * Builds the placement, which requires at least one member. The previous placement, `before`, only speeds this up and
-   * never changes the result.
+   * Builds the placement. There must be at least one member. Passing the previous placement as `before` is only an
+   * optimization, and never changes the result.
    */
   place(
     members: readonly Member[],

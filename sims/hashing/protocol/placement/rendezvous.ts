@@ -1,9 +1,9 @@
 // Rendezvous hashing, or highest random weight. Thaler and Ravishankar, "Using Name-Based Mappings to Increase Hit
-// Rates", IEEE/ACM Transactions on Networking 1998; weights after Schindelhauer and Schomaker, SPAA 2005.
+// Rates", IEEE/ACM Transactions on Networking 1998. Weights follow Schindelhauer and Schomaker, SPAA 2005.
 //
-// Each node gets a score for each key by hashing both names, and the highest score owns the key. If a node leaves, each
-// of its keys goes to the second highest score. That differs from key to key, so the load spreads evenly. A lookup
-// costs one hash per node.
+// Each node's score for a key is a hash of the node id and the key, and the node with the highest score owns the key.
+// If a node leaves, each of its keys goes to the node with the second highest score. That node differs from key to key,
+// so the load spreads evenly. A lookup costs one hash per node.
 
 import { ln } from '../../../../src/kit/index.ts'
 import { mix32, murmur3 } from './hash.ts'

@@ -86,7 +86,9 @@ function buildAllTokens(members: readonly Member[], options: PlacementOptions): 
   )
 }
 
-/** Updates the tokens incrementally: removes those of departed members and merges in those of new members. */
+/**
+ * Updates the ring incrementally, by removing the tokens of members that left and merging in the tokens of new members.
+ */
 function updateTokens(before: Ring, members: readonly Member[], options: PlacementOptions): Tokens {
   const isKept = (a: Member, b: Member) => a.id === b.id && a.weight === b.weight
   const newIndex = before.members.map((was) => members.findIndex((member) => isKept(member, was)))

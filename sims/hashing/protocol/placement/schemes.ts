@@ -36,7 +36,7 @@ export function schemeOf(id: SchemeId): Scheme {
   return found
 }
 
-/** A placement and, for stateful schemes, the partition assignment behind it. */
+/** A placement and, for stateful schemes, the partition assignment that it was built from. */
 export interface PlacementResult {
   readonly placement: Placement
   readonly deal: PartitionAssignment | null

@@ -1,4 +1,4 @@
-// Sorted tokens on a ring of size 2^32, and the lookup of the first token at or after a hash. An index cuts the ring
+// Stores sorted tokens on a ring of size 2^32, and finds the first token at or after a hash. An index divides the ring
 // into equal buckets of about two tokens each, so that a lookup starts close to its result.
 
 /** Parallel arrays: `at` is each token's position, and `of` is the index of its member. */
@@ -16,7 +16,9 @@ export interface Point {
   readonly of: number
 }
 
-/** The largest number of members for which a position and a member index still pack exactly into one double. */
+/**
+ * The maximum number of members. With more, a position and a member index could not be packed exactly into one double.
+ */
 export const MAX_MEMBERS = 65_536
 const CIRCLE = 4_294_967_296
 
@@ -96,7 +98,7 @@ export function renumberTokens(tokens: Tokens, newIndex: readonly number[]): Tok
   return { at: left, of: of.subarray(0, count), ...buildBucketIndex(left) }
 }
 
-/** The fraction of the ring in the arcs that end at each member's tokens. */
+/** Returns each member's share of the ring, which is the total length of the arcs that end at its tokens. */
 export function sharesOf({ at, of }: Tokens, members: number): number[] {
   const lengths = new Array<number>(members).fill(0)
   for (let i = 0; i < at.length; i++) {

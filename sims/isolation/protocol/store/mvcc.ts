@@ -21,7 +21,7 @@ export interface VersionedRow {
   lockedBy: number | null
 }
 
-/** A snapshot sees the transactions below `nextXid` that were no longer active when it was taken. */
+/** A snapshot sees the transactions that have an xid below `nextXid` and had finished when the snapshot was taken. */
 export interface Snapshot {
   readonly nextXid: number
   readonly active: readonly number[]
@@ -33,9 +33,9 @@ export interface Transaction {
   readonly level: Level
   /** The number of the session's latest request in this transaction. */
   request: number
-  /** Null before the first statement. At read committed, set only while a statement runs. */
+  /** Null before the first statement. Under read committed, it is set only while a statement is running. */
   snapshot: Snapshot | null
-  /** Predicate (SIREAD) locks, used at serializable. They never block. */
+  /** Predicate (SIREAD) locks, used at the serializable level. They never block. */
   readonly reads: Range[]
   readonly writes: string[]
   /**
@@ -54,11 +54,14 @@ interface Waiter {
 /** A committed serializable transaction, retained while it overlaps an active one. */
 export interface Committed extends Pick<Transaction, 'xid' | 'reads' | 'writes'> {
   readonly snapshot: Snapshot
-  /** Whether this transaction missed a write of one that committed before it. */
+  /** Whether this transaction missed a write by a transaction that committed before it. */
   readonly hasConflictOut: boolean
 }
 
-/** An action of the store. The server turns effects into log records and replies, and the observer checks them. */
+/**
+ * An action taken by the store. The server turns these effects into log records and replies, and the observer checks
+ * them.
+ */
 export type Effect = { readonly xid: number; readonly session: string; readonly request: number } & (
   | { readonly kind: 'began'; readonly level: Level }
   | { readonly kind: 'blocked'; readonly key: string; readonly holder: number }

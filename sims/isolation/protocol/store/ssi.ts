@@ -43,7 +43,8 @@ export function rememberCommit(store: Store, transaction: Transaction): void {
 /** The committed transactions that this transaction's snapshot does not see, in commit order. */
 function listConcurrent({ committed }: Store, { snapshot }: Transaction): Committed[] {
   if (snapshot === null) return []
-  // Writers become visible in commit order. A read-only transaction needs no flush, so it can overtake them.
+  // Writing transactions become visible in commit order. A read-only transaction needs no flush, so it can overtake
+  // them.
   const lastSeen = committed.findLastIndex(({ xid, writes }) => writes.length > 0 && sees(snapshot, xid))
   return committed.slice(lastSeen + 1).filter(({ xid }) => !sees(snapshot, xid))
 }

@@ -17,7 +17,7 @@ import {
 import { isInDangerousStructure, rememberCommit } from './ssi.ts'
 import type { Checkpoint } from './wal.ts'
 
-/** The rows of a finished statement, an error, or the xid of the lock holder that it must wait for. */
+/** The result of trying to run a statement: its rows, an error, or the xid of a lock holder to wait for. */
 type Attempt = readonly Row[] | SqlError | number
 
 export function createStore({ rows, xmins, nextXid }: Checkpoint): Store {
@@ -85,7 +85,7 @@ function modify(store: Store, transaction: Transaction, statement: Statement, ru
   let index = row?.versions.findIndex((version) => isVisible(version, snapshot!, xid)) ?? -1
   if (row === undefined || index < 0) return []
   for (; isSuperseded(store, row.versions[index]!, xid); index++) {
-    // The first updater wins, so this transaction aborts. At read committed, it continues with the newer version
+    // The first updater wins, so this transaction aborts. Under read committed, it continues with the newer version
     // instead.
     if (level !== 'read-committed' && !rules.noWriteConflictCheck) return 'writeConflict'
     if (row.versions[index]!.isDeleted) return []
@@ -105,7 +105,7 @@ function isSuperseded(store: Store, { xmax }: Version, reader: number): boolean 
   return xmax !== null && (xmax === reader || findTransaction(store, xmax) === undefined)
 }
 
-/** The uniqueness check looks at the newest version, whatever the snapshot sees. */
+/** The uniqueness check uses the newest version of the row, even if the snapshot cannot see that version. */
 function insert(store: Store, transaction: Transaction, { key, value }: Statement): Attempt {
   const row = findOrAddRow(store, key)
   const holder = findTransaction(store, row.lockedBy)

@@ -7,10 +7,10 @@ export type LogRecord = { readonly xid: number; readonly key: string | null; rea
 
 export type Checkpoint = {
   readonly rows: readonly Row[]
-  /** For each row, the transaction that wrote it. */
+  /** For each row, the xid of the transaction that wrote it. */
   readonly xmins: readonly Row[]
   readonly nextXid: number
-  /** How many commit records the rows include. */
+  /** The number of commits that this checkpoint includes. */
   readonly commits: number
 }
 

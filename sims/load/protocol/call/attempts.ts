@@ -1,13 +1,13 @@
-// The table of open calls, looked up by the call number that a reply carries. The calls to each dependency form a
-// linked list in send order. They all have the same timeout, so the head of the list is always the next to time out.
+// The table of open calls, indexed by the call number in each reply. The calls to each dependency form a linked list in
+// the order they were sent. They all have the same timeout, so the head of the list is always the next to time out.
 
 import { noReceipts, type Receipts } from '../../parts/receipts.ts'
 import type { Resend } from '../../parts/resends.ts'
 
 export interface CallAttempt {
   /**
-   * The call number. It encodes the slot and how often the slot has been reused, so a late reply cannot match a newer
-   * call.
+   * The call number. It encodes the slot and the number of times the slot has been reused, so a late reply cannot match
+   * a newer call.
    */
   readonly c: number
   /** The indexes of the call and of the job that this attempt belongs to. */
@@ -21,7 +21,7 @@ export interface CallAttempt {
   isParked: boolean
   readonly sentUs: number
   readonly dueUs: number
-  /** The call number of the other attempt of a hedged pair, or -1. */
+  /** If the request was hedged, the call number of the other attempt. Otherwise -1. */
   twin: number
   before: number
   after: number
@@ -42,7 +42,7 @@ export interface ListEnds {
   last: number
 }
 
-/** The maximum number of open calls, which is the number of ports on one IP address. */
+/** The maximum number of open calls, chosen to match the number of ports on one IP address. */
 export const MAX_OPEN = 65_536
 
 export function emptyAttempts(bootUs: number): CallAttempts {

@@ -1,6 +1,6 @@
-// A circuit breaker modeled on resilience4j, with a sliding window of the latest calls. When closed, it opens once the
-// window is full and the failure rate reaches the threshold. When open, it rejects all calls. After a wait it becomes
-// half-open and allows a few probes. When all of them have finished, it either reopens or closes.
+// A circuit breaker modeled on resilience4j, with a sliding window of the latest calls. A closed breaker opens once the
+// window is full and the failure rate reaches the threshold. An open breaker rejects all calls. After a wait, it
+// becomes half-open and allows a few probe calls. When all probes have finished, it either reopens or closes.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 
@@ -41,8 +41,8 @@ export function tryAcquirePermit(
 }
 
 /**
- * Releases the permit of a canceled probe. Such a probe has no outcome, so unless another call takes its place the
- * breaker would stay half-open forever.
+ * Releases the permit of a canceled probe. A canceled probe has no outcome, so the breaker would stay half-open forever
+ * unless another call could take its place.
  */
 export function releaseProbe(breaker: Breaker, sentUs: number): void {
   if (breaker.state === 'half' && sentUs >= breaker.halfOpenUs) breaker.probes--

@@ -1,5 +1,6 @@
-// The caller's side of caching. With a lookaside cache it reads the cache, then the origin on a miss, and then fills the
-// cache; after a write it invalidates the key. With an inline cache it calls the origin only while the cache is down.
+// The caller's side of caching. With a lookaside cache, the caller reads the cache first. On a miss it reads the origin
+// and fills the cache, and after a write it invalidates the key. With an inline cache, the caller contacts the origin
+// only while the cache is down.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { Job } from '../../parts/jobs.ts'
@@ -20,8 +21,8 @@ export function cacheKeyOf(about: RequestMetadata | null, plan: CallPlan): Reque
 
 /**
  * Returns the error to report for a finished call, or '' if the caller can bypass the cache. A timeout from a healthy
- * inline cache remains an error, because it means that the origin is slow, and calling the origin directly would double
- * its load.
+ * inline cache is still reported as an error. It means that the origin is slow, and calling the origin directly would
+ * double its load.
  */
 export function onCacheEnd(
   job: Job,
@@ -39,8 +40,8 @@ export function onCacheEnd(
 }
 
 /**
- * Handles a successful reply from a lookaside cache or its origin: records the hit or miss, or fills or invalidates the
- * cache.
+ * Handles a successful reply from a lookaside cache or its origin. A reply from the cache is recorded as a hit or a
+ * miss. A reply from the origin fills or invalidates the cache.
  */
 export function updateCaches(
   job: Job,

@@ -32,9 +32,9 @@ import { type CallerMemory, routingKey, transmit } from './transmit.ts'
 export type OnCallsDone<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
 
 const MAX_BACKOFF_US = 20_000_000
-/** An agenda entry encodes a retry as call index × this constant + attempt number. */
+/** An agenda entry encodes a retry as callIndex * MAX_TRIES + attemptNumber. */
 const MAX_TRIES = 1000
-/** Marks an agenda entry as a hedge for an open call instead of a retry. */
+/** Marks an agenda entry as a hedged request rather than a retry. */
 const HEDGE = -1
 
 /** Starts the calls of the job's next step, or calls `done` if the job has failed or has no steps left. */
@@ -109,8 +109,8 @@ function send(
 }
 
 /**
- * Sends a hedged request to another server if the call is still open. The first reply wins. A hedge spends retry
- * budget.
+ * Sends a hedged request to another server if the call is still open. The first reply wins. Hedged requests count
+ * against the retry budget.
  */
 function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
   const one = findAttempt(memory.tries, c)
@@ -132,8 +132,8 @@ function hedge(memory: CallerMemory, c: number, ctx: LoadCtx): void {
 }
 
 /**
- * True if this attempt failed and the job must still wait for its hedged twin. If this attempt succeeded, the twin is
- * canceled.
+ * Handles the end of one attempt in a hedged pair. If this attempt succeeded, the other one is canceled. Returns true
+ * if this attempt failed and the job must still wait for the other one.
  */
 function waitsForTwin(
   memory: CallerMemory,
@@ -243,8 +243,8 @@ function resetTimeoutTimer({ tries }: CallerMemory, call: Call, nowUs: number, c
 }
 
 /**
- * True if a retry is allowed, in which case it spends retry budget. Only successes refill the budget, so retries stop
- * when everything fails.
+ * Returns true if a retry is allowed, and charges it to the retry budget. Only successes refill the budget, so retries
+ * stop when everything fails.
  */
 function mayRetry(
   { jobs }: CallerMemory,

@@ -26,13 +26,13 @@ export interface Call extends ListEnds {
   turn: number
   /** The remaining retry budget, in thousandths of a retry. */
   tokens: number
-  /** The total retry budget ever earned, in thousandths, ignoring spending and the cap. */
+  /** The total retry budget earned so far, in thousandths of a retry. Unlike `tokens`, it is never spent or capped. */
   earned: number
   breakers: Breaker[]
   /** The health check interval, or 0 if health checks are off. */
   checkUs: number
   round: number
-  /** True once the periodic sweep that ends ejections has been started. */
+  /** True once the timer that periodically checks for expired ejections has been started. */
   isSwept: boolean
   active: number
   /**
@@ -114,8 +114,8 @@ export function adaptCalls(calls: readonly Call[], ctx: LoadCtx): void {
 }
 
 /**
- * Starts the ejection sweep if needed, and starts, reschedules or stops health checks. Stopping them marks all servers
- * as up.
+ * Starts the ejection sweep if needed, and starts, reschedules or stops health checks. When health checks are stopped,
+ * all servers are marked as up.
  */
 function scheduleHealthTimers(call: Call, { checkUs, ejectAfter }: CallPlan, ctx: LoadCtx): void {
   if (ejectAfter > 0 && !call.isSwept) {

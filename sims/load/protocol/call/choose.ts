@@ -1,4 +1,5 @@
-// Load balancing policies. As in Envoy, the two random choices are drawn with replacement, and the first wins a tie.
+// Load balancing policies. For the power of two choices, the two servers are drawn with replacement and the first one
+// wins a tie, as in Envoy.
 
 import type { CallPlan, Choice } from '../../../../src/design/plan.ts'
 import { mix } from '../../parts/hash.ts'
@@ -16,7 +17,10 @@ export function isSharded(plan: CallPlan): boolean {
   return plan.choose === 'key' && plan.ownsKeys === true
 }
 
-/** The server for a request, or -1 if none is available. A healthy server keeps its keys when another one fails. */
+/**
+ * Picks the server for a request, or returns -1 if none is available. When a server fails, keys on the healthy servers
+ * are not remapped.
+ */
 export function route(
   call: BalancerState,
   plan: CallPlan,
@@ -50,7 +54,10 @@ function fallbackFor(key: number, usable: readonly number[]): number {
   return usable.reduce((best, server) => (weight(server) > weight(best) ? server : best), usable[0] ?? -1)
 }
 
-/** The index of the chosen server, or -1 if none is usable. `place` is the key that the `key` policy hashes. */
+/**
+ * Returns the index of the chosen server, or -1 if none is usable. `place` is the routing key, which is hashed under
+ * the `key` policy.
+ */
 export function choose(
   call: BalancerState,
   choice: Choice,

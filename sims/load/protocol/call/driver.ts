@@ -1,7 +1,7 @@
-// The client library of a replicated database, or of a service with a leader. It hashes the key to a shard and picks a
-// server by its role. When a call is slow or reaches a non-leader, it probes the shard's servers for their roles. It
-// then resends the open calls to the new leader with their original ids, so that the protocol applies each write once.
-// All of this happens within one attempt, below timeouts and retries.
+// The client library for a replicated database, or for a service with a leader. It hashes the key to a shard and picks
+// a server by role. When a call is slow or reaches a non-leader, the library probes the shard's servers for their
+// roles. It then resends the open calls to the new leader with their original ids, so that the protocol applies each
+// write once. All of this happens within a single attempt, so it is invisible to the timeout and retry logic.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -72,10 +72,7 @@ function probeShard({ driver }: Call, plan: CallPlan, member: number, ctx: LoadC
   }
 }
 
-/**
- * Marks the shard's leader as suspect if it is `server`. Returns true if the leader was not already suspect and has now
- * been marked.
- */
+/** If `server` is the shard's leader, marks it as suspect. Returns true if this call changed its status. */
 function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean {
   const { first } = shardOf(plan, server)!
   if (driver!.leaders[first] !== server || driver!.terms[first] === -1) return false

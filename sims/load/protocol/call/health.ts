@@ -19,8 +19,8 @@ export interface Health {
   isAsked: boolean
   errors: number
   /**
-   * The multiplier of the ejection time. Each ejection increments it, and each sweep that finds the server in service
-   * decrements it.
+   * The multiplier for the ejection time. It is incremented on each ejection, and decremented on each sweep during
+   * which the server is not ejected.
    */
   ejections: number
   /** The time at which the server's ejection ends, or 0 if it is not ejected. */
@@ -92,7 +92,10 @@ export function recordOutlierResult(
   return true
 }
 
-/** Decays the multipliers and ends the ejections that have expired. True if a server returns. */
+/**
+ * Decays the ejection multipliers and ends the ejections that have expired. Returns true if any server was put back in
+ * service.
+ */
 export function sweep(servers: readonly Health[], nowUs: number): boolean {
   for (const health of servers) if (health.outUntilUs === 0 && health.ejections > 0) health.ejections--
   const back = servers.filter(({ outUntilUs }) => outUntilUs > 0 && outUntilUs <= nowUs)

@@ -9,13 +9,16 @@ import { MAX_OPEN } from './attempts.ts'
  */
 export interface Driver {
   readonly leaders: number[]
-  /** The leader's term, or -1 once the leader is suspect, so that any server's claim to leadership is accepted. */
+  /**
+   * The leader's term. It is set to -1 once the leader is suspect, so that a leadership claim from any server is
+   * accepted.
+   */
   readonly terms: number[]
   /**
    * The status of each server. A `probed` server becomes `silent` if it does not reply before the next round of probes.
    */
   readonly statuses: ('up' | 'probed' | 'silent')[]
-  /** For each open-call slot, the number of the call that opened its connection, or -1. */
+  /** For each call slot, the number of the call that opened the slot's connection, or -1 if it has no connection. */
   readonly connections: number[]
   turn: number
   isWatching: boolean
@@ -38,8 +41,8 @@ export function freshDriver({ to }: CallPlan): Driver {
 }
 
 /**
- * The shard that a server belongs to. Null for a server without a role, since a balancer's targets may include such
- * servers.
+ * Returns the shard that a server belongs to, or null if the server has no role. A balancer's targets can include
+ * servers without roles.
  */
 export function shardOf({ groups = [] }: CallPlan, server: number): Shard | null {
   for (const group of groups) {
@@ -83,8 +86,8 @@ export function connectionOf({ connections }: Driver, c: number): number {
 }
 
 /**
- * Closes a call's connection so that it is not reused. A failed write may still take effect, but the protocol would
- * discard it after a later write on the same connection.
+ * Closes a call's connection so that it is not reused. A failed write may still take effect, but if the connection were
+ * reused for a later write, the protocol would discard the earlier one.
  */
 export function closeConnection({ connections }: Driver, c: number): void {
   if (c % MAX_OPEN < connections.length) connections[c % MAX_OPEN] = -1

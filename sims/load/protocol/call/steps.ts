@@ -1,4 +1,4 @@
-// Which calls a request makes, step by step.
+// Determines which calls a request makes in each step.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import { hashOf, mix, unit } from '../../parts/hash.ts'
@@ -6,8 +6,8 @@ import type { Job } from '../../parts/jobs.ts'
 import type { Call, Plans } from './callState.ts'
 
 /**
- * Advances the job to the next step in which it makes a call, and returns false if there is none. All calls of the step
- * are counted before any is made, so that a call that ends immediately does not end the step.
+ * Advances the job to the next step that has a call to make, and returns false if there is none. All calls in the step
+ * are counted before any is sent. Otherwise a call that finishes immediately could end the step early.
  */
 export function beginNextStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
   job.step++

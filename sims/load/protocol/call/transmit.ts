@@ -25,8 +25,8 @@ export interface CallerMemory {
 }
 
 /**
- * The key by which a request is routed. Requests to a shared rate limit are routed by the limit key, so that they all
- * reach the shard that holds its counter.
+ * Returns the routing key for a request. Requests to a shared rate limit counter are routed by the limit key, so that
+ * they all reach the shard that holds the counter.
  */
 export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)

@@ -10,7 +10,7 @@ import type { Process } from '../../system.ts'
 import type { LoadCtx, Versions } from '../call/callState.ts'
 import type { ServiceMemory } from './service.ts'
 
-/** Kubernetes's `terminationGracePeriodSeconds`. */
+/** The shutdown grace period, modeled on `terminationGracePeriodSeconds` in Kubernetes. */
 const GRACE_US = 30_000_000
 
 /** Adds starting and stopping to a process. A server without an autoscaler is always on. */
@@ -93,7 +93,9 @@ function finishPowerTransition(memory: ServiceMemory, ctx: LoadCtx): void {
   announce(memory, ctx)
 }
 
-/** Tells all callers whether the server is on. It may be sent repeatedly, because a caller may have missed it. */
+/**
+ * Tells all callers whether the server is on. The message may be sent repeatedly, because a caller may have missed it.
+ */
 function announce({ power }: ServiceMemory, ctx: LoadCtx): void {
   for (const asker of boxPlan(ctx).scaled!.askers) ctx.send(asker, { type: 'Ready', isOn: power === 'on' })
 }

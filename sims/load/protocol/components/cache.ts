@@ -1,11 +1,12 @@
-// A cache in front of a store. It serves valid entries and fetches the rest from the store. Writes pass through it, and
-// it either invalidates the old value (cache-aside), stores the new one (write-through), or flushes it later
-// (write-back).
+// A cache in front of a store. It serves valid entries and fetches the rest from the store. Writes pass through the
+// cache, which either invalidates the old value (cache-aside), stores the new value (write-through), or flushes the new
+// value later (write-back).
 //
 // A lookaside cache makes no calls. It only reports a miss, and its caller reads the origin and fills the cache.
 //
-// Every cache has the stale fill race: a read leaves the store, the key is written, and the old value reaches the cache
-// last. Versions resolve it here, as leases do at Facebook (Nishtala et al. 2013).
+// Every cache is exposed to the stale fill race: the store replies to a read, the key is then written, and the old
+// value reaches the cache after the write. Here the race is prevented with version numbers, whereas Facebook uses
+// leases (Nishtala et al. 2013).
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
@@ -50,7 +51,7 @@ export interface CacheMemory extends ServiceMemory {
   // Running totals of reads.
   hits: number
   misses: number
-  /** With a configured hit rate, the number of misses still needed to match that rate. */
+  /** If a hit rate is configured, this is the number of misses still needed to match that rate. */
   missesDue?: number
   /** The last value served from the cache, or null if that value had not been flushed. */
   told: { readonly key: number; readonly version: number } | null
@@ -134,8 +135,8 @@ function miss(memory: CacheMemory, at: number, key: number, why: MissReason, ctx
 }
 
 /**
- * Counts a miss. Real misses count toward the configured miss rate, but only up to a cap, so that a cold start is not
- * followed by a long run of hits.
+ * Counts a miss. Real misses count toward the configured miss rate, but only up to a cap. Otherwise a cold start would
+ * be followed by a long run of hits.
  */
 function countMiss(memory: CacheMemory): void {
   memory.misses++
@@ -151,9 +152,9 @@ function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReaso
 }
 
 /**
- * Stores a value that a caller read from the origin. The TTL counts from the miss, so a delayed fill does not extend
- * it. Fills for misses from before a restart are ignored, because the cache has forgotten the invalidations from that
- * time.
+ * Stores a value that a caller read from the origin. The TTL is measured from the miss, so a delayed fill does not
+ * extend it. A fill is ignored if the cache has restarted since the miss, because the cache has forgotten any
+ * invalidations from before the restart.
  */
 function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ctx: LoadCtx): void {
   if (missedUs < memory.sinceUs) return

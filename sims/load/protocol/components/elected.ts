@@ -28,7 +28,7 @@ const VALID_SHARE = 0.8
 export function withLeaderElection<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
-  /** Applies a change of term. A queue consumer starts or stops taking jobs accordingly. */
+  /** Handles a change of term. If the server consumes a queue, it starts or stops taking jobs accordingly. */
   const update = (state: NodeState<Versions, Memory>, term: number, ctx: LoadCtx): void => {
     const lease = state.memory.lease!
     if (term === lease.term) return
@@ -75,8 +75,8 @@ function admits(lease: Lease, from: NodeId, m: LoadMessage, ctx: LoadCtx): boole
 }
 
 /**
- * Renews or acquires the lease. A standby that may not take over yet only reads the lease, by sending a compare-and-set
- * that cannot succeed.
+ * Renews or acquires the lease. If a standby is not yet allowed to take over, it only reads the lease, by sending a
+ * compare-and-set that cannot succeed.
  */
 function renew(memory: ServiceMemory, ctx: LoadCtx): void {
   const lease = memory.lease!

@@ -34,7 +34,7 @@ interface Committed {
 
 export interface LogDisk {
   readonly jobs: readonly Stored[]
-  /** Keyed by the name of the component whose servers form the group. */
+  /** The consumer groups, keyed by the name of the consuming component. */
   readonly groups: Readonly<Record<string, Committed>>
 }
 
@@ -62,7 +62,7 @@ type LogCtx = Ctx<LogDisk>
 
 /** Kafka's `max.poll.records`. */
 const MAX_RECORDS = 500
-/** How long a rebalance waits for members that are still busy: Kafka's `max.poll.interval.ms`. */
+/** The time that a rebalance waits for members that are still busy, modeled on Kafka's `max.poll.interval.ms`. */
 const REBALANCE_US = 300_000_000
 
 export const log: Process<LogDisk, LogMemory> = {
@@ -108,7 +108,7 @@ export const log: Process<LogDisk, LogMemory> = {
   },
 }
 
-/** Records of the same key belong to the same partition, and so stay in order. */
+/** Records with the same key go to the same partition, so they stay in order. */
 export function partitionOf({ size, about }: Pick<Stored, 'size' | 'about'>, partitions: number): number {
   return mix(about?.key ?? size) % partitions
 }

@@ -1,6 +1,6 @@
-// An autoscaler modeled on that of Kubernetes. It periodically measures the utilization of its servers, computes the
-// desired count, and starts or stops servers. The desired count is on disk, but the recent recommendations are only in
-// memory.
+// An autoscaler modeled on the Kubernetes autoscaler. It periodically measures the utilization of its servers, computes
+// the desired count, and starts or stops servers. The desired count is stored on disk, but the recent recommendations
+// are kept only in memory.
 
 import { type ScalerPlan, scalerPlan } from '../../../../src/design/plan.ts'
 import type { NodeState } from '../../../../src/kit/index.ts'

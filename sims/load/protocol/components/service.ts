@@ -62,7 +62,7 @@ export function activeRequestCount({ delayed, queue, checks, jobs }: ServiceMemo
   return delayed.length + lengthOf(queue) - checks + activeJobCount(jobs)
 }
 
-/** Hooks through which a kind of component customizes request handling. */
+/** Hooks that let each kind of component customize request handling. */
 export interface ServiceHooks<Memory> {
   /** Called when the server's own work on the request is finished. */
   readonly begin: OnCallsDone<Memory>

@@ -16,10 +16,10 @@ import { defineService, finishRequest, type ServiceMemory } from './service.ts'
 export interface StoreMemory extends ServiceMemory {
   /** The contents of the disk, including writes that are not synced yet. */
   versions: Record<string, number>
-  /** The number of writes since boot. `written` is the latest one. */
+  /** `writes` is the number of writes since boot, and `written` is the latest write. */
   writes: number
   written: { readonly key: number; readonly version: number } | null
-  /** The number of jobs that took effect since boot. `effect` is the latest one. */
+  /** `effects` is the number of jobs applied since boot, and `effect` is the latest such job. */
   effects: number
   effect: number
   effectEpoch: number
@@ -46,8 +46,8 @@ export function keyField(key: number): string {
 }
 
 /**
- * A store can hold the counters of a shared rate limit. Counts the request against its limit, and returns false if it
- * is not a rate limit request.
+ * Handles a request to a shared rate limit counter, which a store can hold. Counts the request against its limit.
+ * Returns false for any other kind of request.
  */
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
   const counted = job.about === null ? null : sharedLimitRequestOf(job.about)
@@ -149,8 +149,8 @@ function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: Load
 }
 
 /**
- * Records the job's id along with its write, as one bit in a field of 32. Returns false if the job is a duplicate and
- * must be skipped.
+ * Records that the job was applied, together with its write, by setting one bit in a 32-bit field. Returns false if the
+ * job is a duplicate and must be skipped.
  */
 function recordJob(memory: StoreMemory, { n, about }: Job, job: number, ctx: LoadCtx): boolean {
   const name = markField(job, jobEpoch(about))

@@ -23,9 +23,9 @@ export interface UsersMemory extends CallerMemory {
   /** The request rate that was in effect when the next arrival was drawn. `nextUs` is the time of that arrival. */
   rate: number
   nextUs: number
-  /** Closed-loop users in their think time, ordered by when it ends. */
+  /** The closed-loop users that are currently thinking, ordered by when their think time ends. */
   thinking: Entry[]
-  /** For each job slot, whether a closed-loop user waits for that job and sends another request afterwards. */
+  /** For each job slot, whether the job belongs to a closed-loop user, who sends another request once it completes. */
   isClosedLoop: boolean[]
   // Running totals: requests, their outcomes and their latencies, including those of failed requests.
   wanted: number
@@ -43,8 +43,8 @@ type State = NodeState<Versions, UsersMemory>
 const TWO_32 = 4294967296
 const KEEP_EVERY_US = 250_000
 /**
- * The minimum think time after a request that took no time, such as one that an open breaker rejects. Without it,
- * simulated time could stop advancing.
+ * The minimum think time after a request that completes instantly, such as one rejected by an open circuit breaker.
+ * Without this minimum, simulated time could stop advancing.
  */
 const MIN_THINK_US = 1_000
 
@@ -97,8 +97,8 @@ export const users: Process<Versions, UsersMemory> = {
 }
 
 /**
- * Applies changed options. The pending arrival is rescaled, not redrawn, so that the random stream of arrivals does not
- * shift.
+ * Applies changed options. The time until the next arrival is rescaled rather than redrawn, so that later arrivals
+ * still use the same random numbers.
  */
 function onUsersPlanChange({ memory }: State, ctx: LoadCtx): void {
   adaptCalls(memory.calls, ctx)
@@ -153,7 +153,7 @@ function startRequest(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions
   advanceJob(memory, at, ctx, completeRequest)
 }
 
-/** Records the outcome of a request that succeeded or finally failed. */
+/** Records the final outcome of a request. */
 function completeRequest(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   const { n, why, atUs } = memory.jobs.list[at]!
   const waitedUs = ctx.now() - atUs

@@ -1,5 +1,5 @@
 // A member of a consumer group. It processes the records of each partition in order and commits its offsets
-// periodically. In a rebalance it gives up partitions, but only after it has finished their current records.
+// periodically. In a rebalance it gives up a partition only after finishing the record in progress.
 
 import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -41,13 +41,16 @@ export interface Consumer {
 export interface Consuming {
   /** One per log. */
   consumers: Consumer[]
-  /** The time at which several partitions began competing for the worker, or null while the worker keeps up. */
+  /**
+   * The time since which several partitions have had records waiting for this worker, or null if the worker is keeping
+   * up.
+   */
   backlogSinceUs: number | null
 }
 
 /** Kafka's default `heartbeat.interval.ms`. */
 const HEARTBEAT_US = 3_000_000
-/** How late a heartbeat may be on a healthy network. */
+/** The maximum expected heartbeat delay on a healthy network. */
 const HEARTBEAT_SLACK_US = 100_000
 const MAX_GREEDY_US = 5_000_000
 /** A consumer that spends longer than this on one record misses its poll deadline and loses its partitions. */
@@ -174,9 +177,9 @@ function onRecords(consumer: Consumer, { part, offset, jobs }: Records, ctx: Loa
 }
 
 /**
- * Starts the next record, with at most one in progress per partition. Returns null if none is ready. A short backlog is
- * drained partition by partition, like one Kafka poll. If the backlog lasts longer than MAX_GREEDY_US, partitions are
- * served round robin so that none starves.
+ * Starts the next record, or returns null if none is ready. Each partition has at most one record in progress. A short
+ * backlog is drained one partition at a time, as in a single Kafka poll. If the backlog lasts longer than
+ * MAX_GREEDY_US, partitions are served round robin so that none starves.
  */
 export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; record: JobDelivery } | null {
   const ready = worker.consumers.flatMap(({ log, lanes }) =>

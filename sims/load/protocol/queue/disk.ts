@@ -15,7 +15,7 @@ export interface Stored extends Stamped {
   readonly lineage?: number
 }
 
-/** Tags the nth job of a request with its lineage, if the queue tags jobs. */
+/** Adds a lineage tag to the nth job of a request, if tagging is enabled for the queue. */
 export function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): Stored {
   if (!tagsJobs) return job
   const lineage = (mix((job.about?.tags?.lineage ?? 0) ^ hashOf(box)) + nth) >>> 0

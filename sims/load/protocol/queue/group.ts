@@ -1,6 +1,6 @@
-// A consumer group, following the rules of Kafka. Each partition belongs to one member. A member that joins, leaves or
-// times out triggers a rebalance: all members rejoin, and then partitions are assigned. In an eager rebalance members
-// first give up all their partitions, and in a cooperative one only those that move.
+// A consumer group, following Kafka's rules. Each partition belongs to one member. When a member joins, leaves or times
+// out, a rebalance starts: all members rejoin, and then partitions are assigned. In an eager rebalance, members first
+// give up all their partitions. In a cooperative rebalance, they give up only the partitions that move.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 
@@ -22,7 +22,7 @@ export interface Group {
   untilUs: number
 }
 
-/** How long a new group waits for more members: Kafka's `group.initial.rebalance.delay.ms`. */
+/** The time that a new group waits for more members, modeled on Kafka's `group.initial.rebalance.delay.ms`. */
 const FIRST_DELAY_US = 3_000_000
 
 export function freshGroup(box: string, generation: number): Group {

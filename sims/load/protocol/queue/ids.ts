@@ -11,7 +11,7 @@ export function queuesOf(ctx: Pick<Ctx<object>, 'group'>): Queues {
   return [...ctx.group('queue'), ...ctx.group('log')]
 }
 
-/** The id of a job. It is never 0, which means no job. */
+/** Computes a job's id. The id is never 0, because 0 is reserved for "no job". */
 export function idOf(queues: Queues, queue: NodeId, at: number): number {
   return (at + 1) * queues.length + queues.indexOf(queue)
 }

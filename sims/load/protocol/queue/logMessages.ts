@@ -21,7 +21,7 @@ export interface Assign {
   readonly parts: Offsets
 }
 
-/** The reply to a heartbeat during a rebalance, or to one from an unknown member. */
+/** Tells a member to rejoin. Sent in reply to a heartbeat if a rebalance is in progress or the member is unknown. */
 interface Rejoin {
   readonly type: 'Rejoin'
   /** True if the member may keep its partitions during the rebalance. */

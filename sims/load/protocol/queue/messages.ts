@@ -8,7 +8,10 @@ import type { Stored } from './disk.ts'
 /** A poll: the consumer has room for `more` additional jobs. */
 export interface Take {
   readonly type: 'Take'
-  /** The time at which the consumer last reset its polls. A later round replaces all earlier polls. */
+  /**
+   * Identifies the polling round by the time at which the consumer last reset its polls. A poll from a later round
+   * cancels all polls from earlier rounds.
+   */
   readonly round: number
   readonly more: number
 }

@@ -27,7 +27,7 @@ const MAX_SCALE_UP_STEP = 4
 
 /**
  * The recommended server count: ceil(now × metric / target). Servers without a measurement are counted conservatively,
- * so that they reduce the change.
+ * so that they dampen the change.
  */
 export function recommendCount(now: number, measured: Measured, target: number): number {
   const { busy, starting, missing } = measured
@@ -62,7 +62,10 @@ function zeros(count: number): number[] {
   return new Array<number>(count).fill(0)
 }
 
-/** Scales up immediately, but down only to the highest recommendation in the stabilization window. */
+/**
+ * Returns the next server count. Scaling up is immediate, but scaling down never goes below the highest recommendation
+ * in the stabilization window.
+ */
 export function nextCount(
   now: number,
   wish: number,

@@ -1,6 +1,6 @@
 // Lesson: the same three servers, first all active and then with an elected leader. The lease lasts as long as three
-// health checks, so both designs detect the crash after about the same time. They differ in how many requests it
-// affects.
+// health checks, so both designs take about the same time to detect the crash. They differ in how many requests the
+// crash affects.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
@@ -17,10 +17,10 @@ const LINE = design('')
 const SERVERS = ['api1', 'api2', 'api3']
 const CRASH = 4
 const END = 12
-/** Requests that were sent after the crash time out in this window. */
+/** Requests sent after the crash hit their timeout during this window. */
 const OUTAGE = [CRASH + 1.2, CRASH + 2.2] as const
 
-/** Gives these nodes the plan that they have in the design with leader election. */
+/** Switches these nodes to their configuration from the design with leader election. */
 function enableElection(name: string, ids: readonly string[]) {
   const node = designNodes(design(', leader election, lease 3s')).find(({ id }) => id === ids[0])!
   return plan(name, 0, name, ids, node.plan!)

@@ -1,6 +1,6 @@
-// Lesson: the same 20 ms of work in one process or in four. Every process has the same faults, at different times: it
-// stalls for less than 1% of the run, and is down for 1% of it. Requests that need all four processes are affected four
-// times as often.
+// Lesson: the same 20 ms of work, done in one process or split across four. Every process has the same faults, at
+// different times: it stalls for less than 1% of the run, and is down for 1% of it. Requests that need all four
+// processes are affected four times as often.
 
 import { type Intervention, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
 import { S } from '../../../../src/kit/util/time.ts'
@@ -42,12 +42,12 @@ function baseline(story: Story, node: string, atS: number) {
     : null
 }
 
-/** The row of a fault, or null if the node gets no traffic, in which case the step is skipped. */
+/** Returns the trace row of a fault. Returns null if the node gets no traffic, so that the lesson skips the step. */
 function fault(story: Story, node: string, verb: string) {
   return serves(story, node) ? story.intervention(`${node} ${verb}`) : null
 }
 
-/** True if the p99 latency comes from a request that a stall delayed. */
+/** True if the p99 latency is caused by a stall. */
 function hasSlowTail(story: Story): boolean {
   const { p50Us, p99Us } = traffic(story)
   return p50Us !== null && p99Us !== null && p99Us > 3 * p50Us

@@ -1,5 +1,5 @@
-// Lesson: a key is written while a read's reply is in flight from the database. The cache invalidates the old value,
-// and then the late reply restores it.
+// Lesson: a key is written while the database's reply to an earlier read is in flight. The cache invalidates the old
+// value, and then the late reply restores it.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold, type Intervention, MS, tell } from '../../../../src/kit/index.ts'
@@ -13,7 +13,10 @@ const END = 800
 
 const ask = (id: string, atMs: number, node: string): Intervention => tell(id, atMs, node, { name: 'ask' })
 
-/** The last read, if the cache served it a version that the database has replaced, or else null. */
+/**
+ * Returns the last read if it was a cache hit on a version that has since been overwritten in the database. Otherwise
+ * returns null.
+ */
 function staleRead(story: Story) {
   const written = story.last('writes')
   const read = story.last('hit', ({ atUs }) => atUs > AGAIN * MS)

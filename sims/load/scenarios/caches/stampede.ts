@@ -9,12 +9,12 @@ import { captionMoment, nodeAt, plan, requestStatsOf, serverStatsOf } from '../m
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5
 const END = 9
-/** This delay puts the peak shortly before the first query returns. */
+/** The peak occurs after this delay, shortly before the first query returns. */
 const PEAK_AFTER_US = 450_000
 
 /**
- * The number of cache hits in the second before the lesson opens. Null unless there were many and the database was
- * idle.
+ * The number of cache hits in the second before the lesson starts. Returns null if there were only a few hits or the
+ * database was not idle.
  */
 function hits(story: Story): number | null {
   const at = (second: number) => nodeAt(story, 'cache', story.at(second * S), 'cache').memory
@@ -25,7 +25,7 @@ function hits(story: Story): number | null {
 const expiry = (story: Story): StoryNote<'miss'> | null =>
   story.first('miss', ({ fields }) => fields.cause === 'stale', OPEN * S)
 
-/** The number of database queries caused by the expiry: the misses in the second after it. */
+/** The number of database queries caused by the expiry, counted as the cache misses in the following second. */
 function queriesAfterExpiry(story: Story): number {
   const first = expiry(story)
   if (first === null) return 0

@@ -73,8 +73,8 @@ function isHealthy(story: Story): boolean {
 }
 
 /**
- * The final moment with the request totals, or null if the run is incomplete or a crash has reset the totals of a users
- * node.
+ * Returns the final moment of the run, with the request totals. Returns null if the run is incomplete, or if a load
+ * generator node crashed and lost its totals.
  */
 function result(story: Story): NarratedMoment | null {
   const { succeeded, failed } = totals(story)

@@ -7,8 +7,8 @@ export interface Prompt extends Design {
   /** For example "Design a URL shortener". */
   readonly title: string
   readonly blurb: string
-  /** The starting design of its challenge, in grammar 2. */
+  /** The starting design of the prompt's challenge, in grammar 2. */
   readonly line: string
-  /** The previously released design in grammar 1, which old links still open. */
+  /** The previously released grammar 1 version of the design, kept so that old links still work. */
   readonly lineInGrammar1?: string
 }

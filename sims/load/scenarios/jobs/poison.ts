@@ -24,7 +24,10 @@ function partitionLags(story: Story): readonly number[] {
 const isStuck = (story: Story, least = 100) => (partitionLags(story)[0] ?? 0) >= least
 const isDeadLettered = (story: Story) => queueDisk(story).dead.length === 1
 
-/** The first redelivery of the poison message, or null unless the queue has kept processing other jobs meanwhile. */
+/**
+ * Returns the first redelivery of the poison message, provided that the queue has kept processing other jobs in the
+ * meantime. Otherwise returns null.
+ */
 function firstRedelivery(story: Story): StoryNote<'givenAgain'> | null {
   const note = story.first('givenAgain', undefined, SENT * S)
   const others = story.count('deleted', ({ atUs }) => atUs > SENT * S && atUs < (note?.atUs ?? 0))

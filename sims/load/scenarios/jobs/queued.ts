@@ -15,7 +15,7 @@ export function countDeliveries(story: Story): number {
   return queueDisk(story).taken.length
 }
 
-/** The number of jobs waiting at that second, or null if the run is shorter or the queue was down. */
+/** The number of jobs waiting at the given second, or null if the run ends earlier or the queue was down. */
 export function waitingAt(story: Story, second: number): number | null {
   const memory = story.endUs < second * S ? null : nodeAt(story, 'jobs', story.at(second * S), 'queue').memory
   return memory?.cells.waiting ?? null

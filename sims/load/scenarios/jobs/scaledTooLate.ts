@@ -28,8 +28,8 @@ function countFailures(story: Story, fromS: number, toS: number): number {
 }
 
 /**
- * The moment of the spike, with the number of running servers and their capacity in req/s. Null if that capacity is
- * sufficient.
+ * Returns the moment of the spike, along with the number of running servers and their capacity in req/s. Returns null
+ * if that capacity is enough for the spike.
  */
 function spikeMoment(story: Story): NarratedMoment | null {
   const row = story.intervention('crowd')
@@ -48,8 +48,8 @@ function predictionMoment(story: Story): NarratedMoment | null {
 }
 
 /**
- * The note for the first new server becoming ready, provided that capacity is still too low at that time. Otherwise
- * null.
+ * Returns the note emitted when the first new server becomes ready, provided that capacity is still too low at that
+ * time. Otherwise returns null.
  */
 function firstStarted(story: Story): StoryNote | null {
   const note = story.first('started', undefined, SPIKE * S)

@@ -1,4 +1,5 @@
-// Lesson: a fixed window limiter resets every second, so a burst around the boundary gets twice the limit.
+// Lesson: a fixed window limiter resets every second, so it admits twice the limit when a burst straddles the window
+// boundary.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
@@ -18,7 +19,7 @@ const EDGE = 1
 const UNTIL = 1.1
 const END = 2
 
-/** The numbers of requests that the gateway has admitted and received by that second. */
+/** The numbers of requests that the gateway has admitted and received up to the given second. */
 function gatewayCounts(story: Story, second: number): readonly [passed: number, came: number] {
   const memory = nodeAt(story, 'gate', story.at(second * S), 'service').memory
   return [memory?.limits.passed ?? 0, memory?.came ?? 0]

@@ -1,5 +1,5 @@
-// Lesson: by default, nginx admits an allowed burst one request at a time, which adds latency that is easy to
-// misattribute.
+// Lesson: by default, nginx releases the requests of an allowed burst one at a time. This adds latency that is easy to
+// blame on something else.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count } from '../../../../src/kit/index.ts'

@@ -31,8 +31,8 @@ function isFlapping(story: Story): boolean {
 }
 
 /**
- * Builds a filter for notes in which a server is marked unhealthy while its health checks are still waiting in its
- * queue.
+ * Returns a predicate for `takenOut` notes. It matches if the server still had health checks in its queue when it was
+ * marked unhealthy.
  */
 const hasQueuedChecks =
   (story: Story) =>

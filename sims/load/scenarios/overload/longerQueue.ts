@@ -1,4 +1,4 @@
-// Lesson: a longer queue at an overloaded server rejects nearly as many requests, and makes the rest wait longer.
+// Lesson: an overloaded server with a longer queue rejects nearly as many requests, and makes the rest wait longer.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent, share } from '../../../../src/kit/index.ts'

@@ -16,7 +16,9 @@ const END = 14
 
 const isMostlyRejected = (story: Story) => fewSucceed(story, END - 6, END, 0.5)
 
-/** The first opening of the shared breaker after the fault. Null if each shard has its own breaker. */
+/**
+ * Finds the first time that the shared breaker opens after the fault. Returns null if each shard has its own breaker.
+ */
 function sharedBreakerOpening(story: Story): StoryNote<'breaker'> | null {
   const note = story.first('breaker', ({ fields }) => fields.state === 'open', HANGS * S)
   const isEach = note !== null && planAt<BoxPlan>(story, 'api', note.row).calls.shard!.breakEach

@@ -22,7 +22,7 @@ const LINE =
 const FROM = 10
 const END = 20
 
-/** The number of requests that the database served, and how many of them reached a user in time. */
+/** The number of requests that the database served, and how many of the responses reached a user in time. */
 function work(story: Story): { readonly served: number; readonly useful: number } | null {
   const db = serverStatsOf(story, 'db', FROM, END)
   const users = requestStatsOf(story, FROM, END)

@@ -26,7 +26,10 @@ const END = 14
 
 const isDown = (story: Story) => fewSucceed(story, HANGS + 4, END, 0.6)
 
-/** The first second after the fault at which the thread pool is exhausted, mostly by calls to recs. */
+/**
+ * Finds the first second after the fault at which the thread pool is exhausted, with most threads blocked on calls to
+ * `recs`.
+ */
 function threadsExhausted(story: Story) {
   for (let second = HANGS + 1; second < END; second++) {
     const row = story.at(second * S)

@@ -1,5 +1,5 @@
-// Lesson: a metastable failure, in which the system stays down after the fault has ended. It is the example from
-// Bronson et al. 2021 at half the size: a capacity of 150 req/s, a load of 140 req/s, one retry after a second, and a
+// Lesson: a metastable failure, in which the system stays down after the fault has ended. This is the example from
+// Bronson et al. 2021 at half scale: a capacity of 150 req/s, a load of 140 req/s, one retry after a second, and a
 // ten-second database outage.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'

@@ -1,5 +1,5 @@
-// Lesson: retries multiply, because each layer repeats all attempts of the layers behind it. One request is enough to
-// show this.
+// Lesson: retries multiply, because each retry at one layer repeats all the attempts of the layers downstream. One
+// request is enough to show this.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration } from '../../../../src/kit/index.ts'

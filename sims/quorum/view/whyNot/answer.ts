@@ -56,7 +56,10 @@ function isReplyInFlight({ view }: Scene, { id }: Replica, client: string, memor
   return isMessageInFlight(view, id, client, (message) => isForCurrentRequest(message, memory))
 }
 
-/** Explains a wait that is caused by the coordinator being down or by the link between it and the client. */
+/**
+ * Explains the wait when the cause is a crashed coordinator or a problem on the link between the client and the
+ * coordinator.
+ */
 function explainClientLink(scene: Scene, coordinator: Replica, client: string, memory: ClientMemory): string {
   const { view } = scene
   const { id } = coordinator

@@ -22,7 +22,7 @@ const LOG_LIMITS: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
 
 const n3Full = (story: Story) => firstNoteAt(story, 'n3', 'diskFull')
 
-/** The commit of the entry that n3 had no room for, or null. */
+/** The note at which the entry that did not fit on n3's disk is committed, or null. */
 function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   const full = n3Full(story)
   if (full === null || !followsQuorumRules(story)) return null

@@ -12,7 +12,7 @@ const OPENS_MS = 290
 const BURST_MS = 600
 const READERS = ['c1', 'c2', 'c3', 'c4']
 
-/** Returns the note only if it precedes the burst, so that it belongs to the single read. */
+/** Returns the note only if it precedes the burst of reads, and therefore belongs to the first, single read. */
 const beforeBurst = <Note extends StoryNote>(note: Note | null) =>
   momentIf(note, ({ atUs }) => atUs < BURST_MS * MS)
 

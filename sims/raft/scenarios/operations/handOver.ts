@@ -56,7 +56,8 @@ function isCrashTwiceAsLong(story: Story): boolean {
 }
 
 /**
- * The moment at which `server` is shut down, if another server is the leader then. The moment's `node` is that leader.
+ * The moment at which `server` is shut down, provided that another server is the leader by then. The moment's `node` is
+ * set to that leader.
  */
 export function stopsAsFollower(story: Story, intervention: string, server: string): NarratedMoment | null {
   const row = story.intervention(intervention)

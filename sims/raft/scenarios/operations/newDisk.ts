@@ -1,6 +1,6 @@
-// A write is on two of three disks, and one of those disks is lost. If that server voted again under its old id, a
-// majority could elect a leader without the write. It therefore stays out of elections and is replaced by a server with
-// a new id.
+// A write is on two of three disks, and one of those disks is lost. If the server that lost its disk voted again under
+// its old id, a majority could elect a leader that lacks the write. That server therefore stays out of elections, and a
+// server with a new id replaces it.
 
 import {
   crash,

@@ -43,8 +43,8 @@ const waits = (story: Story) =>
   )
 
 /**
- * The note at which n2 truncates x=1 from its log. `isAcknowledged` selects whether the client must have received an OK
- * by then or must not have.
+ * The note at which n2 truncates x=1 from its log. If `isAcknowledged` is true, the write must have been acknowledged
+ * by then. If it is false, the write must still be unacknowledged.
  */
 function overwritten(story: Story, isAcknowledged: boolean): StoryNote<'truncated'> | null {
   return momentIf(

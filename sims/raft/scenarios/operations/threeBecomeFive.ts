@@ -1,5 +1,5 @@
-// Two empty servers join a busy cluster while an existing one crashes. A learner does not count toward a majority until
-// it has caught up. An empty server that is a voter from the start has the same effect as a second crash.
+// Two empty servers join a busy cluster while an existing server crashes. A learner does not count toward a majority
+// until it has caught up. Adding an empty server directly as a voter has the same effect as a second crash.
 
 import { crash, duration, guaranteesHold, MS, type Row, tell, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'

@@ -43,7 +43,7 @@ export interface Trap {
   readonly right: readonly TrapCaption[]
   /** The captions that follow in the run with the bug. */
   readonly wrong: readonly TrapCaption[]
-  /** The claim that holds in the correct run, as shown by the events of `right`. */
+  /** The claim about the correct run. The events in `right` are the evidence for it. */
   readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
@@ -56,7 +56,7 @@ const HARM_ROWS: Readonly<Record<string, readonly TradeoffRow[]>> = {
   exactlyOnce: [duplicateWrites],
 }
 
-/** What a violation means for the cluster or its clients, by guarantee. */
+/** Maps each guarantee to a description of how violating it affects the cluster or its clients. */
 const CONSEQUENCES: Readonly<Record<string, string>> = {
   catchesUp: 'a follower is up and reachable, but does not catch up',
   exactlyOnce: 'one client request has been executed twice',
@@ -72,8 +72,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 
 const OPENS_US = 240 * MS
 /**
- * n1's vote requests arrive at 150 ms, before any other election timeout can expire and just as the startup period of
- * leader stickiness ends.
+ * n1's vote requests arrive at 150 ms. No other election timeout can have expired yet, and the servers have just
+ * stopped ignoring candidates, which leader stickiness makes them do after startup.
  */
 const N1_CAMPAIGNS = at(139, timeout('n1'))
 
@@ -90,7 +90,7 @@ const LOG_NOTES: readonly NoteCode[] = [
   'snapshotOld',
 ]
 
-/** A caption shown at this node's next note with this code and these field values. */
+/** Builds a caption for the node's next note that matches `code` and the `wanted` field values. */
 export function onNote<Code extends NoteCode>(
   node: NodeId,
   code: Code,
@@ -182,7 +182,7 @@ function chain(
   }))
 }
 
-/** The moment of the last caption if the events of all captions happen in order, otherwise null. */
+/** Returns the moment of the last caption, or null unless the events of all captions happen in order. */
 function lastOf(sentences: readonly TrapCaption[], story: Story): NarratedMoment | null {
   let moment: NarratedMoment | null = { row: story.at(OPENS_US) }
   for (const { find } of sentences) moment = moment && find(story, moment.row)

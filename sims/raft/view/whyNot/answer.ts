@@ -208,7 +208,10 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   )
 }
 
-/** Explains a follower read that is waiting to get a read index or to apply up to it. Null if there is none. */
+/**
+ * Explains why a follower read is waiting: it has no read index yet, or the server has not applied the log up to that
+ * index. Null if there is no such read.
+ */
 function readAtFollower(scene: Scene, { id, memory }: Server, request: Request): Finding | null {
   const read = memory?.followerReads.find(
     ({ client, sequenceNum }) => client === request.client && sequenceNum === request.memory.sequenceNum,

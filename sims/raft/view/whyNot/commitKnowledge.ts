@@ -1,5 +1,5 @@
-// Explains why a server does not know that an entry is committed. A follower learns it from the leader's next message
-// (§5.3), and a new leader by committing an entry of its own term (§5.4.2, §8).
+// Explains why a server does not know that an entry is committed. A follower finds out from the leader's next message
+// (§5.3). A new leader finds out by committing an entry of its own term (§5.4.2, §8).
 
 import {
   type Fact,

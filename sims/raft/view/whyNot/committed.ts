@@ -116,7 +116,10 @@ function answerWithLeader(
 interface Count {
   readonly index: number
   readonly term: number
-  /** The voters that store the entry, and those that the leader knows to store it. */
+  /**
+   * `stored` counts the voters that actually store the entry. `heard` counts only the copies that the leader knows
+   * about.
+   */
   readonly stored: readonly Tally[]
   readonly heard: readonly Tally[]
 }
@@ -207,7 +210,7 @@ function carries(message: Message, index: number): boolean {
   return prevLogIndex < index && index <= prevLogIndex + entries.length
 }
 
-/** Explains why the first entry in this server's log that the leader lacks will be overwritten. */
+/** Finds the first entry in this server's log that the leader lacks, and explains why it will be overwritten. */
 function conflictingEntryQuestions(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []

@@ -1,6 +1,6 @@
-// Explains why a membership change or leadership transfer has not completed. Dissertation §4.1: only one change at a
-// time, and none before the leader has committed in its term. §4.2.1 and §3.10: new servers and transfer targets must
-// catch up first.
+// Explains why a membership change or leadership transfer has not completed. Only one change may run at a time, and the
+// leader must first commit an entry of its own term (dissertation §4.1). New servers and transfer targets must catch up
+// first (§4.2.1, §3.10).
 
 import {
   type Fact,

@@ -36,7 +36,7 @@ export interface Scene {
   readonly servers: readonly Server[]
   /** The leader with the highest term. A leader from an older term may not know yet that it was deposed. */
   readonly leader: Leader | null
-  /** Entries that some server ever committed. */
+  /** All entries that any server has ever committed. */
   readonly committed: Truth['committed']
 }
 
@@ -92,7 +92,7 @@ export function serverOf({ servers }: Scene, id: NodeId): Server {
   return servers.find((server) => server.id === id)!
 }
 
-/** The reason why a server responds to no other server, or null if it is responsive. */
+/** The reason why a server does not respond to any other server, or null if it is responsive. */
 export function unresponsiveReason(scene: Scene, id: NodeId): string | null {
   return (
     haltText(scene.view, id) ??

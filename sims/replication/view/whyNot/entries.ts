@@ -1,6 +1,6 @@
-// Explains why an entry is not committed, or not yet visible on a replica. An entry commits once the configured number
-// of replicas have it or, in a chain, once it reaches the tail. A replica exposes an entry once it has it, knows that
-// it is committed, and its apply delay has passed.
+// Explains why an entry is not committed, or is not yet visible on a replica. An entry commits once the configured
+// number of replicas have it or, in a chain, once it reaches the tail. The entry becomes visible once the replica has
+// received it, has learned that it is committed, and has waited out the apply delay.
 
 import { type Fact, haltText, isDisconnected, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
@@ -69,7 +69,7 @@ function copyFacts({ view, replicas }: Scene, chief: LiveReplica, index: number)
     })
 }
 
-/** One question for each replica that has not applied everything the primary has committed. */
+/** Returns one question for each replica that has not applied all of the primary's committed entries. */
 export function unappliedQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { replicas, chief } = scene
   if (chief === null) return []

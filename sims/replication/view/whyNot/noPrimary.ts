@@ -60,7 +60,7 @@ function reachFact({ view }: Scene, from: string, id: string): Fact {
     : { holds: true, text: `${id} can be reached from ${from}` }
 }
 
-/** Explains why no failover has started: the master has not yet timed out the current primary. */
+/** Explains why no failover has started: the master's heartbeat timeout for the current primary has not expired yet. */
 function explainSilentPrimary(scene: Scene, base: Configuration | null): Answer {
   const { master, view } = scene
   if (base === null) return { say: 'The failover manager has only just started', facts: [], rule: null }

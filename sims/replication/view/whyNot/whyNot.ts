@@ -1,4 +1,4 @@
-// Explains why something has not happened, from the protocol's rules and the current state.
+// Explains why something has not happened, based on the protocol's rules and the current state.
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'

@@ -47,7 +47,10 @@ function onHeld(state: State, hold: Hold, ctx: SiteCtx): void {
   if (task?.phase === 'worked') castVote(state, task, ctx)
 }
 
-/** Drops the authorization and votes no. No money is released, because none is believed to be held. */
+/**
+ * Drops the authorization and votes no. The provider is not asked to release any money, because the site believes that
+ * none is on hold.
+ */
 function dropHoldAndVoteNo(
   state: State,
   hold: Hold,

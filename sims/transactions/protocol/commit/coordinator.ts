@@ -44,8 +44,8 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
 
 /**
  * Logs the transaction before any participant is contacted. Paxos Commit logs no decision on the coordinator, so
- * without this record a restarted coordinator could not recognize a retried request. The outcome is looked up on
- * recovery (Helland 2007; not part of the protocol).
+ * without this record a restarted coordinator could not recognize a retried request. On recovery, the coordinator looks
+ * up the outcome. This deduplication follows Helland 2007 and is not part of the commit protocol.
  */
 function logBegin(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site)

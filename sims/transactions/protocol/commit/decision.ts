@@ -38,7 +38,8 @@ function finishReadOnly(state: State, transaction: Transaction, ctx: SiteCtx): v
 }
 
 /**
- * Decides to abort. Notifies the participants that voted yes and those not yet heard from, which may have voted yes.
+ * Decides to abort. Notifies the participants that voted yes, and also those whose vote has not arrived, since that
+ * vote may be yes.
  */
 export function decideAbort(state: State, transaction: Transaction, why: string, ctx: SiteCtx): void {
   // Under Paxos Commit, only a read-only transaction gets here, so no participant is prepared.

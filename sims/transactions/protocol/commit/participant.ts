@@ -151,8 +151,8 @@ function prepareAndVoteYes(state: State, task: Task, ctx: SiteCtx): void {
 }
 
 /**
- * Votes no because the work is not done here: it was lost in a crash, timed out, never arrived or is still waiting for
- * locks.
+ * Votes no because this site has not completed the work. The work may have been lost in a crash, timed out or never
+ * arrived, or it may still be waiting for locks.
  */
 function refuse(state: State, from: NodeId, { tx, presumption, isReader }: Prepare, ctx: SiteCtx): void {
   const { memory } = state
@@ -205,8 +205,8 @@ export function onAbort(state: State, from: NodeId, m: Abort, ctx: SiteCtx): voi
 }
 
 /**
- * The node to send the ack to: the coordinator, even if a peer relayed the outcome. Under Paxos Commit, the leader that
- * sent the outcome.
+ * Returns the recipient of the ack. This is the coordinator, even if a peer relayed the outcome. Under Paxos Commit, it
+ * is the leader that sent the outcome.
  */
 function ackRecipient(task: Task | undefined, from: NodeId): NodeId {
   if (task?.council?.acceptors.includes(from)) return from

@@ -1,15 +1,16 @@
-// Distributed deadlock detection by edge chasing. When a transaction must wait at a site, the site sends a probe to
-// each blocker's coordinator, which forwards it to the sites where the blocker may itself be waiting. Those sites
-// forward it to the next blockers. A probe that returns to its initiator has found a cycle. The victim is the
-// transaction that began waiting last. Probes carry the victim's id, so every probe around a cycle picks the same
-// victim. The victim has not voted, so aborting it is safe even if the cycle has since dissolved.
+// Distributed deadlock detection by edge chasing. When a transaction must wait at a site, the site sends a probe to the
+// coordinator of each blocking transaction (blocker). The coordinator forwards the probe to the sites where the blocker
+// may itself be waiting, and those sites forward it to the next blockers. A probe that returns to its initiator has
+// found a cycle. The victim is the transaction that began waiting last. Probes carry the victim's id, so all probes
+// that traverse a cycle pick the same victim. The victim has not voted, so aborting it is safe even if the cycle no
+// longer exists.
 //
 // Lock queues are FIFO, so when the last transaction joins a cycle, all other edges of the cycle already exist. It is
 // therefore enough to send probes when a wait begins and to forward each probe once. If a probe is lost, the lock
 // timeout ends the deadlock.
 //
-// Based on Chandy, Misra and Haas 1983. The coordinator plays the role of their controller, which knows where its
-// process is waiting.
+// Based on Chandy, Misra and Haas 1983. The coordinator corresponds to the controller in that paper, which knows where
+// its process is waiting.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { GiveWay, Probe } from '../messages.ts'
@@ -22,7 +23,7 @@ import type { SiteCtx, State, Task, Transaction } from '../state.ts'
 /** A waiting transaction, the site where it waits, and when the wait began. */
 type Wait = Pick<Probe, 'last' | 'lastAt' | 'lastUs'>
 
-// At the sites.
+// Site side.
 
 /** Sends a probe for each blocker when a task starts waiting at this site. */
 export function sendProbes(state: State, task: Task, ctx: SiteCtx): void {
@@ -48,8 +49,8 @@ function blockers({ memory }: State, { tx, ops }: Task): readonly Task[] {
 }
 
 /**
- * Forwards a probe to the blockers of its transaction, if that transaction is waiting here. Each initiator's probe is
- * forwarded only once.
+ * If the probed transaction is waiting at this site, forwards the probe to the transactions that block it. Each
+ * initiator's probe is forwarded only once.
  */
 function forwardProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   const task = state.memory.tasks[m.tx]
@@ -79,7 +80,7 @@ export function onGiveWay(state: State, from: NodeId, { tx }: GiveWay, ctx: Site
   drop(state, task, ctx)
 }
 
-// At the coordinators.
+// Coordinator side.
 
 export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   if (m.asks === 'site') return forwardProbe(state, from, m, ctx)
@@ -91,15 +92,15 @@ export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): voi
   for (const site of sites) post(state, site, { ...m, asks: 'site' }, ctx)
 }
 
-/** The sites where the transaction's work is unfinished, and where it may therefore be waiting. */
+/** The sites where the transaction may be waiting, because its work there is unfinished. */
 function sitesAtWork({ parts, worked }: Transaction, ctx: SiteCtx): readonly NodeId[] {
   const left = parts.map(({ site }) => site).filter((site) => worked[site] === undefined)
   return ctx.settings.workOrder === 'inOrder' ? left.slice(0, 1) : left
 }
 
 /**
- * Handles a probe that has returned to its initiator. There is a deadlock if the wait that started the probe has not
- * ended.
+ * Handles a probe that has returned to its initiator. If the initiator is still in the wait that started the probe,
+ * there is a deadlock.
  */
 function onProbeReturned(state: State, from: NodeId, m: Probe, { worked }: Transaction, ctx: SiteCtx): void {
   if (worked[m.at] !== undefined) return ctx.note('probeEnds', from, m.initiator, m.tx)

@@ -15,7 +15,10 @@ import { setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, Proposal, SiteCtx, State, Transaction } from '../state.ts'
 
 const ABORT = 'abort'
-/** The range of proposal numbers for one incarnation of a coordinator. Each restart moves to the next range. */
+/**
+ * The size of the range of proposal numbers that a coordinator may use between restarts. Each restart moves to the next
+ * range.
+ */
 const MAX_PROPOSALS = 1_000_000
 
 /**
@@ -43,8 +46,8 @@ export function proposeAbort(state: State, from: NodeId, { tx, presumption }: In
 }
 
 /**
- * Confirms an abort with the Raft cluster before the client gets a reply, because an attempt from before a coordinator
- * restart may have committed.
+ * Confirms an abort with the Raft cluster before replying to the client. If the coordinator has restarted, an earlier
+ * attempt at the same request may have committed.
  */
 export function confirmAbort(state: State, { tx, request, client, parts }: Transaction, ctx: SiteCtx): void {
   if (state.disk.epoch === 1 || writersOf(parts).length === 0) return

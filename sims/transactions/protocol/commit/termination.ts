@@ -1,6 +1,6 @@
 // Participant timeouts and termination. Before voting, a participant may abort unilaterally. After voting yes, it can
 // only ask the coordinator or, in cooperative termination, the other participants (Bernstein, Hadzilacos and Goodman,
-// section 7.4). If every node it reaches is also in doubt, it blocks, which no protocol can avoid.
+// section 7.4). If all reachable nodes are also in doubt, the participant blocks. No protocol can avoid this.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Inquiry, TransactionMessage, Unsure } from '../messages.ts'
@@ -47,8 +47,8 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
 }
 
 /**
- * The coordinator to send the next inquiry to. Rotates over all coordinators or acceptors if any of them can determine
- * the outcome.
+ * Picks the coordinator for the next inquiry. If the protocol lets any coordinator or acceptor determine the outcome,
+ * they are tried in rotation.
  */
 function coordinatorToAsk(task: Task, ctx: SiteCtx): NodeId {
   const all = ctx.group('coordinator')

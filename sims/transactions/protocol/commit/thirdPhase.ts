@@ -1,5 +1,5 @@
-// The coordinator's part of three-phase commit: the pre-commit phase and, after a crash, learning how the participants
-// finished the transaction.
+// The coordinator's side of three-phase commit. It runs the pre-commit phase and, after a crash, finds out which
+// outcome the participants reached.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreAck } from '../messages.ts'
@@ -60,8 +60,9 @@ function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx:
 }
 
 /**
- * Handles a report that a participant has restarted and is in doubt. If all participants report this, none can have
- * committed or will finish on its own, so the coordinator aborts. See Skeen 1981 on total failure.
+ * Handles a report that a participant has restarted and is in doubt. If all participants report this, then none of them
+ * has committed and none will finish the transaction on its own, so the coordinator aborts. See Skeen 1981 on total
+ * failure.
  */
 export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx): boolean {
   const transaction = state.memory.deals[tx]

@@ -18,8 +18,8 @@ function roundUs(ctx: SiteCtx): number {
 }
 
 /**
- * How long a participant waits before starting termination. The wait grows with its position among the writers, so that
- * only the first survivor takes over.
+ * How long a participant waits before starting the termination protocol. Participants later in the `writers` list wait
+ * longer, so that only the first surviving one takes over.
  */
 export function leadAfterUs({ writers }: Task, ctx: SiteCtx): number {
   return ctx.settings.inquireUs + 4 * writers.indexOf(ctx.id) * roundUs(ctx)

@@ -28,8 +28,8 @@ export function onPropose(state: State, from: NodeId, m: Propose, ctx: SiteCtx):
 }
 
 /**
- * Rejects a low ballot. Participants (ballot 0) get no rejection, because the leader of the higher ballot will send
- * them the outcome.
+ * Rejects a ballot that is lower than the promised one. No rejection is sent to participants (ballot 0), because the
+ * leader of the higher ballot will send them the outcome.
  */
 function refuse(
   state: State,
@@ -109,7 +109,8 @@ function sendAccepted(state: State, acceptance: Acceptance, to: NodeId, ctx: Sit
 }
 
 /**
- * Handles phase 1a and replies with 1b. Votes held only in memory are forced with the promise and count as accepted.
+ * Handles phase 1a and replies with phase 1b. Any votes that were only in memory are forced to the log along with the
+ * promise, and count as accepted.
  */
 export function onClaim(state: State, from: NodeId, m: Claim, ctx: SiteCtx): void {
   const acceptance = acceptanceOf(state, m.tx, m.council)

@@ -52,7 +52,7 @@ export function majorityOf({ acceptors }: AcceptorGroup): number {
   return majoritySize(acceptors.length)
 }
 
-/** The majority of acceptors to which votes are sent first. */
+/** The acceptors that votes are initially sent to. They form a bare majority. */
 export function firstAcceptors(council: AcceptorGroup): readonly NodeId[] {
   return council.acceptors.slice(0, majorityOf(council))
 }

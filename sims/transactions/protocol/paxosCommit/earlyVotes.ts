@@ -17,8 +17,8 @@ export function openTransaction({ memory }: State, tx: string): OpenTransaction 
 }
 
 /**
- * Records a vote that the coordinator received as an acceptor. The last site's unsolicited vote shows that the work is
- * done, so the others can be asked to prepare.
+ * Records a vote that the coordinator received in its acceptor role. If the last site has voted without a Prepare, all
+ * the work is done, so the other sites can be asked to prepare.
  */
 export function onEarlyVote(state: State, tx: string, { site, vote }: AcceptedVote, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)

@@ -27,8 +27,9 @@ import { type OpenTransaction, openTransaction } from './earlyVotes.ts'
 // Ballot 0, which the participants lead.
 
 /**
- * Handles a "no" vote, which bypasses the acceptors. If the participant writes, its vote is logged and final, so the
- * leader aborts immediately. A read-only participant's "no" must be chosen in a higher ballot.
+ * Handles a "no" vote, which bypasses the acceptors. If the participant has writes, its vote is logged and final, so
+ * the leader aborts immediately. A read-only participant logs nothing, so its "no" must be chosen by consensus in a
+ * higher ballot.
  */
 export function onRefusal(
   state: State,
@@ -85,8 +86,8 @@ export function learnCommitFromAck(
 // Higher ballots, which coordinators lead.
 
 /**
- * Handles an inquiry from a participant in doubt. Replies with the outcome if known, does nothing if already leading,
- * and otherwise takes over.
+ * Handles an inquiry from a participant in doubt. Replies with the outcome if it is known. Otherwise this node takes
+ * over as leader, unless it is already leading.
  */
 export function onDoubt(state: State, from: NodeId, m: Inquiry, council: AcceptorGroup, ctx: SiteCtx): void {
   const { memory } = state
@@ -138,7 +139,7 @@ export function startBallot(state: State, transaction: Transaction, ctx: SiteCtx
 
 const BACKOFF_FACTORS = [1, 2, 4]
 
-/** The ballot timeout. It backs off with each try and differs for each acceptor position, to avoid dueling leaders. */
+/** The ballot timeout. To avoid dueling leaders, it grows with each attempt and is different for each acceptor. */
 function ballotTimeoutUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
   const base = ctx.settings.resendUs * BACKOFF_FACTORS[Math.min(tries, BACKOFF_FACTORS.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
@@ -156,7 +157,10 @@ export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx
   if (left <= 0) propose(state, transaction, ctx)
 }
 
-/** Phase 2a: proposes in each instance the vote accepted in the highest ballot, or "no" if no vote was accepted. */
+/**
+ * Sends phase 2a. For each instance, proposes the accepted vote with the highest ballot, or "no" if no vote was
+ * accepted.
+ */
 function propose(state: State, transaction: OpenTransaction, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction
   const { ballot } = lead

@@ -8,7 +8,7 @@ import { log, post } from '../site/siteLog.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { majorityOf } from './acceptorGroup.ts'
 
-/** Proposes this site's vote in ballot 0. A yes vote must be backed by a forced prepare record. */
+/** Proposes this site's vote in ballot 0. Before a yes vote, the prepare record must have been forced to the log. */
 export function proposeOwn(
   state: State,
   tx: string,

@@ -1,9 +1,9 @@
 // The saga step that charges a card through an external provider. The site logs its intent, sends the charge with a
 // fixed idempotency key, and waits. A timeout is not a failure: the charge may have succeeded, be in flight or be lost.
 // The outcome stays unknown until the provider reports the key's status, so the site retries the charge or looks it up.
-// A compensation during this time is sent as a refund, which the provider records even if the charge has not arrived
-// yet. No row is locked while the site waits for the provider.
-// Based on Helland 2007; Stripe, "Designing robust and predictable APIs with idempotency".
+// If the step must be compensated in the meantime, the site requests a refund. The provider records the refund even if
+// the charge has not arrived yet. No row is locked while the site waits for the provider. Based on Helland 2007;
+// Stripe, "Designing robust and predictable APIs with idempotency".
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, Undo } from '../messages.ts'
@@ -106,8 +106,8 @@ function recordOf({ id, from, message }: PendingStep): ChargeRecord {
 }
 
 /**
- * Rebuilds a pending step from an intent record that has no result. The charge may have been made, so its outcome is
- * unknown.
+ * Rebuilds a pending step whose intent was logged but whose result was not. The charge may have been made, so its
+ * outcome is unknown.
  */
 export function recoverChargeStep({ name, from, message }: ChargeRecord, nowUs: number): PendingStep {
   const payment = { ...paymentFor(opsOf(message), 'charge'), isUnknown: true }

@@ -1,6 +1,7 @@
 // The payment provider: an external company with its own ledger on its own disk. It charges and refunds cards under
-// idempotency keys chosen by the caller, so a repeated key is a single charge. It knows nothing about orders and takes
-// part in no commit protocol. Any of its replies may be lost, leaving the caller unsure of the result.
+// idempotency keys chosen by the caller, so requests with the same key result in a single charge. It knows nothing
+// about orders and does not take part in any commit protocol. Any of its replies may be lost, leaving the caller unsure
+// of the result.
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'

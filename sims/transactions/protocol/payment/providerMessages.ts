@@ -2,8 +2,8 @@
 // orders.
 
 /**
- * The status of an idempotency key. 'onHold' awaits the shop's capture or void. 'cancelled' means that a refund arrived
- * before its charge, so the charge will never be made.
+ * The status of the charge under an idempotency key. 'onHold' means that the amount is authorized, and the shop has yet
+ * to capture or void it. 'cancelled' means that a refund arrived before its charge, so the charge will never be made.
  */
 export type ChargeStatus = 'onHold' | 'captured' | 'refunded' | 'voided' | 'declined' | 'cancelled'
 
@@ -23,7 +23,10 @@ export interface Capture {
   readonly key: string
 }
 
-/** Refunds the key's charge, voids its hold, or cancels it if it has not arrived yet. */
+/**
+ * Refunds the charge with this key. If the charge is only on hold, it is voided. If it has not arrived yet, it is
+ * canceled in advance.
+ */
 export interface Refund {
   readonly type: 'Refund'
   readonly key: string

@@ -1,4 +1,4 @@
-// Predicates for which commit protocol the run uses and where its decisions are stored.
+// Predicates that identify the run's commit protocol and where its decisions are stored.
 
 import type { SiteCtx } from '../state.ts'
 

@@ -1,5 +1,5 @@
-// Ends a participant's part of a transaction, under every protocol: applies or discards its writes, releases its locks
-// and logs the outcome.
+// Ends a participant's part of a transaction: applies or discards its writes, releases its locks and logs the outcome.
+// Shared by all commit protocols.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Presumption } from '../messages.ts'
@@ -18,10 +18,13 @@ export function conclude(state: State, task: Task, outcome: Outcome, ctx: SiteCt
   drop(state, task, ctx)
 }
 
-/** Aborts the task at this site. If it has writes, logs an abort record, which is forced unless abort is presumed. */
+/**
+ * Aborts the task at this site. If the task has writes, logs an abort record. The record is forced unless the
+ * transaction uses presumed abort.
+ */
 export function abortHere(state: State, task: Task, ctx: SiteCtx): void {
   const hasWritten = task.ops.some(({ kind }) => kind === 'add')
-  // Three-phase commit presumes nothing, so a prepared read-only task needs an abort record too.
+  // Three-phase commit has no presumed outcome, so a prepared read-only task needs an abort record too.
   if (hasWritten || (task.phase === 'prepared' && isThreePhase(ctx)))
     log(state, recordOf(task, 'abort', task.presumption !== 'abort'), ctx)
   conclude(state, task, 'abort', ctx)

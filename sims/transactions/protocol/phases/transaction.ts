@@ -44,8 +44,9 @@ export function writersOf(parts: readonly Part[]): readonly NodeId[] {
 }
 
 /**
- * Whether `site` votes as soon as its work is done, without a Prepare. Only the last site in sequential work may do so.
- * It is not allowed under presumed commit, where the begin record must be on disk first.
+ * Whether `site` votes as soon as its work is done, without waiting for a Prepare. Only the last site may do so, and
+ * only if the sites work sequentially. This optimization is not allowed under presumed commit, where the begin record
+ * must be on disk first.
  */
 export function isLastVoter({ presumption, parts }: Transaction, site: NodeId, ctx: SiteCtx): boolean {
   const { workOrder, lastVotes } = ctx.settings

@@ -1,8 +1,8 @@
 // Optimistic concurrency control. A participant works without locks and records the version of each row that it reads.
-// At prepare it validates: if every row is unchanged and has no conflicting lock, it locks them all and may vote yes;
-// otherwise it votes no. The locks are then held as usual, so when the last site votes yes, all rows that the
-// transaction read are locked and unchanged.
-// Based on Kung and Robinson 1981 (backward validation), with locks from the vote on as in Härder 1984.
+// It validates these reads when asked to prepare. If every row is unchanged and has no conflicting lock, the
+// participant locks them all and may vote yes; otherwise it votes no. The locks are then held as usual, so when the
+// last site votes yes, all rows that the transaction read are locked and unchanged. Based on Kung and Robinson 1981
+// (backward validation). Holding locks after the vote follows Härder 1984.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Op } from '../messages.ts'
@@ -29,7 +29,7 @@ export interface Conflict {
   readonly by: string
 }
 
-/** The conflict that fails an optimistic task's validation. null if there is none or if the task uses locking. */
+/** The conflict that makes an optimistic task fail validation. null if there is none or if the task uses locking. */
 export function conflictOf({ memory }: State, { ops, versions }: Task, ctx: SiteCtx): Conflict | null {
   if (versions === undefined) return null
   const { rows, locks } = memory
@@ -41,7 +41,7 @@ export function conflictOf({ memory }: State, { ops, versions }: Task, ctx: Site
   return null
 }
 
-/** Locks the rows of a task that passed validation, until the transaction ends. */
+/** Locks the rows of a task that passed validation. The locks are held until the transaction ends. */
 export function lockValidated({ memory }: State, { tx, ops, versions }: Task, ctx: SiteCtx): void {
   if (versions === undefined) return
   for (const key of keysOf(ops))
@@ -50,9 +50,10 @@ export function lockValidated({ memory }: State, { tx, ops, versions }: Task, ct
 }
 
 /**
- * Whether the read-only optimization applies, so that this participant can drop out after voting. That is safe if it
- * held locks during the work or if no site writes, because all reads were then valid at one instant. Otherwise two
- * transactions that each read what the other writes could both pass validation (write skew).
+ * Whether the read-only optimization applies, so that this participant can drop out after voting. The optimization is
+ * safe if the participant held locks during its work or if the whole transaction is read-only, because all reads were
+ * then valid at a single instant. Otherwise, if two transactions each read a row that the other writes, both could pass
+ * validation (write skew).
  */
 export function mayLeaveAtVote({ effects, writers, versions }: Task, ctx: SiteCtx): boolean {
   return effects.length === 0 && readersLeave(writers, versions !== undefined, ctx)
@@ -67,8 +68,8 @@ export function readersLeave(writers: readonly NodeId[], isFree: boolean, ctx: S
 }
 
 /**
- * The rows that an optimistic task only read, and must lock again after a crash. undefined for a task that uses
- * locking.
+ * The rows that an optimistic task read but did not write. They must be locked again after a crash. undefined for a
+ * task that uses locking.
  */
 export function readsToKeep({ ops, versions }: Task): readonly string[] | undefined {
   return versions === undefined ? undefined : keysOf(ops).filter((key) => modeOf(ops, key) === 'shared')

@@ -63,7 +63,7 @@ export function onGot(state: State, from: NodeId, m: Got, ctx: SiteCtx): void {
   log(state, { role: 'step', kind: 'sent', tx: m.tx, isForced: false, name, effects: [], emits: null }, ctx)
 }
 
-// The start and end of a saga, both at the site of its first step.
+// Starting and ending a saga. Both happen at the site of the saga's first step.
 
 export function onChoreographedOrder(state: State, client: NodeId, m: Order, ctx: SiteCtx): void {
   const { memory } = state

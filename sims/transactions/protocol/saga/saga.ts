@@ -73,7 +73,7 @@ function sendCurrentStep(state: State, saga: Saga, ctx: SiteCtx): void {
   post(state, site, { type, tx, step, ops: withReadValues(ops, saga.values) }, ctx)
 }
 
-/** The timeout for a step's reply. It backs off with each attempt, and always leaves time for a lock timeout. */
+/** The timeout for a step's reply. It grows with each attempt, and is always longer than the lock timeout. */
 export function retryAfterUs(attempts: number, settings: TransactionSettings): number {
   return settings.lockTimeoutUs + backoffUs(attempts, settings)
 }
@@ -109,7 +109,10 @@ function onDone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   sendCurrentStep(state, saga, ctx)
 }
 
-/** Retries a step after a transient failure. Before the pivot, starts compensating once the retries are used up. */
+/**
+ * Retries a step after a transient failure. If the retries are exhausted and the saga has not passed the pivot, starts
+ * compensating instead.
+ */
 function tryLater(state: State, saga: Saga, ctx: SiteCtx): void {
   if (saga.attempts <= ctx.settings.stepRetries || isPastPivot(saga, ctx)) return pause(state, saga, ctx)
   startCompensation(state, saga, saga.step, 'lockTimeout', ctx)
@@ -144,7 +147,7 @@ function onUndone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   sendCurrentStep(state, saga, ctx)
 }
 
-/** Under the broken rule `undoesForward`, compensations run from the first step to the last. */
+/** Runs compensations from the first step to the last. Reached only if the `undoesForward` bug is enabled. */
 function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
   saga.step++
   if (saga.step >= saga.parts.length) return end(state, saga, 'abort', ctx)

@@ -58,8 +58,8 @@ function pendingStepFor({ memory }: State, { key, asked }: ProviderReply): Pendi
 }
 
 /**
- * Updates the site's rows after the provider has moved the money. A refund of a charge that was never booked changes no
- * rows.
+ * Updates the site's rows after the provider has moved the money. A refund changes no rows if the site never recorded
+ * the charge.
  */
 function settle(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { payment, message } = pendingStep

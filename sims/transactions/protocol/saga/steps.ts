@@ -1,8 +1,7 @@
 // Saga steps at a site. Each step is a local transaction: it takes its locks, changes its rows, and becomes visible
 // once it is on disk, without waiting for the other steps. The log records which steps and compensations have run, so
-// each takes effect once however often it is requested. A compensation that arrives before its step leaves a tombstone,
-// so that the late step is rejected.
-// Based on Garcia-Molina and Salem 1987; idempotence as in Helland 2007.
+// each takes effect only once even if it is retried. A compensation that arrives before its step leaves a tombstone, so
+// that the late step is rejected. Based on Garcia-Molina and Salem 1987; the idempotence follows Helland 2007.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, ReadValue, Step, Undo } from '../messages.ts'
@@ -105,8 +104,8 @@ export function bookPayment(state: State, pendingStep: PendingStep, ctx: SiteCtx
 }
 
 /**
- * Handles a row under another saga's semantic lock. An orchestrator retries the step later; under choreography, the
- * step is rejected.
+ * Handles a step that needs a row on which another saga holds a semantic lock. An orchestrator retries the step later;
+ * under choreography, the step is rejected.
  */
 function onSemanticLockConflict(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { from, message } = pendingStep
@@ -123,8 +122,8 @@ function failsAtRandom(ops: readonly Op[], ctx: SiteCtx): boolean {
   const { stepFails } = ctx.settings
   const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)
   if (stepFails === 0 || isRetriable) return false
-  // With version 1 of the random streams, the first draws of two sites are correlated, so every other draw is
-  // discarded.
+  // In version 1 of the random number streams, the first values drawn by two sites are correlated, so every second
+  // value is discarded.
   if (ctx.dice === 1) ctx.random('step fails')
   return ctx.random('step fails') < stepFails
 }

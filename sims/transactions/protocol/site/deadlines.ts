@@ -18,7 +18,7 @@ export interface DeadlineEntry {
 export interface Deadlines {
   /** Sorted by time, earliest first. */
   appointments: DeadlineEntry[]
-  /** The list length at which stale entries are removed. */
+  /** The list is compacted, removing stale entries, when it reaches this length. */
   most: number
 }
 
@@ -53,7 +53,7 @@ function dropStaleDeadlines(memory: Memory): void {
   agenda.most = Math.max(MIN_COMPACTION_LENGTH, 2 * agenda.appointments.length)
 }
 
-/** Whether the entry still matches its owner's current deadline. */
+/** Whether the entry is still current, meaning that its time matches the item's `dueUs`. */
 function isCurrentDeadline(memory: Memory, { of, id, atUs }: DeadlineEntry): boolean {
   return memory[of][id]?.dueUs === atUs
 }

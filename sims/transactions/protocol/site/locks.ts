@@ -43,8 +43,8 @@ export function acquire(table: LockTable, key: string, lock: Lock): boolean {
 }
 
 /**
- * Releases the transaction's held and queued locks on these rows, or only those in mode `only`. Returns the
- * transactions that were granted a lock as a result, ordered by when each row was first locked.
+ * Releases the transaction's held and queued locks on these rows. If `only` is given, releases only the locks in that
+ * mode. Returns the transactions that were granted a lock as a result, ordered by when each row was first locked.
  */
 export function release(
   table: LockTable,
@@ -89,8 +89,8 @@ function grantNext(row: RowLocks, nowUs: number): readonly string[] {
 }
 
 /**
- * The first of these rows on which the transaction does not hold a lock yet. Holders are searched from the end of the
- * list, where the latest grants are.
+ * Returns the first of these rows that the transaction has not locked yet. Each row's holders are searched backward,
+ * because the latest grants are at the end.
  */
 export function firstMissingLock(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
   return keys.find((key) => table[key]?.holders.findLast((lock) => lock.tx === tx) === undefined)

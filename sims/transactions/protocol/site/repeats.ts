@@ -1,7 +1,7 @@
-// Implements three ways to deduplicate a retried request. (1) An idempotency key is stored before the work begins and
-// later updated with the result, which a retry receives. (2) The key is checked first but stored only at the end, which
-// lets two concurrent attempts both run. (3) A unique constraint prevents the second attempt, but can report only that
-// the id already exists. Based on Helland 2007.
+// Implements three ways to deduplicate a retried request. Based on Helland 2007.
+// 1. The idempotency key is stored before the work begins, and the result is added later. A retry receives that result.
+// 2. The key is checked first but stored only at the end, so two concurrent attempts can both run.
+// 3. A unique constraint rejects the second attempt, but can report only that the id already exists.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Order } from '../messages.ts'
@@ -28,7 +28,7 @@ export function isRepeated(state: State, from: NodeId, { request }: Order, ctx: 
   return true
 }
 
-/** Sends the client the request's outcome, unless there is none yet or it is not on disk yet. */
+/** Sends the request's outcome to the client. Does nothing until the outcome is known and on disk. */
 export function replyToClient(state: State, client: NodeId, request: string, ctx: SiteCtx): void {
   const { tx, outcome, why, values } = state.memory.requests[request]!
   const transaction = state.memory.deals[tx]
@@ -37,8 +37,8 @@ export function replyToClient(state: State, client: NodeId, request: string, ctx
 }
 
 /**
- * An unused transaction id for the request: the request id, with a suffix after a coordinator restart or for a repeated
- * attempt.
+ * Returns an unused transaction id for the request. This is the request id, plus a suffix if the coordinator has
+ * restarted or this is a repeated attempt.
  */
 export function freshName({ disk, memory }: State, request: string): string {
   const base = disk.epoch === 1 ? request : `${request}@${disk.epoch}`

@@ -50,7 +50,10 @@ export function rowOf({ value, holder }: Effect, by: string): Row {
   return Object.freeze(holder === undefined ? { value, by } : { value, by, holder })
 }
 
-/** The first row to be written that is under another saga's semantic lock, or null. */
+/**
+ * Among the rows to be written, returns the first on which another saga holds a semantic lock, or null if there is
+ * none.
+ */
 export function firstReservedRow({ memory }: State, ops: readonly Op[], tx: string): string | null {
   const isHeld = ({ key, kind }: Op) => kind !== 'read' && (memory.rows[key]?.holder ?? tx) !== tx
   return ops.find(isHeld)?.key ?? null

@@ -1,5 +1,5 @@
 // Helpers for all of a site's handlers: appending and forcing log records, sending messages, and setting deadlines. A
-// message to the site itself has no network cost, but waits for pending disk syncs like any other.
+// message from a site to itself skips the network, but still waits for pending disk syncs.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionMessage } from '../messages.ts'
@@ -38,7 +38,7 @@ export function post(state: State, to: NodeId, message: TransactionMessage, ctx:
   memory.own.push({ message, after: memory.syncs + memory.pending })
 }
 
-/** Takes the next local message whose preceding writes are on disk, or returns null. */
+/** Dequeues the next local message if all writes made before it are on disk. Otherwise returns null. */
 export function nextLocalMessage({ memory }: State): TransactionMessage | null {
   const next = memory.own[0]
   if (next === undefined || next.after > memory.syncs) return null

@@ -1,4 +1,4 @@
-// Helpers for saga step requests, from an orchestrator or an event: the step's name and its row operations.
+// Helpers that get a saga step's name and row operations, whether the request came from an orchestrator or as an event.
 
 import type { Event, Op, ReadValue, Step, Undo } from '../messages.ts'
 

@@ -72,8 +72,8 @@ function build(topology: Topology): Built {
 }
 
 /**
- * Finds calls between regions that have no stated distance. Components without a region are exempt, and so are
- * topologies that state no distances at all.
+ * Finds cross-region calls for which no distance is specified. Components without a region are exempt, and so are
+ * topologies that specify no distances at all.
  */
 function findMissingDistances({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
   if (distances.length === 0) return []
@@ -111,7 +111,7 @@ export function idsOf({ name, count }: Pick<Box, 'name' | 'count'>): readonly st
   return count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}${i + 1}`)
 }
 
-/** Determines each component's kind. A service behind a queue is a worker that consumes it. */
+/** Determines each component's kind. A service downstream of a queue is treated as a worker that consumes the queue. */
 function kindsOf(topology: Topology, problems: Problem[]): Kinds {
   const kinds = new Map(topology.boxes.map((box) => [box.name, kindOf(box, topology, problems)]))
   for (const { box, by, from, to } of topology.mentions) {

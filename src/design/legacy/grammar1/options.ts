@@ -7,8 +7,8 @@ import type { CallPlan, QueuePlan, TakePlan, UsersPlan } from '../../plan.ts'
 import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
 
 /**
- * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), calls to it (`asked`), or its
- * consumption of a queue (`takes`).
+ * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), its incoming calls (`asked`),
+ * or the way it consumes a queue (`takes`).
  */
 type OptionScope = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
 

@@ -1,5 +1,5 @@
-// Parses and formats option phrases such as "4 workers", "20ms" or "at most 100/s a user". One template, such as
-// "{count} workers", drives both directions, so that they always agree.
+// Parses and formats option phrases such as "4 workers", "20ms" or "at most 100/s a user". Parsing and formatting use
+// the same template, such as "{count} workers", so they always agree.
 
 const NUMBER = String.raw`(\d+(?:\.\d+)?)`
 

@@ -38,8 +38,8 @@ export function connect(
 }
 
 /**
- * True if the arrow starts at the previous arrow's callers, as in "api calls auth and writes to db" or "api -> auth, then db".
- * Only a service makes one call after another, so "users go to lb, then api" is a chain.
+ * True if this arrow has the same callers as the previous arrow, as in "api calls auth and writes to db" or "api ->
+ * auth, then db". Only services make sequential calls, so "users go to lb, then api" is parsed as a chain instead.
  */
 export function sharesCaller(
   arrow: string,

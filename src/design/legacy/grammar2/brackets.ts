@@ -24,7 +24,7 @@ import { rephrase } from './phrases.ts'
 
 export interface Setting extends Match {
   readonly source: Fragment
-  /** For a call option, the direction of the calls that it applies to, if the text states one. */
+  /** For a call option, whether it applies to incoming or outgoing calls. Set only if the text says which. */
   readonly direction?: 'incoming' | 'outgoing'
 }
 
@@ -76,9 +76,9 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
 }
 
 /**
- * Parses an option with descriptive words before or after it, such as "1500 rps during exams", "Tomcat 200 threads" or
- * "bcrypt 250ms", and warns that those words are ignored. Words after a bare time, as in "80ms away", change its
- * meaning, so that form is rejected. Returns true on success.
+ * Parses an option that has descriptive words before or after it, such as "1500 rps during exams", "Tomcat 200 threads"
+ * or "bcrypt 250ms", and warns that those words are ignored. A bare time followed by words, as in "80ms away", is
+ * rejected because the words change its meaning. Returns true on success.
  */
 function parseWithRemark(
   text: string,
@@ -128,8 +128,8 @@ const CHANGES_MEANING =
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
 /**
- * True for descriptive text such as "long polling" or "images", which matches no option of any component kind and is
- * not a misspelled option.
+ * True for purely descriptive text, such as "long polling" or "images". Such text matches no option of any component
+ * kind and is not a misspelled option.
  */
 export function isDescription(text: string): boolean {
   return (

@@ -66,8 +66,8 @@ export function buildComponent(
 }
 
 /**
- * Collects the total and per-region server counts. A count mentioned with exactly one region applies to that region.
- * Any other count is the total.
+ * Collects the total and per-region server counts. If a mention has a count and exactly one region, the count applies
+ * to that region. Any other count is the total.
  */
 function collectCounts(
   { name, mentions, sites: numbered }: Subject,

@@ -46,7 +46,8 @@ export function buildConnections(
   const brackets = [...types].flatMap(([subject, { kind, brackets: all }]) =>
     [...all].map(([mention, { settings }]) => ({ subject, kind, mention, settings })),
   )
-  // Call options on users are only defaults for their calls, so apply them first and let others override them.
+  // Call options on the users component are only defaults, so apply them first and let other components' options
+  // override them.
   for (const { subject, mention, settings } of brackets.sort(
     (a, b) => Number(b.kind === 'users') - Number(a.kind === 'users'),
   ))
@@ -154,8 +155,9 @@ const FRONT: readonly Kind[] = ['users', 'balancer', 'limiter', 'cdn']
 
 /**
  * Guesses whether a call option such as retries applies to a component's incoming or outgoing calls. On a balancer or
- * the first service, it applies to outgoing calls. On a downstream service, it applies to the arrow before the mention,
- * or else to the arrow after it. With no adjacent arrow it is ambiguous, and this function throws.
+ * an entry-point service, the option applies to outgoing calls. On a downstream service, it applies to incoming calls
+ * if an arrow leads to this mention, or else to outgoing calls if an arrow starts from it. Throws if the mention has no
+ * adjacent arrow.
  */
 function guessDirection(
   subject: Subject,

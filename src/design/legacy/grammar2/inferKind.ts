@@ -39,8 +39,8 @@ export const LEADERLESS_PRODUCT = /cassandra|scylla|dynamo|riak/i
 export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|tikv|yugabyte|spanner/i
 
 /**
- * Infers a kind from a component's callees: Redis in front of workers is a job queue, and a "store" in front of a
- * database is a service. Returns null otherwise.
+ * Infers a component's kind from its callees: a Redis that calls workers is a job queue, and a "store" that calls a
+ * database is a service. Returns null in other cases.
  */
 function kindBeforeCallees(name: string, callees: readonly string[]): Kind | null {
   if (callees.length === 0) return null

@@ -1,5 +1,5 @@
-// Moves settings to the component or arrow that they affect. Users often write them elsewhere, for example the request
-// rate on an arrow, or an arrow's purpose in the callee's brackets.
+// Moves settings to the component or arrow that they affect. Users often write them in the wrong place: for example,
+// they put the request rate on an arrow, or an arrow's purpose in the callee's brackets.
 
 import { editDistance } from '../../../kit/util/suggestions.ts'
 import { KINDS, type Kind, kindOfName } from '../../kinds.ts'
@@ -44,8 +44,8 @@ export function takePurposes(
 }
 
 /**
- * True if the text after "a -> b: " labels the arrow, because it is the users' request rate or a plain description.
- * Otherwise it lists options of b.
+ * True if the text after "a -> b: " is a label for the arrow rather than a list of options for b. The text is a label
+ * if it is the users' request rate or a plain description.
  */
 export function describesArrow(text: string, isFromSource: boolean, callee: string): boolean {
   const isRate = matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
@@ -55,8 +55,8 @@ export function describesArrow(text: string, isFromSource: boolean, callee: stri
 }
 
 /**
- * Moves arrow labels that are component options to their components, as in `users -->|500 rps| lb -->|round robin| api
- * -->|90% hits| cache`.
+ * If an arrow label is really a component option, moves it to that component. Example: `users -->|500 rps| lb -->|round
+ * robin| api -->|90% hits| cache`.
  */
 export function moveLabels(graph: Graph): Graph {
   for (const call of graph.calls) moveEntryRate(call, graph)

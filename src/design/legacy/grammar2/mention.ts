@@ -24,8 +24,8 @@ const COUNT_BEFORE = new RegExp(
   'iu',
 )
 /**
- * Matches the start of options that follow a name without brackets. A trailing number or version is part of the name,
- * as in "server 2".
+ * Matches the start of the options that follow a name when there are no brackets. A trailing number or version is part
+ * of the name, as in "server 2".
  */
 const TAIL =
   /:|@|,|\s(?:with|w\/|using|at|-|–|(?:send|make|generate|handle)s?(?= ~?\d))\s|\s(?=(?:in|across)\s|for (?:reads|writes)$|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i

@@ -160,8 +160,8 @@ function withUniqueName(mention: Mention, others: readonly Mention[]): Mention {
 }
 
 /**
- * Resolves a subgraph at one end of an arrow to node ids. An incoming arrow goes to the members that no other member
- * calls. An outgoing arrow starts at the members that call no other member.
+ * Resolves a subgraph at one end of an arrow to node ids. An incoming arrow goes to the subgraph's entry nodes, which
+ * have no callers inside it. An outgoing arrow starts at its exit nodes, which have no callees inside it.
  */
 function endsOf(subgraph: string, end: 'left' | 'right', { nodes, links }: Chart): string[] {
   const members = [...nodes]

@@ -1,4 +1,4 @@
-// Parses a component name, and rejects text that looks like a sentence or a list instead.
+// Parses a component name, and rejects text that looks like a sentence or a list rather than a name.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { MAX_NAME_LENGTH, nameProblem } from '../../../kit/topology/topology.ts'

@@ -1,5 +1,5 @@
-// Normalizes the layout around statements: titles, goals, and options listed under a name. Character positions are
-// preserved, so that errors can point into the original text.
+// Normalizes the text that surrounds the statements: titles, goals, and options listed under a name. Character
+// positions are preserved, so that errors can point into the original text.
 
 import { type Notice, note, warning } from '../../../kit/topology/grammar.ts'
 import { quoted } from '../../../kit/util/result.ts'
@@ -89,8 +89,8 @@ function isPathName(name: string, next: string): boolean {
 }
 
 /**
- * Marks indented arrow lines as branches of the line above if a database appears in the middle, because a database
- * makes no calls. Otherwise the lines continue one chain.
+ * Decides whether indented arrow lines are branches of the line above or one continuous chain, and marks the branches.
+ * They are branches if a chain would have a database in the middle, because a database makes no calls.
  */
 function markBranches(list: string, notices: Notice[]): string {
   const lastNameOf = (line: string) =>

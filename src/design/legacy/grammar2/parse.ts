@@ -103,8 +103,8 @@ function unifyRegions(
 }
 
 /**
- * Moves the idempotency key option from users to the databases that their requests reach, because the databases check
- * the keys.
+ * Moves the idempotency key option from the users component to the databases downstream of it, because it is the
+ * databases that check the keys.
  */
 function moveIdempotencyKeys(
   components: readonly Component[],

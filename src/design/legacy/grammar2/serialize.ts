@@ -97,7 +97,7 @@ function declare({ name, kind, count, placement, options }: Component, { connect
   const callees = connections.filter(({ from }) => from === name).map(({ to }) => to)
   const isCountImplied =
     count === 1 || (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))
-  // Without an explicit kind, "etcd x3" would be parsed as a Raft group.
+  // Write the kind explicitly, because the parser would otherwise read "etcd x3" as a Raft group.
   const impliesReplication =
     count > 1 &&
     [RAFT_PRODUCT, LEADERLESS_PRODUCT].some((product) => product.test(name)) &&

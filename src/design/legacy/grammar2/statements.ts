@@ -39,7 +39,7 @@ const GRAPHVIZ_HEAD = /^\s*digraph(?: +\w+)? *\{/
 interface Context {
   readonly draft: Draft
   readonly region: string | null
-  /** Every name in the text that can be a region. */
+  /** All names in the text that could refer to a region. */
   readonly regions: readonly string[]
   /**
    * Maps each region name to the endpoints of the chain written after "region:", so that an arrow can point to the
@@ -215,7 +215,8 @@ function parseRegionList(statement: Fragment, context: Context): Ends | null {
 }
 
 /**
- * True if `name[…]` is a region and its contents. `api[x3]` and `cache[ttl=60s]` are components with options instead.
+ * True if `name[…]` is a region with its contents, rather than a component with options such as `api[x3]` or
+ * `cache[ttl=60s]`.
  */
 function isRegionBlock(name: string, body: Fragment, isAlone: boolean): boolean {
   const { text } = body
@@ -359,7 +360,10 @@ function parseGroup(group: Fragment, context: Context): Ends {
   return areChains ? merge(parts.map((part) => parseChain(part, context))) : parseBlock(group, context)
 }
 
-/** Rejects "api 3" as ambiguous between a name and a count, unless a sibling such as "api 1" came before it. */
+/**
+ * Rejects "api 3" because the number could be either part of the name or a count. It is accepted if a sibling such as
+ * "api 1" came before it.
+ */
 function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: Draft): void {
   const [, stem, number] = /^([^\d"“']+?)\s+(\d+)\s*(?:\(|$)/.exec(item.text) ?? []
   if (
@@ -370,7 +374,8 @@ function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: D
   )
     return
   if (mentions.some(({ key }) => key.startsWith(`${keyOf(toName(stem))}-`))) return
-  // If a component with the bare name exists, suggest a numbered name, because a count would merge the two.
+  // If a component named without the number already exists, suggest a numbered name. Suggesting a count would merge the
+  // two components.
   const isSecond = mentions.some((other) => [other.key, keyOf(other.name)].includes(keyOf(toName(stem))))
   const fixed = isSecond
     ? item.text.replace(/^.+?\s+(\d+)/, `${toName(stem)}$1`)

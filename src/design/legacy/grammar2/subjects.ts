@@ -9,7 +9,7 @@ import type { Arrow, Draft, Mention } from './draft.ts'
 import type { Fragment } from './fragment.ts'
 import { findPolicy, foldPolicy } from './policies.ts'
 
-/** A component before its kind and options are known. */
+/** A component whose kind and options have not been resolved yet. */
 export interface Subject {
   readonly name: string
   readonly mentions: Mention[]
@@ -23,8 +23,7 @@ export interface Call extends Arrow {
   readonly from: Subject
   readonly to: Subject
   /**
-   * Options from policies, such as a circuit breaker, that were written as components between the caller and the
-   * callee.
+   * Options that come from policies written as components between the caller and the callee, such as a circuit breaker.
    */
   readonly policies: readonly Fragment[]
 }
@@ -41,8 +40,8 @@ export interface Graph {
 export function buildGraph({ mentions, arrows, notices }: Draft): Graph {
   const byKey = new Map<string, Subject>()
   const keys = new Set(mentions.map(({ key }) => key))
-  // "order service" is the same component as "order-service". "API servers" is the same as "api-servers" if that
-  // exists, otherwise as "api".
+  // "order service" refers to the same component as "order-service". "API servers" refers to "api-servers" if that
+  // component exists, and otherwise to "api".
   const fullKey = ({ key, name }: Mention) => (keys.has(name.toLowerCase()) ? name.toLowerCase() : key)
   const shardsOf = (mention: Mention) =>
     new Set(mentions.filter((other) => shardStem(other) === shardStem(mention)).map(({ key }) => key)).size
@@ -138,8 +137,8 @@ function foldDeadLetters(subjects: readonly Subject[], calls: readonly Call[]): 
 export const NUMBERED_SHARD = /^(.*)shard(?:-?\d+|-[a-z])$/i
 
 /**
- * Returns the prefix that groups numbered shards, such as "shard 1" and "shard 2", into one database; null if the
- * mention is not a shard.
+ * Returns the common prefix of numbered shards, such as "shard 1" and "shard 2", which is used to group them into one
+ * database. Returns null if the mention is not a shard.
  */
 function shardStem({ name, kind }: Mention): string | null {
   return kind === null ? (NUMBERED_SHARD.exec(name)?.[1]?.toLowerCase() ?? null) : null
@@ -201,8 +200,8 @@ function isDatabase({ name, mentions }: Subject): boolean {
 }
 
 /**
- * True if another database replicates to this one, as in "pg-east -> pg-west (async replication)". The words in
- * brackets may also be the arrow's label.
+ * True if another database replicates to this one, as in "pg-east -> pg-west (async replication)". The word
+ * "replication" may be in the brackets or in the arrow's label.
  */
 function isReplicatedTo(subject: Subject, calls: readonly Call[]): boolean {
   const says = (words: Fragment | null) => /replicat(?:ion|es)/i.test(words?.text ?? '')

@@ -11,7 +11,7 @@ import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
 import { type ComponentDraft, takeOptions } from './componentDraft.ts'
 
-/** The same defaults as in the load estimator. */
+/** These defaults match those of the load estimator. */
 const REQUESTS_PER_DAY = 10
 const PEAK_FACTOR = 2
 
@@ -30,8 +30,8 @@ export function resolveUsers(parts: ComponentDraft): void {
     'users',
     'rate' in options || dailyUsers !== undefined ? 'distinctUsers' : 'concurrentUsers',
   )
-  // A user count above the option's maximum cannot be simulated individually. Treat it as daily active users, as is
-  // usual in interviews.
+  // If the user count exceeds the option's maximum, the users cannot be simulated individually. Treat the count as
+  // daily active users, as is usual in interviews.
   const isDaily = people !== undefined && people > spec.max
   resolveRate(parts, dailyUsers ?? (isDaily ? people : undefined), peakFactor)
   if (people === undefined || isDaily) return

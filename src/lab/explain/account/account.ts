@@ -139,8 +139,8 @@ export class AccountBuilder {
 }
 
 /**
- * Delays a consequence to `row` if it would come earlier. This is needed because an action is listed at its last
- * intervention, while its first intervention may already have had consequences.
+ * Moves a consequence to `row` if it would otherwise come earlier. An action is listed at the row of its last
+ * intervention, but its first intervention may already have had consequences by then.
  */
 function notBefore(line: Consequence, row: number): Consequence {
   if (line.row >= row) return line

@@ -50,8 +50,8 @@ export function describeAction(action: Action, context: ActionContext): string {
 }
 
 /**
- * Describes one command of an action. Commands that do the same thing to several nodes produce the same phrase, which
- * names all those nodes.
+ * Describes one command of an action. If several commands do the same thing to different nodes, they all produce the
+ * same phrase, which lists all of those nodes.
  */
 function describeAmong(command: Command, all: readonly Command[], context: ActionContext): string {
   if (command.kind === 'tell') return describeTell(command, context)

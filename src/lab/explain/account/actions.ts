@@ -19,7 +19,7 @@ export interface Action {
   readonly isRequest: boolean
   /** The action starts a sandbox's workload. It counts as a request and is not listed. */
   readonly isSetup: boolean
-  /** The action targets a client, so it may shift the timing of that client's later requests. */
+  /** True if the action targets a client, which may shift the timing of that client's later requests. */
   readonly isOnClient: boolean
   /** Ids of the faults that the action ends. */
   readonly ends: readonly string[]

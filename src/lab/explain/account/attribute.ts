@@ -1,5 +1,5 @@
-// Extends a causal chain to the action responsible for it. The trace records only which event triggered which. Showing
-// that a fault caused a timeout or a full queue requires a rerun without the fault.
+// Extends a causal chain to the action that is responsible for it. The trace records only each event's immediate
+// trigger. Showing that a fault caused a timeout or a full queue requires a rerun without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
@@ -11,7 +11,7 @@ import { noteTopic, TICK_US } from './replay.ts'
 const MAX_TESTED = 3
 /** The maximum number of events to scan for a missing message. */
 const MAX_SCANNED = 20_000
-/** The maximum number of recent findings per topic to scan for a pending request. */
+/** When looking for a pending request, at most this many recent findings are scanned per topic. */
 const MAX_WAITING = 30
 
 /** Returns the rows from an event back to its root cause. `blame` must already have processed the event. */
@@ -44,8 +44,9 @@ function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
 }
 
 /**
- * Returns the action that was blamed for a related finding, or null if there is none. A finding is related if it
- * concerns this event, the wait of the event's request, or the queue of a node that the event involves.
+ * Returns the action that was blamed for a related finding, or null if there is none. A finding is related if it is
+ * about this event, about a request that was waiting at the event's node, or about a queue at a node that the event
+ * involves.
  */
 function blameFinding({ trace }: CausalRun, blame: Blame, row: number): Action | null {
   const atUs = trace.atUs(row)
@@ -95,8 +96,8 @@ function blameNotes({ trace }: CausalRun, blame: Blame, row: number): Action | n
 }
 
 /**
- * Connects a chain to an action. Returns the part of the chain after the action, then the message that the action
- * dropped (if any), then the action itself.
+ * Connects a causal chain to an action. The result lists the chain's events that came after the action, latest first.
+ * It ends with the message that the action dropped, if any, and the action itself.
  */
 function linkTo(run: CausalRun, chain: readonly number[], action: Action): readonly number[] {
   const { trace } = run
@@ -122,8 +123,8 @@ function linkTo(run: CausalRun, chain: readonly number[], action: Action): reado
 }
 
 /**
- * Finds the latest message to or from the waiting node that was dropped by one of these faults. Returns its row, or
- * null. Incoming messages take priority.
+ * Finds the latest message that one of these faults dropped on its way to or from the waiting node. Incoming messages
+ * take priority. Returns the message's row, or null.
  */
 function findMissingMessage(
   { trace }: CausalRun,

@@ -12,8 +12,8 @@ import type { System } from './requestWatch.ts'
 import type { Subject } from './reruns.ts'
 
 /**
- * The window for candidate causes (suspects). The suspects are the actions in the current window and the previous one,
- * plus older faults that are still active. Each suspect costs a rerun.
+ * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
+ * current and previous windows, plus older faults that are still active. Testing each suspect costs one rerun.
  */
 const SUSPECT_WINDOW_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
@@ -22,7 +22,10 @@ const MAX_OLDER_SUSPECTS = 6
 const BASELINE_US = 30 * SECOND_US
 /** Request failures during this startup period are excluded from the baseline. Wrong replies are not excluded. */
 const STARTUP_US = 1_500_000
-/** Once random faults have caused a kind of finding this many times, those findings count toward the base rate. */
+/**
+ * Findings caused by random faults, such as message loss, count toward a topic's base rate once there are at least this
+ * many of them.
+ */
 const MIN_RANDOM_EVENTS = 3
 
 interface Suspects {
@@ -41,8 +44,8 @@ export class Blame {
   private subject: Subject
   private suspects: readonly Action[] = []
   /**
-   * Harms are audited more frequently around these actions. The list includes client requests if the system reports a
-   * lost write as a consequence of its request.
+   * Harms are audited more often around the time of these actions. Client requests are included if the system can
+   * identify the request behind a lost write.
    */
   private watched: readonly Action[] = []
   private replay: Replay | null = null
@@ -72,8 +75,8 @@ export class Blame {
     const { spec } = this.subject
     const changeUs =
       spec === subject.spec ? null : firstChangeUs(spec.interventions, subject.spec.interventions)
-    // Reruns retain the client requests and look ahead, so verdicts from up to `TOLERANCE_US` before the change are
-    // stale too.
+    // Reruns keep the client requests and run up to `TOLERANCE_US` past each finding. A change therefore also
+    // invalidates the verdicts for that period before it.
     const staleUs = changeUs === null ? Number.POSITIVE_INFINITY : changeUs - TOLERANCE_US - 1
     const before = this.watched
     this.subject = subject
@@ -85,8 +88,8 @@ export class Blame {
   }
 
   /**
-   * Replays until `us`, and continues toward `aheadUs` while that takes fewer than `maxRows` further events. Returns
-   * the time reached.
+   * Replays until `us`, and then continues toward `aheadUs` with a budget of `maxRows` further events. Returns the time
+   * reached.
    */
   advanceTo(us: number, aheadUs = us, maxRows = 0): number {
     const { spec, starts } = this.subject
@@ -111,7 +114,7 @@ export class Blame {
       untilUs = Math.min(aheadUs, untilUs + SECOND_US)
       replay.advanceTo(untilUs, keepRecent)
     }
-    // All topics advance together, because they share the reruns.
+    // All topics are analyzed in lockstep, because they share the same reruns.
     while (this.judgedUs < untilUs) {
       this.judgedUs = Math.min(untilUs, this.judgedUs + TICK_US)
       for (const [topic, series] of this.log.topics) this.judge(topic, series, this.judgedUs)
@@ -137,7 +140,7 @@ export class Blame {
   }
 
   private rewind(before: readonly Action[], changeUs: number, staleUs: number): void {
-    // The replay can resume only at a time at which both the old run and the new run are audited.
+    // The replay must resume at an audit time that the old run and the new run have in common.
     let fromUs = Math.min(secondBefore(changeUs), Math.max(0, this.replay?.untilUs ?? this.replayFromUs))
     while (!isAuditDue(before, fromUs) || !isAuditDue(this.watched, fromUs)) fromUs -= SECOND_US
     this.replay = null
@@ -193,8 +196,9 @@ export class Blame {
   }
 
   /**
-   * If the topic's previous finding was caused by an action that is too old to remove from a rerun, attributes this
-   * finding to the same action, provided that it follows soon enough. This avoids reruns throughout a long outage.
+   * Attributes a finding to the same action as the previous finding of its topic. This applies only if that action is
+   * too old to remove from a rerun and the two findings are close in time. It avoids repeated reruns during a long
+   * outage.
    */
   private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
     const cause = this.causeOf(topic, index - 1)
@@ -253,7 +257,10 @@ export class Blame {
   }
 }
 
-/** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */
+/**
+ * Audits run every second near an action or while a fault is active. At other times they run once per
+ * `SUSPECT_WINDOW_US`.
+ */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) =>
     secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US

@@ -11,7 +11,7 @@ import type { Consequence } from './picture.ts'
 const MAX_CONSEQUENCES = 5
 /** The maximum number of lines about harms, which leaves room for lines about the system's response. */
 const MAX_HARMS = 3
-/** The maximum number of findings from which a line's subjects are collected. */
+/** At most this many findings are scanned to collect the subjects of a line. */
 const MAX_SUBJECTS = 50
 
 /** Lines are listed up to `lastRow`, but their counts include only events up to `playheadRow`. */

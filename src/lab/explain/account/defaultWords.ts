@@ -1,4 +1,5 @@
-// Default account text for a system that defines none: its landmark events, described by their note templates.
+// The fallback account text for a system that does not define its own. It reports the system's landmark events, using
+// their note templates.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Scalar } from '../../../kit/engineTypes.ts'

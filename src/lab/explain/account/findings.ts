@@ -10,12 +10,15 @@ export interface Finding extends EventRef, AccountEvent {
   readonly topic: string
   readonly tone: Consequence['tone']
   /**
-   * The time at which the finding was detected. A condition is detected at a tick, which may be later than the latest
-   * event.
+   * The time at which the finding was detected. Conditions are detected by a periodic check, which may run later than
+   * the latest event.
    */
   readonly seenUs: number
   readonly count: number
-  /** For a request, its client. For a condition, the node at which requests are waiting. */
+  /**
+   * If the finding is about a request, this is its client. If it is a condition, this is the node at which requests are
+   * waiting.
+   */
   readonly node?: string | undefined
   /**
    * For a request, the rows that it spans. All findings of the request share this object, and `endRow` is set when the
@@ -28,7 +31,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly explanation?: string | undefined
   /** For a request, why it had no reply. */
   readonly mechanism?: string
-  /** The request that a harm is about, if the system can tell. */
+  /** The request that was harmed, if the system can identify it. */
   readonly harmed?: Request | undefined
 }
 
@@ -56,8 +59,8 @@ export interface Delay {
 export type RequestHarm = 'errors' | 'slow' | 'stalls'
 
 /**
- * Returns the kind of availability harm in a finding's topic, or null for other topics. The kinds are named as in the
- * outcome, and a topic may end in a client id: "errors c1".
+ * Extracts the kind of availability harm from a finding's topic, or returns null for other topics. The kinds have the
+ * same names as in the run's outcome. A topic may end in a client id, as in "errors c1".
  */
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
   const [kind] = topic.split(' ')
@@ -104,7 +107,7 @@ export interface Tick extends EventRef {
   readonly count: 1
   readonly stuck: readonly string[]
   readonly safe: string | null
-  /** True if a request has been pending for so long that it may still fail. */
+  /** True if a request has been pending for so long that it is at risk of failing. */
   readonly isWaiting: boolean
 }
 
@@ -125,7 +128,7 @@ export interface Occurrence extends EventRef {
 /** An operation that may have been started by an explicit order rather than by the client's automatic workload. */
 export interface OrderedOperation extends EventRef {
   readonly operation: Operation
-  /** The start row of the operation behind which this operation was queued; null if the client was idle. */
+  /** The start row of the operation that this one was queued behind; null if the client was idle. */
   readonly previousRow: number | null
   lines: Consequence[]
 }

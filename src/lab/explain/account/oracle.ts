@@ -1,7 +1,7 @@
-// Finds the action that caused a finding by rerunning without it. Actions are removed one by one, latest first, until
-// the finding no longer occurs. If several actions are needed together, the last one is blamed, such as the crash that
-// loses the majority. If each would suffice alone, the first one is blamed. No action is blamed for something that
-// happens regardless.
+// Finds the action that caused a finding by rerunning without that action. Actions are removed one by one, latest
+// first, until the finding no longer occurs. If the finding needs several actions together, the last of them is blamed
+// (for example, the crash that leaves the cluster without a majority). If any one of them would be enough, the first is
+// blamed. No action is blamed for something that would have happened anyway.
 
 import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type FindingLog, isSameRequest, type Request } from './findings.ts'
@@ -23,11 +23,11 @@ export interface Question {
   /** Actions before this time are too old to remove from a rerun. Their faults are healed at this time instead. */
   readonly startUs: number
   /**
-   * True if the finding is a harm to a request while the system cannot make progress. The cause is then the action that
-   * blocked the system.
+   * True if a request was harmed while the system could not make progress. The cause is then the action that blocked
+   * the system.
    */
   readonly isStuck: boolean
-  /** If set, the test is whether this specific request is harmed in the rerun, and rates are ignored. */
+  /** If set, the rerun checks whether this specific request is still harmed, instead of comparing rates. */
   readonly harmed?: Request | undefined
   /** Returns how often the finding occurred in the actual run from `fromUs` until `seenUs`. */
   readonly countSince: (fromUs: number) => number
@@ -66,7 +66,8 @@ export class Oracle {
       if (excused.includes(suspect)) continue
       if (!isRepair(suspect) && this.isBlocking(question, suspect, excused)) return suspect
       if (this.happensWithout(question, suspect, excused)) continue
-      // Do not blame a repair for something that also happens when both the repair and its fault are removed.
+      // Do not blame a repair for a finding that still occurs when both the repair and the fault that it ended are
+      // removed.
       const repaired = isRepair(suspect) ? suspects.filter((each) => isEndedBy(each, suspect)) : []
       if (repaired.length > 0 && this.happensWithout(question, suspect, [...excused, ...repaired])) {
         excused = [...excused, ...repaired]
@@ -132,8 +133,8 @@ export class Oracle {
   ): boolean {
     const { seenUs } = question
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
-    // Random events can occur at any time, so count over the whole period. Effects of another fault occur at a specific
-    // time, so count only the recent window.
+    // Random events can occur at any time, so count them over the whole period. The effects of an earlier, non-random
+    // fault occur at a specific time, so count them only in the recent window.
     const faults = this.faultsBefore(suspect)
     const isRandom = faults.length === 0 || faults.some(isRandomFault)
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs
@@ -165,8 +166,8 @@ export class Oracle {
 }
 
 /**
- * Scales a count down to a fraction `share` of the period over which it was counted. A nonzero count scales to at least
- * 1.
+ * Scales a count to a shorter period, which is the fraction `share` of the original period. A nonzero count never
+ * scales to less than 1.
  */
 function scale(count: number, share: number): number {
   return count === 0 ? 0 : Math.max(1, count * share)

@@ -12,7 +12,7 @@ export interface Account {
 export interface AccountLine {
   /** One short sentence without a full stop: "n2 won with 3 of 5 votes". */
   readonly text: string
-  /** The event that the line seeks to. The line is true from this row on. */
+  /** The row to seek to when the line is selected. The line's statement is true from this row on. */
   readonly row: number
   readonly atUs: number
 }
@@ -38,9 +38,9 @@ export interface Consequence extends AccountLine {
   readonly topic?: string
   /** True if the line describes a state, not an event. Its row only marks the moment, so "Why?" cannot explain it. */
   readonly isState?: boolean
-  /** For a line that summarizes several events up to the playhead, the last of those events. */
+  /** If the line summarizes several events, this is the last of them up to the playhead. */
   readonly until?: { readonly row: number; readonly atUs: number }
-  /** What allowed a harm: "Async replication does not protect against this." */
+  /** Why a harm was possible: "Async replication does not protect against this." */
   readonly explanation?: string
   /** Why the first of the late or failed requests had no reply, in the words of “Why not?”. */
   readonly mechanism?: string

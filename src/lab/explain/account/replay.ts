@@ -1,5 +1,5 @@
-// Replays a run from a checkpoint in a separate world and logs its findings. The actual run and the reruns without an
-// action go through the same code, so that their logs are comparable.
+// Replays a run from a checkpoint in a separate world and logs its findings. The actual run and the reruns that omit an
+// action all use this code, so that their logs are comparable.
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
@@ -19,7 +19,7 @@ export const SECOND_US = 1_000_000
 export const TICK_US = 250_000
 /** A request that has waited this long may yet fail, so it is too early to say that nothing was harmed. */
 const LONG_WAIT_US = 500_000
-/** The note codes with which a client reports that it did not start an order immediately. */
+/** The note codes that a client records when it cannot execute a command immediately. */
 const ORDER_NOTES: Readonly<Record<string, Occurrence['obstacle']>> = {
   orderUnknown: 'unsupported',
   queued: 'busy',
@@ -108,8 +108,8 @@ export class Replay {
         afterSecond?.(this.world, this.untilUs)
       }
     } catch (error) {
-      // If the user ended an overload in time, a rerun without that action can exceed the size limits. Stop replaying,
-      // but retain the findings so far.
+      // If an action stopped an overload, the rerun without that action can exceed the size limits. Stop replaying, but
+      // keep the findings so far.
       if (!isRunTooLarge(error)) throw error
       this.maxRows = 0
     }
@@ -133,8 +133,8 @@ export class Replay {
   }
 
   /**
-   * Runs one event that may be an intervention. The nodes' roles are captured first, because an intervention is
-   * described by the roles before it.
+   * Runs one event that may be an intervention. The nodes' roles are captured first, because the description of an
+   * intervention uses the roles from before it took effect.
    */
   private stepNearIntervention(): void {
     const { world } = this

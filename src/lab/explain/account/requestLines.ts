@@ -1,4 +1,4 @@
-// Matches each client request action to the operation that it started, and describes the result.
+// Matches each action that sends a client request to the operation that it started, and describes the result.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Order } from '../../../kit/engineTypes.ts'
@@ -85,8 +85,8 @@ function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boole
 }
 
 /**
- * Returns the operations that a client starts back to back from `row` until it is idle. For a paused client, the first
- * operation may start at a later row.
+ * Returns the operations that a client runs back to back, from `row` until it becomes idle. For a paused client, the
+ * first operation may start at a later row.
  */
 function listBurst(log: FindingLog, client: string, row: number, isPaused: boolean): OrderedOperation[] {
   const burst: OrderedOperation[] = []
@@ -100,8 +100,8 @@ function listBurst(log: FindingLog, client: string, row: number, isPaused: boole
 }
 
 /**
- * Lists a lost write as a consequence of its own request if no fault caused the loss, for example if a concurrent write
- * overwrote it.
+ * If a write was lost without any fault being the cause, lists the loss under the request that made the write. This
+ * happens, for example, when a concurrent write overwrites it.
  */
 function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonly Consequence[] {
   const losses = blame.log.topics.get('lostWrites')?.items ?? []

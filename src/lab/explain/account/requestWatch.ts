@@ -96,7 +96,7 @@ export class RequestWatch {
 
   private begin(operation: Operation, isIntervention: boolean): void {
     const { id, client, invokedRow: row, invokedUs: atUs } = operation
-    // A client starts a queued order in the same event that ends its previous operation.
+    // A client starts a queued command in the same event that ends its previous operation.
     const previous = this.pending.find((each) => each.operation.client === client && isOver(each.operation))
     const previousRow = previous?.operation.invokedRow ?? null
     if (isIntervention || previous) this.log.ordered.set(id, { operation, previousRow, row, atUs, lines: [] })
@@ -186,7 +186,7 @@ export class RequestWatch {
     const { row, nowUs: atUs } = this.world
     if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
-    // Use one topic per client, because different faults may fail the requests of different clients.
+    // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
     this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place, ...this.explain(operation) })
   }

@@ -1,5 +1,5 @@
-// A cache of reruns that omit some actions. A rerun without the latest actions stays valid when the user adds another
-// action, so reruns are retained and resume where they stopped.
+// A cache of reruns that omit some actions. A rerun that omits the latest actions stays valid when the user adds
+// another action, so reruns are kept and resumed where they stopped.
 
 import type { Intervention } from '../../../engine/intervention.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'

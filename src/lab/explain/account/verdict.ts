@@ -1,5 +1,5 @@
-// Builds the closing line for an action that caused no harm. The line says why the system kept working, or that it was
-// already stuck.
+// Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
+// says that it was already stuck.
 
 import type { WorldSpec } from '../../../engine/world.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -10,7 +10,10 @@ import { type Finding, type FindingLog, requestHarmOf, type Tick } from './findi
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 
-/** How long to wait for an action to cause harm. The wait extends to `MAX_SETTLE_US` while a request is pending. */
+/**
+ * How long to wait before concluding that an action caused no harm. While a request is pending, the wait is extended up
+ * to `MAX_SETTLE_US`.
+ */
 const SETTLE_US = 1_500_000
 const MAX_SETTLE_US = 8 * SECOND_US
 /** A latency change is reported only if it reaches both this factor and `MIN_LATENCY_CHANGE_US`. */
@@ -100,7 +103,7 @@ function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string |
   return safe === log.tickAt(atUs - 1)?.safe ? null : safe
 }
 
-/** True if requests succeed now but would not without the action. */
+/** True if the action restored service: requests succeed now, but would not succeed without the action. */
 function hasRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): boolean {
   const { seenUs } = tick
   const isHealthy = (each: FindingLog) => {

@@ -14,8 +14,8 @@ export interface JepsenOp {
   readonly f: string
   readonly value: readonly [key: string, value: Json]
   /**
-   * The operation's result, if `value` already holds its argument. Examples are the list after an append, and whether a
-   * cas matched.
+   * The operation's result, for operations that use `value` for their argument. Examples are the list after an append,
+   * and whether a cas matched.
    */
   readonly answer?: Json
   readonly process: number
@@ -121,8 +121,8 @@ function answerOf({ value, outcome, result }: Operation): { readonly answer?: Js
 }
 
 /**
- * Returns the clients in the history in topology order, followed by the pseudo-client for operations from before the
- * run.
+ * Returns the clients that appear in the history, in topology order. They are followed by the pseudo-client that owns
+ * the operations from before the run.
  */
 function clientsOf(history: readonly Operation[], nodeIds: readonly NodeId[]): readonly NodeId[] {
   const asking = new Set(history.map(({ client }) => client))

@@ -49,8 +49,8 @@ function* sendEvent(narrated: NarrationContext, id: number, clocks: VectorClocks
 }
 
 /**
- * Formats one event as two lines. The first line begins with the time, so that ShiViz cannot mistake it for the line
- * with the host and clock.
+ * Formats one event as two lines: a description, and then the host and its clock. The description begins with the time,
+ * so that ShiViz cannot mistake it for the second line.
  */
 function* entry(atUs: number, what: string, host: NodeId, clock: string): Generator<string> {
   yield `${(atUs / 1000).toFixed(3)} ms ${what.replace(/\s+/g, ' ')}`

@@ -1,5 +1,5 @@
-// Finds everything that one fault affected by replaying the run from the preceding checkpoint with a listener attached.
-// Normal runs therefore pay nothing for this tracking.
+// Finds everything that one fault affected. To do so, it replays the run from the preceding checkpoint with a listener
+// attached, so this tracking adds no overhead to normal runs.
 
 import type { FaultListener } from '../../../engine/faultImpact.ts'
 import type { OutboxEntry } from '../../../engine/node.ts'

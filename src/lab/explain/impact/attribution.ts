@@ -1,13 +1,13 @@
-// Attributes messages to client operations. Messages carry no operation id, so it is inferred from the trace. A
-// client-server message belongs to an open operation of that client. A server-server message belongs to the operation
-// that caused it, as long as that operation is open.
+// Attributes messages to client operations. Messages carry no operation id, so the operation is inferred from the
+// trace. A message between a client and a server belongs to one of that client's pending operations. A message between
+// servers belongs to the operation that caused it, as long as that operation is still pending.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../engine/observer.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { Origins } from '../../run/timeline/origins.ts'
 
-/** Only this many of a client's most recent operations are searched for an open one. */
+/** The search for a pending operation looks at only this many of the client's most recent operations. */
 const MAX_SCANNED_OPERATIONS = 30
 
 export class OperationAttribution {
@@ -41,7 +41,7 @@ export class OperationAttribution {
     return name === undefined ? null : this.openOf(name, sentRow)
   }
 
-  /** Returns the id of the client's most recent operation that is still open at `row`, or null. */
+  /** Returns the id of the client's most recent operation that is still pending at `row`, or null. */
   private openOf(client: string, row: number): number | null {
     const own = this.byClient.get(client) ?? []
     const latest = countInvokedUpTo(own, row)
@@ -55,8 +55,8 @@ export class OperationAttribution {
   }
 
   /**
-   * Returns the open operations that a node is processing at `row`: those it invoked, and those for which it has
-   * received a message.
+   * Returns the pending operations that a node is processing at `row`. These are the operations that it invoked or has
+   * received a message about.
    */
   atWork(node: number, row: number): readonly number[] {
     const { trace, history } = this

@@ -1,5 +1,6 @@
-// Lists the impact of a fault: every message, timer, write and operation it affected, each with the row that shows the
-// effect. An operation is affected if one of its messages was, or if a node crashed while processing it.
+// Lists the impact of a fault: every message, timer, write and operation that it affected, each with the row that shows
+// the effect. An operation counts as affected if the fault affected one of its messages, or crashed a node that was
+// processing it.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -116,8 +117,8 @@ function operations({ run, command, row, touched }: FaultContext): ImpactGroup {
 }
 
 /**
- * Returns the row that shows an affected message: the row of its delivery or loss, or of its sending if it is still in
- * flight.
+ * Returns the row to show for an affected message. This is the row in which it was delivered or lost or, if it is still
+ * in flight, the row in which it was sent.
  */
 function seenAt({ narrated: { trace }, rows }: VisibleRun, id: number): number {
   const end = trace.endRow(id)

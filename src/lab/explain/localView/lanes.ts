@@ -1,5 +1,5 @@
-// Timeline lanes and message trails for a node's local view. Another node's lane spans only the messages received from
-// it, so silence appears as a lane that ends.
+// Timeline lanes and message trails for a node's local view. A peer's lane covers only the period in which messages
+// arrived from that peer, so the lane ends when the peer goes silent.
 
 import type { LocalHistory } from '../../../kit/pictures/localView.ts'
 import type { LanePicture, TrailPicture } from '../../../kit/pictures/picture.ts'

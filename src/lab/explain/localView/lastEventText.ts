@@ -24,7 +24,7 @@ function findLastEvent(
   sim: Interpreter,
 ): { text: string; atUs: number } | null {
   const [message, note] = [heard.at(-1), noted.at(-1)]
-  // Prefer the notes to the message, because the notes describe how the node handled the message.
+  // Prefer the node's notes over the message itself, because the notes describe how the node handled the message.
   if (note !== undefined && (message === undefined || note.atUs >= message.atUs)) {
     const together = noted.filter(({ atUs }) => atUs === note.atUs)
     const best = together.find(({ code }) => sim.landmarks[code] !== undefined) ?? together[0] ?? note

@@ -32,7 +32,7 @@ export class NodeRowIndex {
   private see(row: number): void {
     const { trace, node } = this
     const kind = trace.kind(row)
-    // A global heal can restart this node although its row names no node, so check the row's notes.
+    // A global heal can restart this node even though the heal's row has no node, so check the row's notes instead.
     const isOwn = kind === 'intervention' ? this.isNoted(row) : trace.node(row) === node && kind !== 'lost'
     if (!isOwn) return
     this.rows.push(row)

@@ -25,7 +25,8 @@ export interface VerdictPicture {
   /** The operations that together prove a violation, in invocation order, each with its role in the proof. */
   readonly evidence: readonly OperationRemark[]
   /**
-   * The longest valid ordering: its length, its last operations, and the operations that cannot follow, with reasons.
+   * The longest valid ordering that the checker found. It gives the ordering's length, its last operations, and the
+   * operations that cannot come next, each with the reason.
    */
   readonly longest: {
     readonly length: number

@@ -23,7 +23,7 @@ const MAX_CHECKER_STEPS = 200_000
 const MAX_SHOWN_OPERATIONS = 6
 
 /**
- * A read that returns siblings violates these models by itself. The other models are checked with such reads removed.
+ * A read that returns siblings is enough to violate these models. The other models are checked with such reads removed.
  */
 const SINGLE_COPY: readonly Consistency[] = ['linearizable', 'sequential']
 
@@ -89,8 +89,8 @@ export function verdictsOf(
 }
 
 /**
- * Converts writes from before the run whose outcome is unknown into history entries. No client of this run made them,
- * so they are not in the ledger.
+ * Creates history entries for writes that were issued before the run and whose outcome is unknown. No client of this
+ * run made them, so they are not in the ledger.
  */
 function priorOperations(unsettled: InitialData['unsettled'], firstId: number): History {
   return unsettled.map(({ f, key, value }, i) => ({

@@ -38,8 +38,8 @@ export function differencesOf(
 }
 
 /**
- * Explains a divergence. It blames a differing intervention whose id is in `roots` or, if there is none, the earliest
- * difference. Returns '' if there are no differences.
+ * Explains why two runs diverged. It blames the differing intervention whose id is in `roots`, or the earliest
+ * difference if there is no such intervention. Returns '' if there are no differences.
  */
 export function divergenceCauseText(
   differences: readonly Difference[],

@@ -1,6 +1,6 @@
-// Finds the event that last changed a node's field. It searches backward by replaying checkpoint intervals, which get
-// longer as it goes. Far enough back, it skips intervals that begin and end with the same value, so that the search
-// stays fast in long runs.
+// Finds the event that last changed a node's field. The search goes backward, replaying one checkpoint interval at a
+// time; older intervals are longer. After a limit on replayed events, it skips intervals that begin and end with the
+// same value, so that it stays fast in long runs.
 
 import { clone } from '../../../engine/clone.ts'
 import type { NodeView } from '../../../engine/observer.ts'

@@ -1,5 +1,5 @@
-// Answers "why?" for an event, a message or a node's field: finds the event concerned and returns its causal chain as
-// feed lines.
+// Answers a "Why?" query about an event, a message or a node's field. It finds the relevant event and returns that
+// event's causal chain as feed lines.
 
 import { statusOf } from '../../run/frame/clusterOf.ts'
 import type { FeedLine } from '../../run/frame.ts'

@@ -63,7 +63,7 @@ export interface Netsplit {
   readonly lab: Lab
 }
 
-/** Hooks supplied by the page, so that opening and creating links includes the view state. */
+/** Hooks supplied by the page, so that the view state is included when a link is opened or created. */
 interface Page {
   open(text: string): Promise<LabState>
   link(): Promise<string>

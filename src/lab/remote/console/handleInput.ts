@@ -29,8 +29,8 @@ export function targetOf(to: SeekPosition): Target {
 }
 
 /**
- * Converts the arguments of `step` to a single-step target and a repeat count. Throws if `by` is not an integer or
- * `unit` is unknown.
+ * Converts the arguments of `step` to a seek target for one step, plus a repeat count. Throws if `by` is not an integer
+ * or `unit` is unknown.
  */
 export function stepsOf(by: number, unit: Unit): { readonly count: number; readonly step: Target } {
   if (!Number.isInteger(by)) throw new Error(`step expects an integer, but got ${formatArgument(by)}`)

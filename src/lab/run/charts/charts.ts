@@ -48,7 +48,10 @@ function chartsOf({ place: { sim }, timeline }: Recording, us: number): TimeChar
   return { everyUs: SAMPLE_INTERVAL_US * samplesPerPoint(known), charts }
 }
 
-/** Builds a level chart by seeking the timeline to each point of the time axis. */
+/**
+ * Builds a chart of an instantaneous value, such as replication lag, by seeking the timeline to each point of the time
+ * axis.
+ */
 function levelChart(
   timeline: Timeline,
   { at, ...chart }: Levels,

@@ -12,7 +12,7 @@ const WINDOW = 10
 interface Point {
   readonly answered: number
   readonly failed: number
-  /** The latencies of successful requests, and the wait so far of pending requests. */
+  /** The latencies of successful requests, plus the time that each pending request has waited so far. */
   readonly waitsUs: readonly number[]
 }
 

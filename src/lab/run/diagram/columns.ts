@@ -1,5 +1,5 @@
-// The page's columnar copy of a run, assembled from the parts that the lab sends. A view sends `have` with each request
-// to the lab, and passes each reply to `add`.
+// The main thread's columnar copy of a run, assembled from the parts that the lab sends. A view sends `have` with each
+// request to the lab, and passes each reply to `add`.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import { appendColumns } from './growableColumns.ts'

@@ -80,7 +80,10 @@ function laneOf({ trace, interventionOf }: NarrationContext, row: number): numbe
   return found !== null && !('node' in found.intervention.do) ? NO_LANE : trace.node(row)
 }
 
-/** Returns updates for the messages that the page already has, but that were still in flight at `fromRow`. */
+/**
+ * Returns updates for messages that were still in flight at `fromRow`. The main thread already has these messages from
+ * an earlier part.
+ */
 function endedSince(run: VisibleRun, fromRow: number, messages: number): DiagramPart['ended'] {
   const { trace } = run.narrated
   const ids: number[] = []

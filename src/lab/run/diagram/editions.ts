@@ -12,7 +12,10 @@ interface Edition {
 /** Edition ids are never reused, so that the columns of another run cannot be mistaken for this run's. */
 let nextEditionId = 0
 
-/** The maximum editions retained per tree. A view of an older edition must reload all its rows. */
+/**
+ * The maximum number of editions retained per tree. If a view's edition has been evicted, the view must reload all its
+ * rows.
+ */
 const MAX_EDITIONS = 300
 
 export class Editions {
@@ -33,7 +36,7 @@ export class Editions {
     this.latest = this.added(this.latest, keptRows)
   }
 
-  /** Returns the editions of a forked run, whose first `keptRows` rows are the same as this run's. */
+  /** Returns the `Editions` for a forked run that shares its first `keptRows` rows with this run. */
   fork(keptRows: number): Editions {
     return new Editions(this.family, this.latest, keptRows)
   }

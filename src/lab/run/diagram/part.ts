@@ -1,5 +1,5 @@
-// The data of the space-time diagram: a run as numeric columns. It is transferred to the page in parts, each with the
-// rows after those that the page already has. No part contains anything beyond the visible horizon.
+// The data of the space-time diagram: a run as numeric columns. It is transferred to the main thread incrementally, and
+// each part holds only new rows. No part contains anything beyond the visible horizon.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import type { Mark } from '../../../kit/pictures/picture.ts'
@@ -33,7 +33,7 @@ export const LOST_IN_TRANSIT = 2
 /** `stretches.style` is an index into this list. */
 export const STYLES = ['leads', 'follows', 'stands', 'down', 'paused'] as const
 
-/** The rows that the page already has: the first `rows` rows of `edition`. */
+/** The rows that the main thread has already loaded: the first `rows` rows of `edition`. */
 export interface LoadedRows {
   readonly edition: number
   readonly rows: number
@@ -63,7 +63,7 @@ export interface MessageColumns {
   readonly wayUs: Float32Array
 }
 
-/** Updates for messages that the page received earlier, while they were still in flight. */
+/** Updates for messages that were still in flight when an earlier part was sent. */
 interface EndColumns {
   readonly id: Int32Array
   readonly endRow: Int32Array
@@ -117,7 +117,10 @@ export interface DiagramPart {
   readonly edition: number
   /** The lanes: `rows.lane` is an index into these. */
   readonly nodes: readonly { readonly id: string; readonly isClient: boolean }[]
-  /** The page must discard its rows, messages and operations from these indices on. This part's columns start there. */
+  /**
+   * The indices at which this part's columns start. The receiver must discard any rows, messages and operations that it
+   * holds from these indices on.
+   */
   readonly fromRow: number
   readonly fromMessage: number
   readonly fromOperation: number

@@ -75,8 +75,8 @@ export function interventionsHere(
 }
 
 /**
- * Returns the timing for a new intervention that follows everything that has already happened in the current
- * microsecond.
+ * Returns the `atUs` and `after` values for a new intervention, so that it runs after all events that have already
+ * happened in the current microsecond.
  */
 export function currentTiming(world: World): Pick<Intervention, 'atUs' | 'after'> {
   const { nowUs, eventsAtNow, interventions, nextIntervention } = world
@@ -86,8 +86,8 @@ export function currentTiming(world: World): Pick<Intervention, 'atUs' | 'after'
 }
 
 /**
- * True if the command crashes or pauses a node that has not booted yet, which would have no effect. The first events of
- * a run boot its nodes.
+ * True if the command crashes or pauses a node that has not booted yet, which would have no effect. Nodes boot during
+ * the first events of a run.
  */
 function stopsBeforeBoot(command: Command, { nowUs, eventsAtNow, nodes }: World): boolean {
   if (nowUs > 0 || (command?.kind !== 'crash' && command?.kind !== 'pause')) return false

@@ -83,8 +83,8 @@ export function narrateVariant(
 ): ResolvedStory {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
-  // If the story's primary button injects the fault, the variant must also open at the row where that button is
-  // offered.
+  // If the story's primary button injects the fault, the variant must open at the same row as the story, because that
+  // is where the button is offered.
   const openingRow = scenario.press.does === 'next' ? lastSharedStep(telling, partsAt) : telling.openingRow
   const lastRow = telling.beats.at(-1)?.row ?? -1
   const end = Math.max(whole.violations[0]?.row ?? whole.at(whole.endUs), partsAt ?? -1, openingRow, lastRow)
@@ -117,8 +117,8 @@ export function narrateVariant(
 }
 
 /**
- * Returns the first row at which the variant differs. A step that only the variant has, such as one about a retry that
- * is not sent, can come before the first differing event.
+ * Returns the first row at which the variant differs from the original run. This can be before the first differing
+ * event, if the variant has a step of its own there, such as a step about a retry that is not sent.
  */
 function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): Row | null {
   const rows = beats
@@ -128,7 +128,7 @@ function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): R
 }
 
 /**
- * Returns the row of the last step before the runs diverge. Earlier steps would only repeat the first half of the
+ * Returns the row of the last step before the runs diverge. Opening any earlier would only repeat the first half of the
  * lesson.
  */
 function lastSharedStep({ beats, openingRow }: ResolvedStory, partsAt: number | null): Row {
@@ -136,8 +136,8 @@ function lastSharedStep({ beats, openingRow }: ResolvedStory, partsAt: number | 
 }
 
 /**
- * Returns the row of the event that made a claim true, from the first range that contains such an event. Returns null
- * if the claim was true all along.
+ * Returns the row of the event that made a claim true. The ranges are searched in order, and the first match is used.
+ * Returns null if the claim was true all along.
  */
 function firstShown(
   { holds }: Claim,
@@ -157,8 +157,8 @@ function firstShown(
 
 /**
  * Returns the first row at which `run` diverges from the original run of `spec`, or null if it does not. The original
- * is simulated only as far as needed. Only interventions and rows with notes are compared, excluding the interventions
- * in `added` and timers that send nothing.
+ * is simulated only as far as needed. The comparison covers only interventions and rows that have notes. It skips the
+ * interventions in `added`, and timers that send no message.
  */
 export function findDivergenceRow(
   spec: WorldSpec,

@@ -27,8 +27,8 @@ export type InterventionEdit =
   | { readonly kind: 'move'; readonly ids: readonly string[]; readonly byUs: number }
   | { readonly kind: 'time'; readonly id: string; readonly atUs: number }
   /**
-   * Swaps the intervention with its neighbor in the list. They exchange their times, or their order within the same
-   * microsecond.
+   * Swaps the intervention with its neighbor in the list. The two exchange their times or, if they are in the same
+   * microsecond, their order.
    */
   | { readonly kind: 'earlier' | 'later'; readonly id: string }
 
@@ -104,8 +104,8 @@ function withState(
 }
 
 /**
- * Moves interventions to new times, where they run before the other events in that microsecond. Interventions moved to
- * the same time keep their order.
+ * Moves interventions to new times. A moved intervention runs before the other events in its new microsecond.
+ * Interventions moved to the same time keep their order.
  */
 function moveInterventions(
   list: List,

@@ -21,8 +21,8 @@ export function applyRecipe(document: RunDocument, recipe: Recipe): RunDocument 
 }
 
 /**
- * Replaces the intervention list. An entry that belongs to the scenario changes the timing of that planned
- * intervention, and all other entries become user interventions. Planned interventions listed in `without` are removed.
+ * Replaces the intervention list. An entry that matches one of the scenario's planned interventions changes its timing.
+ * All other entries become user interventions. Planned interventions listed in `without` are removed.
  */
 export function listRecipe(
   { scenario }: Place,
@@ -43,7 +43,7 @@ export function listRecipe(
   }
 }
 
-/** Applies or removes the change of the scenario's variant. */
+/** Applies or reverts the change that defines the scenario's variant. */
 export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: boolean): Recipe {
   if (!isOn) return () => structuredClone(withoutContrast(document, scenario)) as never
   return (draft) => {
@@ -53,7 +53,7 @@ export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: 
 
 /**
  * Replaces the design or cluster text, and retains the interventions that still apply. The text is not stored if it is
- * the scenario's own.
+ * the same as the scenario's.
  */
 export function lineRecipe(
   place: Place,

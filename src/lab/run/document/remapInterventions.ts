@@ -74,8 +74,8 @@ function remapCommand(command: Command, change: ClusterChange): Command | null {
 }
 
 /**
- * Recomputes a cut around one region or node, so that it also covers nodes that were added. Returns 'gone' if that
- * region or node was removed, and null for any other kind of cut.
+ * Recomputes a partition that isolates one region or node, so that it also covers newly added nodes. Returns 'gone' if
+ * that region or node was removed, and null for any other kind of partition.
  */
 function recomputeCut(
   cut: Shape,

@@ -5,8 +5,8 @@ import type { RunDocument } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 
 /**
- * Id of the intervention that ends a lesson's script. It is also the id prefix of the interventions that start the
- * clients.
+ * Id of the marker intervention that turns a lesson into a sandbox. It is also the id prefix of the interventions that
+ * start the clients.
  */
 export const SANDBOX_ID = 'sandbox'
 

@@ -17,8 +17,8 @@ const MAX_QUEUED_MESSAGES = 40
 const LINGER_US = 300_000
 const FADE_US = 150_000
 /**
- * The age from which an arrow shows how old its message is. The threshold is lower for a rejection, which would
- * otherwise contradict the card of a sender that has since recovered.
+ * An arrow is labelled with its age once its message is this old. Rejections are labelled sooner, because the sender
+ * may have recovered since, and the arrow would then seem to contradict the sender's card.
  */
 const MIN_DATED_US = { refusal: 100_000, other: 500_000 }
 const SILENCE_US = 80_000
@@ -109,9 +109,9 @@ export function withFullCaptions<T extends Pick<ArrowPicture, 'id' | 'caption'>>
 }
 
 /**
- * Returns the message id at which to end the scan. A step such as "n1 asks for votes" precedes the fsync that releases
- * its messages, so the scan looks ahead to include those messages. A step about a reply gets no lookahead, so that the
- * request stays visible.
+ * Returns the message id at which to end the scan. At a step such as "n1 asks for votes", the messages are still
+ * waiting for an fsync, so the scan looks ahead to include them. There is no lookahead for a step about a reply, so
+ * that the request stays visible.
  */
 function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number {
   const current = trace.message(rows - 1)
@@ -137,7 +137,8 @@ function withoutLeftovers(
   const causal = new Set(arrows.filter(({ id }) => causes.has(id)).map(({ caption }) => caption))
   return arrows.filter(({ id, from, to, caption, mark, fate, flaw }) => {
     if (fate === 'flying' || flaw !== null || causal.has(caption)) return true
-    // A client gives up when a timer fires, so the error that it received is not in the causal chain. Show it anyway.
+    // A client gives up because a timer fires, so an error reply that it received earlier is not in the causal chain.
+    // Show that reply anyway.
     if (mark === 'refusal' && to === finishedClient) return true
     const isSuperseded =
       isReplyMark(mark) && arrows.some((next) => next.from === to && next.to === from && next.id > id)
@@ -161,8 +162,8 @@ function isOutdated(
 }
 
 /**
- * Returns the row after which the display window starts. Messages that ended at or before that row are hidden, and
- * changes up to that row are not highlighted.
+ * Returns the last row before the display window. Messages that ended at or before that row are hidden, and changes up
+ * to that row are not highlighted.
  */
 export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
   const row = rows - 1

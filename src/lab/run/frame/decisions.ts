@@ -11,7 +11,7 @@ const MAX_PER_NODE = 2
 const MAX_SCANNED_ROWS = 3_000
 const MAX_SCANNED_OPERATIONS = 50
 
-/** Adds to each node its most important decisions after `sinceRow`, oldest first. */
+/** Attaches to each node the most important decisions that it made after `sinceRow`, oldest first. */
 export function withDecisions(
   nodes: readonly NodePicture[],
   narrated: NarrationContext,
@@ -22,8 +22,8 @@ export function withDecisions(
   const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
   const recent = world.history.slice(-MAX_SCANNED_OPERATIONS)
   return nodes.map((node, i) => {
-    // Hide the failures and retries that came before a client's latest successful request, because they would seem to
-    // describe that request.
+    // Hide the failures and retries that came before a client's latest successful request, because the user would
+    // mistake them for part of that request.
     const recoveredUs =
       recent.findLast(({ client, outcome }) => client === node.id && outcome === 'ok')?.invokedUs ?? -1
     const own = found.filter((each) => each.node === i && each.atUs > recoveredUs)
@@ -45,9 +45,7 @@ interface Found extends Omit<Decision, 'text'> {
   readonly note: number
 }
 
-/**
- * Returns the latest decision of each kind on each node, excluding decisions that the node made before it last crashed.
- */
+/** Returns the latest decision of each kind on each node. Decisions from before the node's last crash are excluded. */
 function findLatest(
   { sim, trace, interventionOf }: NarrationContext,
   { rows, nowUs }: Pick<World, 'rows' | 'nowUs'>,

@@ -1,5 +1,5 @@
 // Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing. A
-// write-tracking proxy is avoided because handler code that has seen a proxy runs at half speed from then on.
+// write-tracking proxy is not used, because handler code runs at half speed once it has been called with a proxy.
 
 import { copyFields, copyItems, isMutable } from '../../../engine/clone.ts'
 import type { Node } from '../../../engine/node.ts'
@@ -12,8 +12,8 @@ import { copyTruncated } from './inspect.ts'
 
 type Fields = Record<string, unknown>
 /**
- * Maps each copied record or list to its live original. This detects a replaced object, which is reported as one change
- * instead of one per field.
+ * Maps each copied record or list to its live original. It is used to detect that an object was replaced, which is then
+ * reported as one change instead of one change per field.
  */
 type Originals = Map<unknown, unknown>
 type Change = Omit<FieldChange, 'node'>
@@ -40,7 +40,7 @@ export function examineStep(world: World, nodes: readonly Node[]): StepChanges {
   const changes = nodes.flatMap((node, i) => {
     const [was, is] = [statusOf(before[i]!), statusOf(node)]
     const found: Change[] = was === is ? [] : [{ path: 'status', before: was, after: is }]
-    // A crash or a start replaces the whole state. Only the status change is reported then.
+    // A crash or a boot replaces the whole state. In that case, report only the change of status.
     if (originals.get(states[i]) === node.state) compare(states[i], node.state, '', originals, found)
     return found.map((change) => ({ node: node.id, ...change }))
   })

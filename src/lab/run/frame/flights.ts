@@ -54,8 +54,8 @@ function lostIds({ trace }: NarrationContext, world: World): number[] {
 }
 
 /**
- * Returns the messages that an intervention destroyed directly: those that the user dropped, and those that were queued
- * at a node when it crashed.
+ * Returns the messages that an intervention destroyed directly, either because the user dropped them or because they
+ * were queued at a node when it crashed.
  */
 function lostByInterventions(
   trace: NarrationContext['trace'],

@@ -62,7 +62,7 @@ export interface FrameSource {
   /** The world at the playhead. */
   readonly world: World
   readonly changes: readonly FieldChange[]
-  /** The previous state of the node at which the current event happened. */
+  /** The state of the current event's node just before the event. */
   readonly before: NodeView | null
 }
 
@@ -138,9 +138,9 @@ function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePic
 }
 
 function findLastStepRow({ steps, isSandbox }: FrameSource): number {
-  // Reasons are shown only after the story's last step, because the captions already explain the run until then, and a
-  // reason could give away the answer to the story's question. A sandbox's only step is ignored: it follows the first
-  // successful write, which a fault can delay for the whole run.
+  // The reasons for nodes' decisions are shown only after the story's last step. Until then the captions explain the
+  // run, and a reason could give away the answer to the story's question. A sandbox has a single step, which is ignored
+  // here: it comes after the first successful write, and a fault can delay that write for the whole run.
   const isUntold = isSandbox && steps.beats.length <= 1
   const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
   return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
@@ -249,7 +249,8 @@ function chipsOf(world: World, end: World, { interventionOf }: NarrationContext)
   return world.faults.map(({ id, sinceUs, command }) => {
     const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
     const now = effectText(command, receipt)
-    // If the fault has an effect later in the run, label it "no effect yet" rather than as having no effect.
+    // If the fault will have an effect later in the run, label it "no effect yet" instead of saying that it has no
+    // effect.
     const later = effectText(command, end.faultImpacts[id] ?? receipt)
     const effect = now === NO_EFFECT && later !== NO_EFFECT ? 'no effect yet' : now
     const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'

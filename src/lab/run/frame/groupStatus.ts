@@ -85,8 +85,7 @@ function fillSlots({ at, nowUs, everyUs }: Series): SlotState[] {
     const { succeeded, failed } = growth(before, after)
     if (failed > 0) return 'failed'
     if (succeeded > 0) return 'ok'
-    // The current slot may have only just begun, so measure the time without replies from the start of the previous
-    // slot.
+    // The current slot may have only just begun, so check for replies starting from the previous slot.
     const silentSince = i === SLOTS - 1 ? at(start - perSlot) : before
     const isWaiting =
       countPending(silentSince) > 0 && countPending(after) > 0 && growth(silentSince, after).succeeded === 0
@@ -106,7 +105,8 @@ function findOutage(series: Series): ClientStatus['outage'] {
   const now = at(last)
   if (countPending(now) === 0 && growthWithin(series, GAVE_UP_US).failed === 0) return null
   const quiet = findRunStart(last, (index) => at(index).succeeded === now.succeeded && at(index).sent > 0)
-  // Exclude the requests that had ended by sample `quiet`, because they may have ended before the last success.
+  // Exclude the requests that had already ended at sample `quiet`. They may have ended before the last success, in
+  // which case they are not part of the outage.
   const ended = now.succeeded + (now.succeeded === 0 ? 0 : at(quiet).failed)
   if (now.sent === ended) return null
   const start = findRunStart(last, (index) => index >= quiet && at(index).sent > ended)
@@ -115,8 +115,9 @@ function findOutage(series: Series): ClientStatus['outage'] {
 }
 
 /**
- * Returns the first index such that `holds` is true from there through `last`. A restart resets the totals, so `holds`
- * is not monotonic. The search therefore steps backwards exponentially before it bisects.
+ * Returns the start of the final range of indices, ending at `last`, for which `holds` is true. A restart resets the
+ * totals, so `holds` is not monotonic. The search therefore steps backward in exponentially growing steps before it
+ * bisects.
  */
 function findRunStart(last: number, holds: (index: number) => boolean): number {
   let [start, step] = [last, 1]

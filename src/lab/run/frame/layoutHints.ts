@@ -19,8 +19,8 @@ export function layoutHintsOf(place: Place): LayoutHints {
 }
 
 /**
- * Layout hints for a sandbox. Any server may take any role there, so if any two servers communicate, all servers of
- * those two kinds are linked.
+ * Layout hints for a sandbox. In a sandbox any server may take any role, so if two servers communicate, every pair of
+ * servers of the same two kinds is linked.
  */
 export function sandboxHintsOf(place: Place): LayoutHints {
   const { pairs, partitions } = layoutHintsOf(place)

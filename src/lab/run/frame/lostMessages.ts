@@ -1,5 +1,5 @@
-// Lists the messages that were lost in the last few seconds. A message's arrow disappears after 300 ms, but the timeout
-// or abort that the loss causes comes much later, often after the fault has healed.
+// Lists the messages that were lost in the last few seconds. The list is needed because a lost message's arrow
+// disappears after 300 ms, whereas the resulting timeout or abort comes much later, often after the fault has healed.
 
 import type { TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
@@ -15,8 +15,8 @@ const SHOWN_US = 5_000_000
 /** This limit keeps the cost of a frame constant in a busy run. */
 const MAX_SCANNED_MESSAGES = 2_000
 /**
- * The time limit and the message limit of the scan advance in steps of this size. Otherwise the list would change
- * whenever a resent message dropped out of the scanned range.
+ * The start of the scanned range advances in steps of this size, both in time and in message count. Otherwise the list
+ * would change whenever a resent message dropped out of the range.
  */
 const STEP = { us: 1_000_000, messages: 500 }
 
@@ -70,8 +70,9 @@ function findLosses(narrated: NarrationContext, { rows, messages, nowUs }: World
 
 /**
  * Groups the losses and ranks the groups. Each group is one message or the copies of one broadcast, and resends are
- * omitted. The first loss of each message type on each link ranks highest. Those losses are then ordered round robin by
- * message type and fault. Ties favor client messages, whose loss the user notices, and then the latest fault.
+ * omitted. The first loss of each message type on each link ranks highest. Within a rank, the groups are interleaved
+ * round robin by message type and fault. Ties go first to client messages, because the user notices their loss, and
+ * then to the latest fault.
  */
 function rankLosses(losses: readonly Loss[], servers: ReadonlySet<string>): Loss[][] {
   const linkKindOf = (loss: Loss) => `${loss.from} ${loss.to} ${kindOf(loss)}`
@@ -111,7 +112,8 @@ function firstsBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
 }
 
 /**
- * Returns a key for the message type and the cause of a loss. Each receiver that was down counts as a separate cause.
+ * Returns a key that combines the message type and the cause of the loss. If the receiver was down, each receiver
+ * counts as a separate cause.
  */
 function kindOf({ message, reason, fault, to }: Loss): string {
   return `${message.type} ${reason} ${reason === 'down' || reason === 'crashed' ? to : fault}`

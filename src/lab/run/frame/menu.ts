@@ -56,8 +56,8 @@ function hasAll(plan: Plan, change: Plan): boolean {
 }
 
 /**
- * Compares degradations by node and name only. Their numbers derive from the node's current state, so two instances of
- * the same fault can differ.
+ * Compares `degrade` faults by node and name only. Their parameters are computed from the node's current state, so two
+ * instances of the same fault can have different parameters.
  */
 function isSameFault(one: Degrade, other: Degrade): boolean {
   return one.node === other.node && one.name === other.name

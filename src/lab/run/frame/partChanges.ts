@@ -42,8 +42,8 @@ function markCounter(counter: CounterPart, earlier: CounterPart | undefined): Co
 }
 
 /**
- * Marks new and replaced log entries. Each picture holds only the tail of the log, so entries that precede either
- * picture's window are not compared.
+ * Marks new and replaced log entries. Each picture holds only the tail of the log, so an entry is not compared if it
+ * comes before the start of either tail.
  */
 function markLog(log: LogPart, earlier: LogPart): LogPart {
   const find = ({ entries }: LogPart, { index }: LogEntryPicture) =>
@@ -53,7 +53,7 @@ function markLog(log: LogPart, earlier: LogPart): LogPart {
     if (twin !== undefined) return twin.text !== entry.text || twin.tag !== entry.tag
     return entry.index > (other.entries.at(-1)?.index ?? -1)
   }
-  // An empty log with an `empty` label was compacted, so its old entries do not count as discarded.
+  // If a log has no entries but has an `empty` label, it was compacted, so its old entries do not count as discarded.
   const discarded =
     log.entries.length === 0 && log.empty ? [] : earlier.entries.filter((old) => isReplaced(old, log))
   return {

@@ -1,5 +1,5 @@
-// Provides the stage with data from just before the playhead: the earlier cards, and the complete contents of messages.
-// The two are replayed in separate worlds, so that during playback every world only moves forward.
+// Provides the stage with data from just before the playhead: the earlier state of the node cards, and the complete
+// contents of messages. Each kind of data is replayed in its own world, so that no world has to rewind during playback.
 
 import type { Message } from '../../../kit/engineTypes.ts'
 import type { DrawnNode } from '../../../kit/pictures/picture.ts'
@@ -29,8 +29,8 @@ export class RecentPast {
   }
 
   /**
-   * Recovers a message's full contents by replay, because the trace stores only the lengths of its lists. Request ids
-   * in ascending order to minimize replaying.
+   * Recovers a message's full contents by replay, because the trace stores only the lengths of its lists. To minimize
+   * replaying, callers should ask for messages in ascending id order.
    */
   completeMessage(id: number): Message | undefined {
     const { messages, timeline } = this

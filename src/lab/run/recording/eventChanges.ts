@@ -9,7 +9,7 @@ import type { Timeline } from '../timeline/timeline.ts'
 
 interface EventDiff {
   readonly changes: readonly FieldChange[]
-  /** The previous state of the node at which the event happened. */
+  /** The state of the event's node just before the event. */
   readonly before: NodeView | null
 }
 

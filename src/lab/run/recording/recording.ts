@@ -1,5 +1,6 @@
-// The recorded and indexed run of one document, which can produce a frame for any moment. It has no playhead and no
-// undo history. The run of a similar document can be forked from it and shares everything before the first difference.
+// The recorded and indexed run of one document. It can produce a frame for any moment, and has no playhead or undo
+// history. A recording for a similar document can be forked from it, and the two then share everything before their
+// first difference.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { markedAt, markOf } from '../../../document/links/marks.ts'
@@ -31,10 +32,11 @@ import { EventChanges, NO_CHANGES } from './eventChanges.ts'
 import type { ExportSource } from './exportSource.ts'
 import { resolveStory } from './resolveStory.ts'
 
-/** Seeking past the end records at least this much more, so that playback does not stutter. */
+/** A seek past the end extends the recording by at least this much, so that playback does not stutter. */
 const MIN_EXTENSION_US = 1_000_000
 /**
- * Rows recorded per background slice while a run catches up to its intended length. A slice takes tens of milliseconds.
+ * The number of rows recorded per background slice, until the run reaches its intended length. A slice takes tens of
+ * milliseconds.
  */
 const ROWS_PER_SLICE = 10_000
 /**
@@ -68,8 +70,8 @@ export class Recording {
   private narration: NarrationContext | null = null
 
   /**
-   * Records the run of a document. If `from` is given, the new recording shares their common prefix and has the same
-   * intended length, but only the scenario's duration is recorded up front.
+   * Records the run of a document. If `from` is given, the new recording is forked from it: the two share their common
+   * prefix and have the same intended length. Only the scenario's duration is recorded up front.
    */
   constructor(place: Place, document: RunDocument, from: Recording | null = null) {
     this.place = place
@@ -140,7 +142,7 @@ export class Recording {
     return this.experiment !== null
   }
 
-  /** Sets the steps that the lesson view adds to the story for the user's own actions. */
+  /** Sets the extra lesson steps that describe the user's own actions. */
   setExperiment(experiment: Experiment): void {
     this.experiment = experiment
     this.runInfo = null
@@ -159,8 +161,8 @@ export class Recording {
   }
 
   /**
-   * Returns the size limit message if the run has reached its size limit and the playhead is at its end, where no
-   * intervention can take effect. Otherwise returns null.
+   * Returns the size limit message if the playhead is at the end of a run that has reached its size limit. No
+   * intervention can take effect there. Otherwise returns null.
    */
   fullAt({ row }: Playhead): string | null {
     const { timeline } = this
@@ -289,7 +291,7 @@ export class Recording {
     return trace.kind(root) === 'intervention' ? trace.label(root) : null
   }
 
-  /** Returns the view of this moment that the system's drawing code receives. */
+  /** Returns the `PictureView` for this moment, which is the input of the system's drawing code. */
   view(playhead: Playhead): PictureView {
     // Get the previous state first, because doing so reuses the world object and would invalidate the result of
     // `world()`.

@@ -30,8 +30,8 @@ export function resolveStory(place: Place, document: RunDocument, timeline: Time
 }
 
 /**
- * Returns the row of the step from which the answer no longer changes. If the answer was true all along ("nothing is
- * lost"), returns the last step.
+ * Returns the row of the step at which the correct answer becomes final. If the answer was true all along ("nothing is
+ * lost"), returns the row of the last step.
  */
 function findDecidingRow(
   { beats, predict, answer }: ResolvedStory,

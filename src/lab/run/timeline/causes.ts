@@ -1,6 +1,6 @@
 // Follows an event's causes back to a root cause: an intervention, a client request, or a node start. A lost message is
-// traced to the fault that dropped it, a timeout to whatever blocked the reply, and a periodic timer to the event that
-// first set it. This module uses only the trace; `explainEvent` refines the result with reruns.
+// traced to the fault that dropped it. A timeout is traced to whatever blocked the reply. A periodic timer is traced to
+// the event that first set it. This module uses only the trace; `explainEvent` refines the result with reruns.
 
 import type { Trace } from '../../../engine/trace.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
@@ -21,7 +21,7 @@ export interface CausalRun {
 
 /** The maximum number of later events to scan for an event's effects. */
 const MAX_EFFECT_ROWS = 20_000
-/** The maximum number of messages to scan when finding the node that an event sent messages to. */
+/** The maximum number of messages to scan when looking for the recipient of an event's messages. */
 const MAX_SENT = 200
 
 /** Returns the rows from an event back to its root cause. */
@@ -32,7 +32,7 @@ export function chainOf(run: CausalRun, row: number): readonly number[] {
 }
 
 /**
- * Returns the rows that form an anomaly, if this event completes the anomaly or reports it to a client. Returns an
+ * Returns the rows that make up an anomaly, if this event completes the anomaly or reports it to a client. Returns an
  * empty list for other events.
  */
 export function listEvidence({ trace, basisOf }: CausalRun, row: number): readonly number[] {
@@ -83,8 +83,8 @@ function decisionCause(run: CausalRun, row: number): number | null {
 }
 
 /**
- * Explains why the node `silent` has not been heard from. Returns the row of its first crash, pause or lost message
- * since it sent the last message that was delivered, or null.
+ * Finds out why the node `silent` has not been heard from. The search starts where that node sent its last delivered
+ * message. Returns the row of its first crash, pause or lost message after that point, or null.
  */
 function silenceCause(run: CausalRun, row: number, silent: string): number | null {
   const { trace } = run
@@ -127,9 +127,9 @@ function timerCause(run: CausalRun, row: number): number {
 }
 
 /**
- * Returns the row that explains a timeout. The peer is the node that was contacted when the timer was set, and the
- * cause is a crash or pause of that peer, or a lost message to or from it. Returns null if there is no such row, or if
- * several peers were contacted and any of them could have been needed.
+ * Returns the row that explains a timeout. It looks at the peer that was contacted when the timer was set, and finds a
+ * crash or pause of that peer, or a message lost on the way to or from it. Returns null if there is no such row. Also
+ * returns null if several peers were contacted, because any of them could be the cause.
  */
 function timeoutCause(run: CausalRun, row: number): number | null {
   const { trace } = run
@@ -159,8 +159,8 @@ function isHaltOf({ trace, commandOf }: CausalRun, row: number, node: string): b
 }
 
 /**
- * Returns the only node to which an event sent messages, immediately or after a disk sync. Returns null if there was no
- * recipient or more than one.
+ * Returns the recipient of the messages that an event sent, including those that waited for a disk sync. Returns null
+ * unless there is exactly one recipient.
  */
 function soleRecipientOf(trace: Trace, row: number, before: number): string | null {
   const first = trace.firstSentFrom(row)

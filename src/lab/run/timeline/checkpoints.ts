@@ -23,7 +23,9 @@ export interface CheckpointInfo {
   readonly size: number
 }
 
-/** Returns the allowed gap in events for a checkpoint of this size that is `ageRows` events old. */
+/**
+ * Returns the allowed gap between checkpoints, in events, given a checkpoint's size and its age in events (`ageRows`).
+ */
 export function checkpointSpacing({ size }: Pick<CheckpointInfo, 'size'>, ageRows = 0): number {
   return MIN_SPACING + Math.floor(ageRows / AGE_SHARE) + Math.floor(size / COST_SHARE)
 }

@@ -1,6 +1,6 @@
-// An incremental index of a run's trace, so that frames need not rescan it: who was leader when, when nodes were down,
-// which facts became true, and the landmarks. Rows are indexed as they are recorded, and a forked run reuses the index
-// of the shared prefix.
+// An incremental index of a run's trace, so that frames need not rescan it. It holds the leadership periods, node
+// downtime, the true value of each key over time, and the landmarks. Rows are indexed as they are recorded, and a
+// forked run reuses the index of the shared prefix.
 
 import { faultsAfter, isOn } from '../../../engine/faultsInForce.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'

@@ -19,7 +19,7 @@ export interface LeaderPeriod {
 interface ClusterState {
   readonly styles: Map<string, LanePicture['style']>
   readonly faults: Pick<ActiveFault, 'command'>[]
-  /** The voter groups of each server. As a leader, the server needs a majority in every one of its groups. */
+  /** The voter groups of each server. To count as leader, a server needs a majority in every one of its groups. */
   readonly groups: Map<string, readonly (readonly string[])[]>
 }
 
@@ -83,8 +83,8 @@ function leadersIn({ styles }: ClusterState): readonly string[] {
 }
 
 /**
- * True if the leader, together with the running nodes it can reach in both directions, is a majority of each of its
- * voter groups.
+ * True if the leader can reach a majority of each of its voter groups, counting itself. A node counts only if it is
+ * running and reachable in both directions.
  */
 function hasMajority(leader: string, { styles, faults, groups }: ClusterState): boolean {
   const goesOn = (id: string) =>

@@ -18,8 +18,8 @@ export function requestCause(trace: Trace, fields: RequestFields, row: number): 
   if (request === null) return null
   const node = trace.node(row)
   const firstSent = trace.firstSentFrom(Math.max(0, row - MAX_SCANNED))
-  // Find the latest message that this node sent or received for the request. Ignore other nodes' messages, which may be
-  // copies of the request on another path.
+  // Find the latest message that this node sent or received for the request. Ignore messages between other nodes,
+  // because they may be copies of the request that took another path.
   for (let id = trace.firstSentFrom(row) - 1; id >= firstSent; id--) {
     const isSender = trace.senderOf(id) === node
     if ((!isSender && trace.receiverOf(id) !== node) || trace.numberIn(id, fields.message) !== request)
@@ -32,7 +32,7 @@ export function requestCause(trace: Trace, fields: RequestFields, row: number): 
   return null
 }
 
-/** Returns the row of the last delivery or loss of any message for the request before `row`. */
+/** Returns the last row before `row` in which one of the request's messages was delivered or lost. */
 function latestDownstream(
   trace: Trace,
   fields: RequestFields,

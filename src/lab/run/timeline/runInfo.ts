@@ -32,7 +32,7 @@ export interface ResolvedStory {
   readonly learnt: RunInfo['learnt']
   readonly openingRow: number
   readonly warmUp?: RunInfo['warmUp']
-  /** True if the scenario's primary action does what its label says in this run. */
+  /** True if the label of the scenario's primary button is still accurate for this run. */
   readonly isPressTrue: boolean
   /** Set for a user-written story, whose question need not coincide with one of its steps. */
   readonly isOwn?: true
@@ -93,7 +93,7 @@ function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: 
   return row
 }
 
-/** False if the intervention that the primary button's label describes was removed from this run. */
+/** False if the primary button's label describes an intervention that was removed from this run. */
 function hasAnnouncedIntervention(
   { interventions, press }: Scenario,
   { spec }: Timeline,

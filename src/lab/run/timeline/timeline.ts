@@ -1,6 +1,6 @@
 // A recorded run with random access to any moment. The head world simulates, records and takes checkpoints. To seek, a
 // second world restores the nearest checkpoint and replays from there. A run with different interventions shares the
-// trace and checkpoints before the change, so an edit late in a long run costs only the events after it.
+// trace and checkpoints from before the change, so after an edit only the later events have to be simulated again.
 
 import { markedAt } from '../../../document/links/marks.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
@@ -12,7 +12,7 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { type CheckpointInfo, checkpointSpacing, thinCheckpoints } from './checkpoints.ts'
 import { GaugeSamples } from './gaugeSamples.ts'
 
-/** Row limit for a run in the page. At the limit the page shows a notice instead of running out of memory. */
+/** The row limit for a run in the browser. At the limit, the page shows a notice instead of running out of memory. */
 export const MAX_ROWS = 2_000_000
 /**
  * The base limit on state size. It is lower than the engine's limit, because a timeline holds several worlds and their
@@ -65,7 +65,7 @@ export class Timeline {
   private head: World
   private readonly cursors = new Map<Cursor, World>()
   private checkpoints: readonly Checkpoint[]
-  /** The next checkpoint is due at this many events. */
+  /** The next checkpoint is due when the event count reaches this value. */
   private nextMark = 0
 
   constructor(spec: WorldSpec, gauges?: Gauges, beginning: SharedPrefix | null = null) {
@@ -159,8 +159,8 @@ export class Timeline {
   at(row: number, us?: number, cursor: Cursor = 'playhead'): World {
     const scratch = this.cursors.get(cursor) ?? createWorld(this.spec)
     this.cursors.set(cursor, scratch)
-    // Reuse the world if it is already at this row. Playback only moves forward, and should not replay from the last
-    // checkpoint in every frame.
+    // Reuse the world if it is already at this row. Otherwise forward playback would replay from the last checkpoint in
+    // every frame.
     const isOnTheWay = us !== undefined && scratch.rows === row + 1 && scratch.nowUs <= us
     if (!isOnTheWay) this.standAt(scratch, row)
     if (us !== undefined && us > scratch.nowUs) scratch.advanceTo(us)
@@ -234,8 +234,8 @@ export class Timeline {
 function sizeOf(world: World): number {
   let held = 0
   for (const { disk, memory } of world.nodes) held += countListItems(disk, 1) + countListItems(memory, 2)
-  // Count the larger of the nodes' lists and the observer's lists. The observer's are larger only in systems whose
-  // nodes compact their logs.
+  // Count either the nodes' lists or the observer's lists, whichever have more items. The observer's lists are larger
+  // only in systems whose nodes compact their logs.
   const shallow = world.queue.size + world.history.length + Math.max(held, countListItems(world.truth, 1))
   // The engine's estimate can be stale, but it includes deeply nested state.
   return Math.max(shallow, Math.floor(world.stateSize.mutableBytes / BYTES_PER_ITEM))

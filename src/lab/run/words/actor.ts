@@ -1,5 +1,5 @@
-// Identifies who caused an intervention. Generated interventions are stored like the user's own, so only the id
-// distinguishes them, including in links and run files.
+// Identifies who caused an intervention. Generated interventions are stored in the same way as the user's, including in
+// links and run files, so only the id tells them apart.
 
 import { isDrillId } from '../../../kit/challenge/drillId.ts'
 

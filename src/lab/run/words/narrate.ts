@@ -117,8 +117,8 @@ function timerSentence({ words }: Sim, timer: string, node: string): string {
 }
 
 /**
- * Describes an intervention row. Such a row normally has no cause. If it does, a paused node has resumed and is now
- * handling the command.
+ * Describes an intervention row. Such a row normally has no cause. If it has one, the command was sent to a paused
+ * node, which has now resumed and is handling it.
  */
 function interventionText(run: NarrationContext, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))

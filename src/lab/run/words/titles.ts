@@ -127,7 +127,7 @@ function phrase(given: Command, names: Names): string {
   }
 }
 
-/** Converts the heal of a crash to a restart, and the heal of a pause to a resume. */
+/** Converts a `heal` command to a restart if it ends a crash, or to a resume if it ends a pause. */
 export function resolveHeal(command: Command, names: Names): Command {
   const fault = command.kind === 'heal' && command.fault !== undefined ? names.fault(command.fault) : null
   if (fault?.kind === 'crash') return { kind: 'restart', node: fault.node }
@@ -199,7 +199,7 @@ export function cutTitle(name: string): string {
   return rule === undefined ? name : name.replace(...rule)
 }
 
-/** Returns the label drawn on a link that a fault disturbs, or null if the command is not such a fault. */
+/** Returns the label to draw on a faulty link, or null if the command is not a link fault. */
 export function linkFaultLabel(command: Command): string | null {
   switch (command.kind) {
     case 'latency':
@@ -296,13 +296,16 @@ function writeFate({ kind }: Command): string {
   return kind === 'lyingDisk' ? 'not persisted by fsync' : 'lost'
 }
 
-/** Describes an order in the third person, such as "writes x=7" or "runs COMMIT". */
+/** Describes a client or operator command in the third person, such as "writes x=7" or "runs COMMIT". */
 function orderPredicate(order: Order, names: Names): string {
   const own = names.order(order) ?? (['read', 'write'].includes(order.name) ? orderText(order) : null)
   return own?.replace(/^\w+/, '$&s') ?? `receives the command “${orderText(order)}”`
 }
 
-/** Describes an order generically, such as "write x=7", "read x at n1" or "timeout". */
+/**
+ * Formats a client or operator command without system-specific wording, such as "write x=7", "read x at n1" or
+ * "timeout".
+ */
 function orderText({ name, key, value, to, by, voters, ...rest }: Order): string {
   const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
   const others = Object.values(rest).filter((part) => typeof part !== 'object')

@@ -1,4 +1,4 @@
-// The settings that a sandbox displays: which option is selected for each, and which option to compare it with.
+// The controls that a sandbox displays: the selected option of each control, and the alternatives to compare it with.
 
 import type { Place } from '../../../document/document.ts'
 import type { Settings } from '../../../kit/engineTypes.ts'
@@ -51,7 +51,10 @@ export function describeSandbox(
   }
 }
 
-/** Applies every control option in turn, so that two system texts that differ only in those options become equal. */
+/**
+ * Normalizes a cluster or design text by applying every control option in turn. Texts that differ only in those options
+ * produce the same result.
+ */
 function normalizeLine(sandbox: Sandbox, { scenario }: Place, settings: Settings, line: string): string {
   const controlsAt = (text: string) =>
     sandbox.controls?.({ ...settings, line: text }, scenario.topology) ?? []

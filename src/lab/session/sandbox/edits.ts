@@ -21,7 +21,7 @@ import { listTriggers, loadSandbox, meanLatencyUs } from './controls.ts'
 import type { SandboxEdit } from './picture.ts'
 import { MAX_WAIT_US, resolveTrigger, retimeTriggers } from './triggers.ts'
 
-/** The think time between requests for clients that a sandbox starts, as a multiple of the mean message latency. */
+/** The think time between requests when a sandbox starts its clients, as a multiple of the mean message latency. */
 const THINK_LATENCIES = 25
 const MIN_THINK_US = 100_000
 
@@ -107,8 +107,8 @@ function leaveScript(recording: Recording, playhead: Playhead): PlannedEdit | st
   const here = currentTiming(world)
   const thinkUs = Math.max(MIN_THINK_US, THINK_LATENCIES * meanLatencyUs(world.settings))
   const isIdle = world.settings.workloadEveryUs === 0
-  // The intervention that marks the start of the sandbox needs a command. If the workload is already on, use a no-op
-  // that sets a setting to its current value.
+  // The start of the sandbox is marked by an intervention, and every intervention needs a command. If the workload is
+  // already on, use a no-op command that assigns a setting its current value.
   const { key } = place.sim.settings[0]!
   const marker: Command = isIdle
     ? { kind: 'set', key: 'workloadEveryUs', value: thinkUs }

@@ -10,11 +10,11 @@ export interface SandboxPicture {
     readonly options: readonly (SettingOption & { readonly isChosen: boolean })[]
   }[]
   /**
-   * The names of the alternative settings under which the faults can be replayed, such as "Sync". The most relevant
+   * The names of the alternative settings that the user can replay the faults with, such as "Sync". The most relevant
    * come first.
    */
   readonly alternatives: readonly string[]
-  /** True if the cluster or design differs from the scenario's in a way that these controls cannot produce. */
+  /** True if the cluster or design has been customized beyond what these controls can express. */
   readonly isLineEdited: boolean
   readonly requests: readonly RequestTool[]
   readonly triggers: readonly { readonly id: string; readonly title: string }[]
@@ -29,5 +29,8 @@ export type SandboxEdit =
   | { readonly kind: 'trigger'; readonly id: string }
   /** Replays the run with these settings from its start. */
   | { readonly kind: 'settings'; readonly title: string; readonly settings: Settings }
-  /** Drops or delays a message. If it has already arrived, the change applies at the time it was sent. */
+  /**
+   * Drops or delays a message. If the message has already arrived, the change is applied retroactively at its send
+   * time.
+   */
   | { readonly kind: 'message'; readonly id: number; readonly delayUs: number | 'drop' }

@@ -2,7 +2,7 @@
 
 import { type Actor, assign, createActor, setup } from 'xstate'
 
-/** `request:write` sends the system's action `write` to the client that is pressed. */
+/** A `request:<action>` tool, such as `request:write`, runs that action on the client that the user clicks. */
 export type Tool = 'select' | 'crash' | 'partition' | 'slow' | `request:${string}`
 
 type ToolTarget =
@@ -13,7 +13,7 @@ type ToolTarget =
 type ToolEvent =
   | { readonly type: 'TAKE'; readonly tool: Tool }
   | { readonly type: 'PRESS'; readonly target: ToolTarget }
-  /** The nodes that a stroke in progress would cut off. */
+  /** The nodes that would be partitioned off by the line that the user is drawing. */
   | { readonly type: 'DRAW'; readonly nodes: readonly string[] }
   | { readonly type: 'CONFIRM' | 'CANCEL' }
 
@@ -41,7 +41,7 @@ function createToolMachine(effects: ToolEffects) {
     initial: 'ready',
     on: {
       TAKE: { target: '.ready', actions: assign(({ event }) => ({ tool: event.tool, side: [] })) },
-      // A drawn stroke creates a partition regardless of the selected tool.
+      // Drawing a line creates a partition regardless of the selected tool.
       DRAW: { target: '.drawing', actions: assign({ side: ({ event }) => event.nodes }) },
     },
     states: {

@@ -12,8 +12,8 @@ export const MAX_WAIT_US = 20_000_000
 const SCAN_STEP_US = 500_000
 
 /**
- * Returns the intervention for the first event after `armedUs` that fires the trigger, extending the timeline as
- * needed. Returns null if there is no such event by `untilUs`.
+ * Finds the first event after `armedUs` that fires the trigger, and returns the resulting intervention. Extends the
+ * timeline as needed. Returns null if the trigger has not fired by `untilUs`.
  */
 export function resolveTrigger(
   trigger: Trigger,

@@ -1,5 +1,5 @@
-// Resolves a user-written story against a recorded run, in the same form as built-in stories. Its captions are not
-// templates and are shown exactly as typed.
+// Resolves a user-written story against a recorded run, producing the same structure as for a built-in story.
+// User-written captions are not templates and are shown exactly as typed.
 
 import type { OwnQuestion, OwnStory, StoryMoment } from '../../../document/ownStory.ts'
 import type { Trace } from '../../../engine/trace.ts'

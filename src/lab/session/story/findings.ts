@@ -1,5 +1,5 @@
-// Evaluates the probe of a user-written question: who is the leader, who can write, whether data was lost, or a field's
-// value.
+// Evaluates the probe of a user-written question. A probe reads the correct answer from the run: who the leader is, who
+// can write, whether data was lost, or the value of a field.
 
 import type { Place } from '../../../document/document.ts'
 import type { Probe } from '../../../document/ownStory.ts'

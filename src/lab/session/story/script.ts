@@ -1,5 +1,4 @@
-// The parts of a story that the author and speaker see but the audience does not: all steps, the notes and the correct
-// answer.
+// The speaker's script for a story: all steps, the notes and the correct answer. The audience does not see it.
 
 import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
 import type { Recording } from '../../run/recording/recording.ts'
@@ -20,7 +19,7 @@ export interface Script {
     | null
 }
 
-/** The result of evaluating the probe of a question that is being edited. */
+/** The result of a question's probe, shown while the question is being edited. */
 export interface ProbeResult {
   readonly says: string
   /** Index of the option that matches the result. Null if none or several match. */

@@ -1,5 +1,5 @@
-// Turns run-until conditions into per-event predicates. Landmark conditions read the trace. Field conditions read node
-// state from a world that is replayed event by event during the search.
+// Turns run-until conditions into per-event predicates. Conditions on an event kind, such as a commit, read the trace.
+// Conditions on a field read node state, so the search replays the run event by event.
 
 import { clone } from '../../../engine/clone.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
@@ -19,7 +19,7 @@ export interface UntilContext {
    * comparison.
    */
   readonly partingRow: () => number | null | undefined
-  /** The row of an unanswered question at which the search must stop, or null. */
+  /** The row of the story's unanswered question, where the search must stop. Null if there is none. */
   readonly questionRow: number | null
 }
 
@@ -68,7 +68,7 @@ function markTest({ sim, timeline, partingRow }: UntilContext, kind: MarkUntil):
   }
 }
 
-/** True for a note that marks a node becoming leader: an election landmark whose lane style is 'leads'. */
+/** True if the note records a node becoming leader, that is, an election landmark with the lane style 'leads'. */
 export function isLeaderNote(sim: Sim, code: string, params: Parameters<Sim['lane']>[1]): boolean {
   return sim.landmarks[code] === 'election' && sim.lane(code, params)?.style === 'leads'
 }

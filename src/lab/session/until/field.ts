@@ -10,7 +10,6 @@ const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
 /** Maximum depth of the fields that are offered. For a list, only its length is offered. */
 const MAX_FIELD_DEPTH = 3
 
-/** Returns the value at a path, or undefined if there is none. */
 export function valueAtPath(value: unknown, path: Path): unknown {
   let part = value
   for (const key of path) {

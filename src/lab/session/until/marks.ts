@@ -3,7 +3,10 @@
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { MarkUntil } from './until.ts'
 
-/** Violations and divergence apply to every system. The other kinds require matching landmarks. */
+/**
+ * Every system supports searching for violations and divergence. The other event kinds are offered only if the system
+ * declares the corresponding landmarks.
+ */
 export function marksOf({ landmarks }: Pick<Sim, 'landmarks'>): readonly MarkUntil[] {
   const known = new Set(Object.values(landmarks))
   return [

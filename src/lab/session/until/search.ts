@@ -37,7 +37,7 @@ export type SliceResult =
   /** No match yet. Resume with this cursor. */
   | { readonly kind: 'further'; readonly begun: SearchCursor; readonly us: number }
   | { readonly kind: 'nothing'; readonly says: string }
-  /** The search is invalid. `says` is the error, as a phrase. */
+  /** The search is invalid. `says` holds the error message. */
   | { readonly kind: 'problem'; readonly says: string }
 
 const ROWS_PER_SLICE = 10_000
@@ -142,7 +142,7 @@ function endWithoutMatch({ recording, untils, begun }: SearchTask, seen: number,
   return { kind: 'nothing', says: notFoundText(untils[0]!, seen - begun.from, us) }
 }
 
-/** True if the run has unrecorded events up to `untilUs` and room to record them. */
+/** True if the run still has events to record by `untilUs`, and the timeline is not full. */
 function canExtendRun({ timeline }: Recording, untilUs: number): boolean {
   const nextUs = timeline.nextUnrecordedUs()
   return nextUs !== null && nextUs <= untilUs && timeline.endUs < untilUs && !timeline.isFull

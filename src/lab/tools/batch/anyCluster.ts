@@ -17,8 +17,8 @@ export function drawCluster({ kit, randomDesigns }: Sim, seed: string): string {
 }
 
 /**
- * Returns the text of a random cluster: one of the kit's presets with 1 to 9 nodes of its main kind, spread over one of
- * the built-in region sets.
+ * Returns the text of a random cluster. It picks one of the system's presets, resizes it to between 1 and 9 nodes of
+ * the main kind, and spreads the nodes over one of the built-in region sets.
  */
 export function drawLine(kit: ClusterKit, seed: string): string {
   const dice = createRandomSource(seed, 'any cluster')

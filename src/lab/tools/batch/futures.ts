@@ -1,47 +1,48 @@
-// Aggregates the results of many simulated futures into counts for display.
+// Aggregates the results of Monte Carlo runs into counts for display. Each run (a `Future`) continues from the same
+// moment with a different seed.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 
 export const FUTURES = 200
-/** The duration of a future, unless the system overrides it. */
+/** The duration of a Monte Carlo run, unless the system overrides it. */
 export const HORIZON_US = 5_000_000
 
-/** The result of one future. */
+/** The result of one Monte Carlo run. */
 export interface Future {
   readonly number: number
   /** The leader at the end; null if there is none. */
   readonly leader: string | null
   /** Total time without a leader after the branch point; null for a leaderless system. */
   readonly leaderlessUs: number | null
-  /** The harms to clients after the branch point, such as "stale reads". */
+  /** The client-visible failures after the branch point, such as "stale reads". */
   readonly harms: readonly string[]
-  /** The system's own summary of how the future ended; null if the system defines none. */
+  /** A system-specific summary of how the run ended; null if the system defines none. */
   readonly ending: string | null
   /** The ids of the guarantees violated after the branch point. */
   readonly broken: readonly string[]
 }
 
-/** Returns the command that reseeds the random streams to start the future with this number. */
+/** Returns the command that reseeds the random streams for the Monte Carlo run with this number. */
 export function reseedCommand(number: number): Extract<Command, { kind: 'dice' }> {
   return { kind: 'dice', salt: `future ${number}` }
 }
 
-/** A group of futures with the same result. Lists of groups are sorted most frequent first. */
+/** A group of runs with the same result. Lists of groups are sorted most frequent first. */
 interface Outcome {
   readonly title: string
   readonly count: number
-  /** The number of one future in the group, to open as an example. */
+  /** The number of one run in the group, which the user can open as an example. */
   readonly example: number
 }
 
 export interface OddsPicture {
   readonly futures: number
-  /** Futures grouped by their final leader. Empty for a leaderless system. */
+  /** Runs grouped by their final leader. Empty for a leaderless system. */
   readonly leaders: readonly Outcome[]
   /**
-   * The median, p90 and maximum time without a leader, in µs. `example` is a future with the maximum. Null for a
-   * leaderless system.
+   * The median, p90 and maximum time without a leader, in µs. `example` is the number of a run that reached the
+   * maximum. Null for a leaderless system.
    */
   readonly leaderless: {
     readonly median: number
@@ -49,9 +50,9 @@ export interface OddsPicture {
     readonly most: number
     readonly example: number
   } | null
-  /** Futures grouped by the system's own summary, if it defines one. */
+  /** Runs grouped by the system-specific summary, if the system defines one. */
   readonly endings: readonly Outcome[]
-  /** Futures in which clients were harmed or a guarantee broke. */
+  /** Runs with a client-visible failure or a guarantee violation. */
   readonly harm: readonly Outcome[]
 }
 

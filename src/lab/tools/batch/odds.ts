@@ -1,6 +1,6 @@
-// Simulates many futures from one moment, to show whether a result was due to chance. All futures have the same history
-// up to that moment and the same later interventions, but use different random numbers. Each future is an ordinary run
-// with one extra intervention, so it can be opened and inspected.
+// Monte Carlo simulation from one moment of a run, to show whether a result was due to chance. All runs have the same
+// history up to that moment and the same later interventions, but use different random numbers. Each is an ordinary run
+// with one extra intervention that changes the seed, so it can be opened and inspected.
 
 import { type RunDocument, scenarioOf, specOfRun } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
@@ -17,7 +17,8 @@ import { type Future, reseedCommand } from './futures.ts'
 
 export interface OddsJob {
   /**
-   * The run to branch from. Its playhead is the branch point, after which each future uses different random numbers.
+   * The run to branch from. Its playhead is the branch point, after which each Monte Carlo run uses different random
+   * numbers.
    */
   readonly document: RunDocument
   readonly horizonUs: number
@@ -25,7 +26,7 @@ export interface OddsJob {
 
 const NEVER_LED = { leader: null, leaderlessUs: null }
 
-/** Runs futures from one branch point. The run up to that point is simulated only once. */
+/** Executes Monte Carlo runs from one branch point. Their shared history is simulated only once. */
 export class Odds {
   private readonly sim: Sim
   private readonly spec: WorldSpec
@@ -74,8 +75,8 @@ export class Odds {
   }
 
   /**
-   * Runs the world to the start of the final window and samples the gauges. Call the returned function at the end of
-   * the future to get the system's summary.
+   * Advances to the start of the final measurement window and samples the gauges. Call the returned function at the end
+   * of the run to get the system-specific summary.
    */
   private endingOf(world: World): () => string | null {
     const { ending, gauges } = this.sim
@@ -103,8 +104,8 @@ export class Odds {
   }
 
   /**
-   * Returns the harms whose count has grown since the branch point. Overdue requests always count, because they are
-   * still waiting in this future.
+   * Returns the client-visible failures whose count has grown since the branch point. Overdue requests are always
+   * included, because they are still pending at the end of this run.
    */
   private newHarms(world: World): string[] {
     const measured = measureOutcome(this.sim, world)

@@ -1,10 +1,13 @@
-// The page side of simulating many futures: distributes them over one worker per core and collects the results.
+// Main-thread client for Monte Carlo runs. It distributes the runs over one worker per core and collects the results.
 
 import type { WorkerWire } from '../wire.ts'
 import type { Future } from './futures.ts'
 import type { OddsJob } from './odds.ts'
 
-/** One worker's share of the futures: the numbers `first`, `first + stride` and so on, below `count`. */
+/**
+ * One worker's share of the Monte Carlo runs: run numbers `first`, `first + stride` and so on, up to but excluding
+ * `count`.
+ */
 export interface OddsShare extends OddsJob {
   readonly first: number
   readonly stride: number
@@ -12,8 +15,8 @@ export interface OddsShare extends OddsJob {
 }
 
 /**
- * Distributes `count` futures over the workers. Calls `take` as results arrive, and `fail` if a worker dies. Returns a
- * function that terminates the workers immediately.
+ * Distributes `count` Monte Carlo runs over the workers. Calls `take` as results arrive, and `fail` if a worker dies.
+ * Returns a function that terminates the workers immediately.
  */
 export function runFuturesInWorkers(
   workers: readonly WorkerWire[],

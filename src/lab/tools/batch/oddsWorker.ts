@@ -1,5 +1,5 @@
-// The worker that runs one core's share of the futures. It posts results in small batches, so that the page can show
-// progress.
+// The worker that executes one core's share of the Monte Carlo runs. It posts results in small batches, so that the
+// page can show progress.
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'

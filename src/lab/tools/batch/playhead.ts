@@ -1,4 +1,4 @@
-// Sets a document's playhead to one event of its run, and adds the fingerprint with which a link verifies that it
+// Sets a document's playhead to one event of its run. Also adds a fingerprint, which is used to verify that a link
 // reproduces the same run.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'

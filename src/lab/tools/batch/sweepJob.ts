@@ -53,8 +53,8 @@ export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string):
 }
 
 /**
- * Returns a link that opens a seed's run at `row`, or at the start if `row` is -1. Returns null if the run up to that
- * row exceeds the limits of a link on interventions or run time.
+ * Returns a link that opens a seed's run at `row`, or at the start if `row` is -1. Returns null if reaching that row
+ * takes more interventions or more simulated time than a link allows.
  */
 export async function seedLink(
   sims: readonly Sim[],
@@ -80,7 +80,7 @@ async function linkWithinLimits(sims: readonly Sim[], document: RunDocument): Pr
 }
 
 /**
- * Returns the document with the cluster text and grammar version of `scenario`, which is a modified copy of the
+ * Copies the cluster text and grammar version from `scenario` into the document. `scenario` is a modified copy of the
  * built-in scenario.
  */
 export function withLineOf(stock: Place, document: RunDocument, scenario: Scenario): RunDocument {
@@ -88,7 +88,7 @@ export function withLineOf(stock: Place, document: RunDocument, scenario: Scenar
   return withStory({ ...rest, ...linePart(stock, scenario.line, scenario.grammar ?? 1) }, null, null)
 }
 
-/** Returns the settings that differ from the scenario's, which are the ones that a document must store. */
+/** Returns the settings that differ from the scenario's defaults. A document needs to store only these. */
 export function changedSettings({ sim, scenario }: Place, settings: Settings): Settings {
   const stock = startSettings(sim, scenario, {})
   return Object.fromEntries(Object.entries(settings).filter(([key, value]) => stock[key] !== value))

@@ -38,7 +38,10 @@ export interface Trial {
   readonly violations: readonly Violation[]
   readonly answered: number
   readonly harms: readonly { readonly kind: string; readonly title: string }[]
-  /** True if no request succeeded after the heal, or if the run reached `MAX_EVENTS`. Always false without chaos. */
+  /**
+   * True if no request succeeded after the faults were healed, or if the run reached `MAX_EVENTS`. Always false without
+   * chaos.
+   */
   readonly isStuck: boolean
 }
 

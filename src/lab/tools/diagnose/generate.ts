@@ -31,8 +31,8 @@ const FAULT_INTERVALS = 6
 const SLOW_FACTOR = 4
 const MIN_OUTAGE_MS = 1000
 /**
- * Harms that an eventually consistent system can show without any fault. If the healthy run has them, they are not
- * symptoms.
+ * Anomalies that an eventually consistent system can show without any fault. They do not count as symptoms if the
+ * fault-free run also has them.
  */
 const BY_DESIGN = ['lostWrites', 'staleReads', 'conflictingReads']
 
@@ -74,8 +74,8 @@ function drawSetup(sim: Sim, dice: RandomSource): Setup {
 }
 
 /**
- * Generates an incident for a setup. Returns null if the setup is too large, is unhealthy without a fault, or offers no
- * fault that users would notice.
+ * Generates an incident for a setup. Returns null if the cluster is too large, if it is unhealthy even without a fault,
+ * or if no fault would be noticeable to users.
  */
 async function drawPuzzle(
   setup: Setup,
@@ -122,7 +122,7 @@ function runHypotheses(setup: Setup, window: Window): Hypothesis[] {
 }
 
 /**
- * Groups hypotheses by node and clues. A fault that leaves no clue on its own node cannot be diagnosed, so it is
+ * Groups hypotheses by node and clues. A fault that leaves no clue on the faulty node cannot be diagnosed, so it is
  * dropped.
  */
 function groupHypotheses(hypotheses: readonly Hypothesis[]): Group[] {

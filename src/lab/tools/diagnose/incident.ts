@@ -107,7 +107,7 @@ export interface LinkEvidence {
   readonly from: NodeId
   readonly to: NodeId
   readonly sent: Series
-  /** The sent messages that the receiver handled before the end of the run. */
+  /** How many of the sent messages the receiver had handled by the end of the run. */
   readonly delivered: Series
   /** The mean time in transit. */
   readonly latencyMs: Timings

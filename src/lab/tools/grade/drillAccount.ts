@@ -1,5 +1,5 @@
-// Adds a failed requirement to the account ("What happened") of a grading run. The account itself does not check
-// requirements, so the result comes from the scorecard.
+// Adds a failed requirement to the "What happened" summary of a grading run. The summary does not check requirements
+// itself, so the result comes from the scorecard.
 
 import type { RequirementScore } from '../../../kit/challenge/score.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'

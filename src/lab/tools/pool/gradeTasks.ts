@@ -1,4 +1,5 @@
-// The worker's side of grading: runs one trial per task, and turns the results into a scorecard with links.
+// Grading tasks that run in a worker. Each task runs one trial, and the results are combined into a scorecard with
+// links.
 
 import {
   findPlace,

@@ -1,4 +1,4 @@
-// The caller's side of grading. Grading runs on the same workers (`Runner`) as the failure search.
+// Requests grading from the workers. Grading uses the same workers (`Runner`) as the failure search.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'

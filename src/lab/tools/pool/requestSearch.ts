@@ -1,5 +1,6 @@
-// The caller's side of a search: distributes numbered attempts to the workers and reads their results in order. The
-// lowest-numbered success wins, so the result does not depend on the number of workers or on their speed.
+// Coordinates a search: distributes numbered attempts to the workers and reads their results in order. The
+// lowest-numbered attempt that finds a failure wins, so the result does not depend on the number of workers or on their
+// speed.
 
 import { pluralize } from '../../../kit/system/words.ts'
 import type { Incident } from '../diagnose/incident.ts'

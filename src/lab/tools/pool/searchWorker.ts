@@ -1,4 +1,4 @@
-// The worker's side of a search. The search code is loaded when the first task arrives.
+// Entry point of a search worker. The search code is loaded when the first task arrives.
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'

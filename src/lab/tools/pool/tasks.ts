@@ -43,13 +43,16 @@ export interface Tasks {
     }
     readonly reply: readonly AttemptResult[]
   }
-  /** Shrinks an attempt's counterexample for one more slice. The reply is null once there is nothing left to do. */
+  /**
+   * Continues shrinking an attempt's counterexample for one slice of work. The reply is null once there is nothing left
+   * to do.
+   */
   readonly shrink: {
     readonly args: { readonly request: SearchRequest; readonly attempt: number }
     readonly reply: SearchProgress | null
   }
   /**
-   * Reports an attempt's counterexample in its current state of shrinking. If `attempt` is null, reports that nothing
+   * Reports an attempt's counterexample, even if shrinking has not finished. If `attempt` is null, reports that nothing
    * was found.
    */
   readonly result: {

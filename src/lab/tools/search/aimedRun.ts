@@ -31,9 +31,12 @@ import type { Tactic } from './tactic.ts'
 import { detectFailure, type Goal } from './targets.ts'
 import type { FaultLimits } from './types.ts'
 
-/** Time limit for injecting moves. The event limit alone is not enough, because an idle system produces few events. */
+/**
+ * Time limit for injecting faults and requests. The event limit alone is not enough, because an idle system produces
+ * few events.
+ */
 const MAX_ACTIVE_US = 30_000_000
-/** If the current event sent nothing, a message fault picks its target among this many of the most recent messages. */
+/** If the current event sent no message, the target of a message fault is chosen from this many recent messages. */
 const RECENT_MESSAGES = 8
 /** The share of a system's menu actions that one run uses. */
 const ACTION_SHARE = 0.4
@@ -49,11 +52,14 @@ export class AimedRun {
   private readonly trace: Trace
   private readonly roster: Roster
   readonly hopUs: number
-  /** Maps each kind of event to whether it is a trigger, and the row in which it last occurred. */
+  /** For each kind of event: whether it is a trigger in this run, and the row of its last occurrence. */
   private readonly triggers = new Map<string, { readonly isChosen: boolean; row: number }>()
   private readonly actions = new Map<string, boolean>()
 
-  /** `prefix` holds moves that are already decided. None of them may start after the tactic's start time. */
+  /**
+   * `prefix` holds fault and request steps that are already scheduled. None of them may start after the tactic's start
+   * time.
+   */
   constructor(setup: Setup, limits: FaultLimits | null, dice: RandomSource, prefix: readonly Move[] = []) {
     this.moves = prefix
     this.setup = setup
@@ -91,8 +97,8 @@ export class AimedRun {
   }
 
   /**
-   * Generates a permanent network fault on the node that was active at `us`, starting shortly before that time. Call
-   * this after `play`.
+   * Generates a permanent network fault that starts shortly before `us`, on the node that handled the event at that
+   * time. Call this after `play`.
    */
   drawEarlierFault(us: number, shapes: readonly string[]): Move[] {
     const { dice, trace, roster, hopUs } = this
@@ -196,7 +202,10 @@ export class AimedRun {
       if (this.limits === null) this.move(burst, { shape, trigger }, atUs, node)
   }
 
-  /** Draws and schedules one move. Returns false if the move is not possible or exceeds the fault limits. */
+  /**
+   * Generates and schedules one random fault or request step. Returns false if the step is not possible or exceeds the
+   * fault limits.
+   */
   private move(tactic: Tactic, origin: MoveOrigin, earliestUs: number, victim?: NodeId): boolean {
     const isSameNode = this.dice.unit() < tactic.sameNodeChance
     const node =
@@ -232,8 +241,8 @@ export class AimedRun {
   }
 
   /**
-   * Ends the oldest active faults when the new move starts, as many as needed to stay within the limits. Returns the
-   * updated moves.
+   * Heals the oldest active faults at the start of the new step, as many as needed to stay within the fault limits.
+   * Returns the updated list of steps.
    */
   private makeRoom(move: Move, maxActive: number): readonly Move[] {
     if (!hasDuration(move.command)) return this.moves
@@ -287,7 +296,10 @@ export class AimedRun {
     return this.actions.get(id)!
   }
 
-  /** Lists the current event's node, then the sender of the message it received and the recipient of `sent`. */
+  /**
+   * Lists the nodes involved in the current event: the node that handled it, the sender of the incoming message, and
+   * the recipient of `sent`.
+   */
   private listInvolved(sent: MessageRef | null): NodeId[] {
     const { trace, world, roster } = this
     const received = trace.message(world.row)

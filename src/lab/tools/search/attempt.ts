@@ -34,17 +34,20 @@ import { detectFailure, type Goal, minWaitUs } from './targets.ts'
 import { spaceOfAttempt } from './traffic.ts'
 
 /**
- * Every nth attempt is a long chaos run with random faults, which finds failures that need a long history. A chaos run
- * costs as much as many targeted runs, so early attempts use fewer of them.
+ * Every nth attempt is a long chaos run with random faults, which finds failures that need a long history. One chaos
+ * run is as expensive as many targeted runs, so chaos runs are less frequent early in the search.
  */
 const CHAOS_EVERY = { early: 24, late: 10 }
 const CHAOS_EVENTS = 50_000
 /**
- * Only this many initial attempts check the fallback goal. That goal is often easy to reach, and confirming it in every
- * attempt would use up the budget.
+ * The number of initial attempts that also check the fallback goal. That goal is often easy to reach, and confirming it
+ * in every attempt would use up the budget.
  */
 const FALLBACK_ATTEMPTS = 40
-/** From this attempt on, the search uses more expensive methods: near-miss continuations and more chaos runs. */
+/**
+ * From this attempt on, the search uses more expensive methods: it continues runs from near misses, and does more chaos
+ * runs.
+ */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
 /**
@@ -149,9 +152,9 @@ function toMoves(interventions: readonly Intervention[]): Move[] {
 }
 
 /**
- * Drops the moves after the failure and confirms the failure, returning null if it is spurious. A harm must still be
- * present at the end of the run, because a write can appear lost and then reappear. A failure attributed to a disabled
- * rule must disappear when that rule is restored.
+ * Drops the steps scheduled after the failure and confirms the failure, returning null if it is spurious. An anomaly
+ * must still be present at the end of the run, because a write can appear lost and then reappear. A failure attributed
+ * to a disabled rule must disappear when that rule is restored.
  */
 export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Meter): FailingRun | null {
   const run = { ...found, moves: trimMoves(found.moves, found.endUs) }

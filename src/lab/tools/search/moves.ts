@@ -1,5 +1,5 @@
-// The types of move that the search can make. They are derived from the engine's faults and from each system's menu
-// actions, so a new system needs no code here.
+// The types of step (`Move`) that the search can inject: faults, client requests and operator commands. They are
+// derived from the engine's faults and from each system's menu actions, so a new system needs no code here.
 
 import type { Command, MessageAct, MessageRef } from '../../../engine/intervention.ts'
 import type { Node } from '../../../engine/node.ts'
@@ -26,12 +26,14 @@ export interface MoveContext extends Roster {
   readonly world: World
   readonly dice: RandomSource
   readonly hopUs: number
-  /** The target server of the move. `peer` is a node that it communicates with. */
+  /** The server that the step targets. `peer` is a node that communicates with that server. */
   readonly node: NodeId
   readonly peer: NodeId
   /** A recently sent message that is still in flight, or null. */
   readonly message: MessageRef | null
-  /** Whether this run may use the menu action with this id. Each run uses only a random subset of the actions. */
+  /**
+   * True if the menu action with this id is enabled in this run. Each run enables only a random subset of the actions.
+   */
   readonly usesAction: (id: string) => boolean
 }
 
@@ -45,7 +47,7 @@ export type MoveKind = FaultKind | 'request' | 'operator' | 'clientCrash'
 
 interface MoveShape {
   readonly kind: MoveKind
-  /** Draws a move of this shape. Returns null if there is no suitable target. */
+  /** Generates a random step of this type. Returns null if there is no suitable target. */
   readonly draw: (context: MoveContext) => DrawnMove | null
 }
 
@@ -150,7 +152,7 @@ function partition(drawShape: (context: MoveContext) => Shape): MoveShape {
   })
 }
 
-/** A move that partitions a group of servers from the others. Clients still reach both sides. */
+/** Defines a fault that partitions a group of servers from the others. Clients can still reach both sides. */
 function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveShape {
   return {
     kind: 'partition',
@@ -164,8 +166,8 @@ function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveSh
 }
 
 /**
- * Creates a move that injects a fault on all links. Every node then counts as faulty, so the fault limits exclude these
- * moves when the configuration is fixed.
+ * Defines a fault that affects all links. Every node then counts as faulty, so the fault limits rule it out when
+ * searching a user's fixed configuration.
  */
 function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
   return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
@@ -200,9 +202,9 @@ function drawDegradation({ sim, world, dice, node, everyone }: MoveContext): Dra
 }
 
 /**
- * Draws a client request, preferring actions with a keyboard shortcut, which are a system's plain read and write. Other
- * actions may use a weaker consistency level than the settings specify, so their failures would say nothing about those
- * settings.
+ * Generates a random client request. Prefers actions with a keyboard shortcut, because those are the system's plain
+ * read and write. Other actions may use a weaker consistency level than the settings specify, so their failures would
+ * say nothing about those settings.
  */
 function drawRequest({ sim, world, dice, clients, servers }: MoveContext): DrawnMove | null {
   const client = world.nodes[world.indexOf[dice.pick(clients)]!]
@@ -215,7 +217,10 @@ function drawRequest({ sim, world, dice, clients, servers }: MoveContext): Drawn
   )
 }
 
-/** By convention `to` names the server that gets a read or a write. The shrinker removes it where it has no effect. */
+/**
+ * Directs a read or write to a specific server, which by convention is named in `to`. The shrinker removes `to` if it
+ * has no effect.
+ */
 function sendTo(command: Command, to: NodeId): Command {
   return isReadOrWrite(command) ? { ...command, order: { ...command.order, to } } : command
 }
@@ -272,7 +277,7 @@ function randomizeAction({ dice, clients }: MoveContext, { command, choice }: No
   return { ...command, node, order: { ...command.order, ...chosen } }
 }
 
-/** Returns the move kind of a command that the search did not generate. */
+/** Classifies a command that the search did not generate itself. */
 export function classifyCommand(command: Command): MoveKind {
   return KINDS_OF_COMMANDS[command.kind] ?? 'operator'
 }

@@ -6,8 +6,9 @@ import { type Meter, runToHorizon } from './replay.ts'
 import { type Candidate, toSpec, withRulesRestored } from './schedule.ts'
 
 /**
- * Returns the time at which another guarantee was violated, or else at which the run diverged from the run with the
- * rules restored. Returns null if the rules made no difference. `played` is the candidate's finished run.
+ * Returns the time of a near miss: the first violation of some other guarantee, or else the point where the run
+ * diverges from the same run with all rules restored. Returns null if the rules made no difference. `played` is the
+ * candidate's finished run.
  */
 export function findNearMissUs(candidate: Candidate, played: World, meter: Meter): number | null {
   const [violation] = played.violations

@@ -30,7 +30,7 @@ export function goalOf({ target, id }: Failure): Goal {
   return { targets: [target], ids: [id] }
 }
 
-/** Returns the horizon up to which the page and `netsplit run` simulate the run. */
+/** Returns the time and event limits for a full-length run, as the page and `netsplit run` would simulate it. */
 export function fullHorizonOf({ place, endUs }: Pick<FailingRun, 'place' | 'endUs'>): Horizon {
   return { untilUs: Math.max(place.scenario.durationUs, endUs), maxEvents: MAX_RUN_EVENTS }
 }

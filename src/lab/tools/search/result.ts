@@ -93,7 +93,7 @@ export function withPlayhead(
   return { ...toDocument(candidate), at: { us: untilUs, row: world.row }, fingerprint: world.fingerprint() }
 }
 
-/** Returns the account that the page would show with its playhead at this position. */
+/** Returns the "What happened" summary that the page would show with its playhead at this position. */
 export async function narrateRun(candidate: Candidate, playhead: Playhead): Promise<Account> {
   return (await explainRun(candidate, playhead)).account
 }

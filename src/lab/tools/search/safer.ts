@@ -1,5 +1,5 @@
 // Looks for a configuration in which the same faults do no harm. A different setting can survive one fault schedule by
-// luck, so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
+// luck, so a candidate is accepted only if a second search finds no guarantee violation and no related anomaly.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Settings } from '../../../engine/process.ts'
@@ -61,8 +61,8 @@ export type SaferSteps<Result = SaferCandidate | null> = Generator<
 /** A candidate runs this many times as long as the failing run, because the failure may only be delayed. */
 export const SAFER_TIME_FACTOR = 1.5
 /**
- * The second search gets this multiple of the first search's events, in order to reject settings that only make the
- * failure rarer.
+ * The second search's event budget, as a multiple of the events that the first search used. The larger budget exposes
+ * settings that only make the failure rarer.
  */
 const RECHECK_FACTOR = 10
 const MIN_RECHECK_EVENTS = 150_000
@@ -74,9 +74,9 @@ const BASE_EVENTS = 500_000
 const MAX_COUNT = 5
 
 /**
- * Returns the first safer configuration, or null, and yields between runs. It tries restoring the rules, then design
- * options, then the settings that give up the fewest guarantees. `foundAfterEvents` is the number of events it took to
- * find the failure.
+ * Returns the first safer configuration, or null, and yields between runs. It first tries restoring the rules, then
+ * changing design options, and finally changing settings, starting with the changes that give up the fewest guarantees.
+ * `foundAfterEvents` is the number of events it took to find the failure.
  */
 export function* findSafer(
   space: SearchSpace,
@@ -145,8 +145,8 @@ function* listCandidates(
 }
 
 /**
- * Widens the goal to any guarantee violation and any harm of the same kind. A setting can waive a guarantee, in which
- * case the failure shows up only as a harm.
+ * Widens the goal to any guarantee violation and any anomaly of the same kind. A setting can waive a guarantee, in
+ * which case the failure shows up only as a client-visible anomaly.
  */
 function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')
@@ -206,7 +206,7 @@ function* breaksAgain(
 }
 
 interface RankedChange {
-  /** If the change alters two settings, the two changes that alter one setting each. */
+  /** For a change that alters two settings, the same change split into two single-setting changes. */
   readonly parts?: readonly RankedChange[]
   readonly changes: Settings
   readonly gains: readonly string[]
@@ -214,8 +214,9 @@ interface RankedChange {
 }
 
 /**
- * Ranks the setting changes to try: every other value of a choice or switch, and any change of one or two settings that
- * adds a guarantee. Ties go to the change closest to the system's defaults, so R = W = 2 ranks before W = 3.
+ * Ranks the setting changes to try: all alternative values of each choice or switch, plus any change to one or two
+ * settings that adds a guarantee. Ties go to the change closest to the system's defaults, so R = W = 2 ranks before W =
+ * 3.
  */
 function rankChanges(sim: Sim, settings: Settings): RankedChange[] {
   const appliesUnder = (changes: Settings) =>

@@ -65,8 +65,8 @@ const REMEDIES: readonly Remedy[] = [
 ]
 
 /**
- * Lists the remedies that keep every node, so that the same faults still apply. Empty unless the setup is an editable
- * design.
+ * Lists the fixes that do not remove any node, so that the same faults can still be injected. Empty unless the setup is
+ * an editable design.
  */
 export async function listDesignChanges(setup: Setup | null): Promise<DesignChange[]> {
   if (setup === null) return []

@@ -1,5 +1,5 @@
-// A candidate run consists of a base document and the moves that the search adds to it. The document itself has no
-// generated interventions.
+// Fault schedules for the search. A candidate run consists of a base document plus the fault and request steps (`Move`)
+// that the search adds. The document itself has no generated interventions.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { type Command, type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
@@ -9,22 +9,25 @@ import { isFault } from '../../explain/impact/isFault.ts'
 import { createGeneratedId } from '../../run/words/actor.ts'
 import type { FaultLimits } from './types.ts'
 
-/** A move is a client request, an operator command, or a fault together with the time at which it is healed. */
+/**
+ * One step of a schedule: a client request, an operator command, or a fault together with the time at which it is
+ * healed.
+ */
 export interface Move {
   readonly atUs: number
   readonly command: Command
-  /** End time. Infinity if the move never ends or has no duration. */
+  /** End time. Infinity if the step never ends or is instantaneous. */
   readonly untilUs: number
-  /** The nodes that count as faulty while the move is active. */
+  /** The nodes that count as faulty while this step is active. */
   readonly victims: readonly NodeId[]
-  /** How the move was generated, so that the shrinker can repeat it in a simpler run. */
+  /** How the step was generated, so that the shrinker can repeat it in a simpler run. */
   readonly origin?: MoveOrigin
 }
 
 export interface MoveOrigin {
   /** A key of `MOVES`. */
   readonly shape: string
-  /** The note, message type or timer that triggered the move. Null if the move was made at a random time. */
+  /** The note, message type or timer that triggered the step. Null if the step was injected at a random time. */
   readonly trigger: string | null
 }
 
@@ -36,7 +39,7 @@ export interface Setup {
 export interface Candidate extends Setup {
   /** Sorted by start time. */
   readonly moves: readonly Move[]
-  /** The actor that the moves are attributed to. Defaults to the search. */
+  /** The actor shown as having performed the steps. Defaults to the search. */
   readonly doer?: 'scenario'
 }
 
@@ -59,8 +62,8 @@ export function toSpec(candidate: Candidate): WorldSpec {
 }
 
 /**
- * Converts moves to interventions. Ids are assigned in time order, so adding a move does not change the ids of earlier
- * ones.
+ * Converts a schedule's steps to interventions. Ids are assigned in time order, so adding a step does not change the
+ * ids of earlier steps.
  */
 export function toInterventions(
   moves: readonly Move[],
@@ -83,7 +86,7 @@ function endCommandOf(command: Command, id: string): Command {
   return command.kind === 'message' ? { ...command, act: 'deliver' } : { kind: 'heal', fault: id }
 }
 
-/** Drops the moves that start after `us`, and makes those that end after `us` permanent. */
+/** Drops the steps that start after `us`. Faults that would be healed after `us` become permanent. */
 export function trimMoves(moves: readonly Move[], us: number): Move[] {
   return moves
     .filter(({ atUs }) => atUs <= us)
@@ -111,8 +114,8 @@ export function losesDisk({ command }: Pick<Move, 'command'>): boolean {
 }
 
 /**
- * True if the moves respect the fault limits. A node that lost its disk may never catch up, so disk losses are limited
- * over the whole run, not only concurrently.
+ * True if the schedule stays within the fault limits. A node that lost its disk may never catch up, so the limit
+ * applies to all disk losses in the run, even if they do not overlap.
  */
 export function isWithinLimits(moves: readonly Move[], { maxFaults, maxFaultyNodes }: FaultLimits): boolean {
   return (

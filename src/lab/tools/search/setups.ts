@@ -24,8 +24,8 @@ import { defaultPlaceOf, type SearchSpace } from './space.ts'
 const MAX_REDRAWS = 12
 
 /**
- * Picks the cluster, settings and seed of one run at random. With `chaos`, uses the settings and topologies of `sweep
- * --chaos` unchanged, plus those that the fault plan requires.
+ * Picks the cluster, settings and seed of one run at random. If `chaos` is given, it uses the same settings and
+ * topologies as `sweep --chaos`, plus any that the fault plan requires.
  */
 export function drawSetup(
   space: SearchSpace,

@@ -1,6 +1,6 @@
 // Shrinks a failing run until it is short enough to follow. Delta debugging (Zeller and Hildebrandt 2002) removes
-// interventions but leaves the run long, so the shrinker also retries the remaining moves in shorter runs, and varies
-// times and seeds.
+// interventions but leaves the run long, so the shrinker also retries the remaining faults and requests in shorter
+// runs, and varies times and seeds.
 
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
@@ -28,19 +28,19 @@ import { drawFocusedTactic, drawSingleFaultTactic } from './tactic.ts'
 import { type Goal, needsOutcome } from './targets.ts'
 import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
 
-/** The cost of a run is its event count plus these weights per move, node and changed setting. */
+/** The cost of a run is its event count plus these weights for each injected step, node and changed setting. */
 const MOVE_COST = 25
 const NODE_COST = 10
 const SETTING_COST = 3
 
-/** Starting a run takes about as long as this many events. */
+/** The overhead of starting a run, expressed as an equivalent number of events. */
 const START_EVENTS = 40
 const MIN_BUDGET = 250_000
 const MAX_BUDGET = 3_000_000
 const BUDGET_PER_EVENT = 200
 /** Shrinking stops after this many consecutive rounds without an improvement. */
 const MAX_IDLE_ROUNDS = 4
-/** A run with more moves or events than this is hard to follow, so it gets a larger budget and more rounds. */
+/** A run with more injected steps or events than this is hard to follow, so it gets a larger budget and more rounds. */
 const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
 const TRIES_PER_ROUND = 60
 /** Limits on the search for a single fault that causes the same failure. */
@@ -154,7 +154,9 @@ export class Shrinker {
     }
   }
 
-  /** Removes every move that the failure does not need, even if the run gets longer as a result. */
+  /**
+   * Removes every injected step that is not needed to reproduce the failure, even if the run gets longer as a result.
+   */
   private *removeUnneeded(): Generator<void> {
     for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; yield) {
       if (!this.tryWithin(this.without(i, 1), fullHorizonOf(this.best))) i++
@@ -185,7 +187,7 @@ export class Shrinker {
     )
   }
 
-  /** Generates a new run with the same kinds of move after the same triggers, sometimes in a simpler setup. */
+  /** Generates a new run that injects the same kinds of step after the same triggers, sometimes in a simpler setup. */
   private aimAgain(): void {
     const { space, best, dice, meter } = this
     const simpler = dice.unit() < 0.5 ? dice.pick(listSimplerSetups(space, best)) : undefined
@@ -199,7 +201,7 @@ export class Shrinker {
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
-    // Remove unneeded moves before comparing costs, because they can make a shorter run look more expensive.
+    // Remove unneeded steps before comparing costs, because they can make a shorter run look more expensive.
     const horizon = { untilUs: run.world.nowUs, maxEvents: run.world.rows + 1 }
     for (let i = (found?.moves.length ?? 0) - 1; found !== null && i >= 0; i--) {
       const fewer = withMoves(

@@ -46,7 +46,7 @@ export interface SearchSpace {
   /** For a whole-system search: the disabled rules. `pinned` holds the settings that must not vary. */
   readonly rules: readonly string[]
   readonly pinned: Settings
-  /** If the user's workload is off, the client think time with which the search turns it on. Otherwise null. */
+  /** The client think time to use when the search enables a workload that the user left off. Otherwise null. */
   readonly trafficEveryUs: number | null
   readonly target: TargetId
   readonly goal: Goal

@@ -1,5 +1,5 @@
-// The parameters of one generated run. Each run uses only a few kinds of move, so that those kinds interact often
-// (Groce et al., "Swarm Testing", ISSTA 2012).
+// The parameters of one generated run. Each run uses only a few kinds of fault and request, so that those kinds
+// interact often (Groce et al., "Swarm Testing", ISSTA 2012).
 
 import type { RandomSource } from '../../../kit/chaos/random.ts'
 import { MS, S } from '../../../kit/util/time.ts'
@@ -13,27 +13,28 @@ export interface Tactic {
   /** Keys of `MOVES`. A key that is listed several times is picked more often. */
   readonly shapes: readonly string[]
   /**
-   * The probability that a kind of landmark is a trigger in this run. `eventShare` is the same for all other kinds of
-   * event.
+   * The probability that each kind of landmark event, such as an election, is chosen as a trigger for this run.
+   * `eventShare` is the probability for all other kinds of event.
    */
   readonly landmarkShare: number
   readonly eventShare: number
   /**
-   * The probability that a trigger is followed by a move. It is lower if the trigger recurs within `rareEvents` events.
+   * The probability of injecting a step after a trigger event. It is lower if the same trigger occurred within the last
+   * `rareEvents` events.
    */
   readonly strikeChance: number
   readonly rareEvents: number
   /**
-   * The probability that a move hits the same node as the previous one. `burstChance` is the probability that it hits
-   * several servers at once.
+   * The probability that a step targets the same node as the previous step. `burstChance` is the probability that a
+   * step targets several servers at once.
    */
   readonly sameNodeChance: number
   readonly burstChance: number
-  /** Triggers that this run always uses, each paired with the move that follows it. */
+  /** Triggers that are always enabled in this run, each paired with the type of step to inject. */
   readonly focus: readonly MoveOrigin[] | null
   /**
-   * The mean interval between randomly timed moves. `requestGapUs` is the same for added requests. Null disables those
-   * moves or requests.
+   * The mean interval between randomly timed steps. `requestGapUs` is the mean interval between added requests. Null
+   * disables those steps or requests.
    */
   readonly moveGapUs: number | null
   readonly requestGapUs: number | null
@@ -41,14 +42,15 @@ export interface Tactic {
   readonly maxMoves: number
   /** After this many faults, only requests and operator commands are added, so they all run under the same faults. */
   readonly maxFaults: number
-  /** The range of fault durations. If null, a fault lasts until it is ended to make room for a later one. */
+  /** The range of fault durations. If null, a fault lasts until a later fault displaces it. */
   readonly durationUs: readonly [min: number, max: number] | null
-  /** Moves start at this time and continue for `activeEvents` events. */
+  /** Injection starts at this time and continues for `activeEvents` events. */
   readonly startUs: number
   readonly activeEvents: number
   readonly strikesAtStart: boolean
   /**
-   * How long the run continues after the last move. `healsAtEnd` decides whether the remaining faults are healed first.
+   * How long the run continues after the last injected step. `healsAtEnd` decides whether the remaining faults are
+   * healed first.
    */
   readonly tailUs: number
   readonly tailEvents: number
@@ -116,8 +118,8 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
 }
 
 /**
- * Draws a tactic that continues from a near miss: a short phase that often reuses the same kinds of move, sometimes
- * followed by a long quiet period.
+ * Generates a tactic that continues from a near miss. It injects steps for a short time, often of the same kinds as
+ * before, and sometimes ends with a long quiet period.
  */
 export function drawContinuation(
   space: SearchSpace,
@@ -140,7 +142,10 @@ export function drawContinuation(
     : tactic
 }
 
-/** Generates a tactic that repeats a failing run's kinds of move, after the same triggers and with similar timing. */
+/**
+ * Generates a tactic that injects the same kinds of step as a failing run, after the same triggers and with similar
+ * timing.
+ */
 export function drawFocusedTactic(
   space: SearchSpace,
   dice: RandomSource,

@@ -1,5 +1,5 @@
-// Failure detection for the search. Harms are read from a run's outcome, so any harm that a system measures can be
-// searched for.
+// Failure detection for the search. Client-visible failures, such as lost writes and outages, are read from a run's
+// outcome, so the search can target any failure that a system measures.
 
 import type { Place } from '../../../document/document.ts'
 import type { World } from '../../../engine/world.ts'
@@ -13,7 +13,7 @@ import type { Failure, TargetId } from './types.ts'
 
 export interface Goal {
   readonly targets: readonly Failure['target'][]
-  /** Ids of the guarantees or harms that count as a failure. Null means all of them. */
+  /** Ids of the guarantees or client-visible anomalies that count as a failure. Null means all of them. */
   readonly ids: readonly string[] | null
 }
 
@@ -36,8 +36,8 @@ export function minWaitUs({ settings }: Pick<World, 'settings'>): number {
 }
 
 /**
- * Lists the targets that apply to a system. `world` is a sample run, whose outcome shows which harms the system
- * measures.
+ * Lists the targets that apply to a system. `world` is a sample run, whose outcome shows which client-visible failures
+ * the system measures.
  */
 export function listTargets(sim: Sim, world: World): TargetId[] {
   const { outcome, details } = measureOutcome(sim, world)
@@ -62,7 +62,7 @@ export function needsOutcome({ targets }: Goal): boolean {
   return targets.some((target) => target !== 'guarantee')
 }
 
-/** Returns a failure for the first of the goal's targets that the run has reached so far, or null. */
+/** Checks the goal's targets in order and returns the first failure that has occurred so far, or null. */
 export function detectFailure(goal: Goal, candidate: Candidate, world: World): Failure | null {
   const { sim } = candidate.place
   let measured: RunOutcome | undefined

@@ -14,7 +14,9 @@ import type { SearchSpace } from './space.ts'
  * produce shorter counterexamples.
  */
 const FIRST_TRAFFIC_ATTEMPT = 64
-/** The minimum number of attempts, so that even the smallest budget includes some with the workload on. */
+/**
+ * The minimum number of attempts. It ensures that even the smallest budget includes some attempts with the workload on.
+ */
 export const MIN_TRAFFIC_ATTEMPTS = FIRST_TRAFFIC_ATTEMPT + 32
 const PROBE = { untilUs: 30_000_000, maxEvents: 20_000 }
 

@@ -61,8 +61,8 @@ export interface FaultLimits {
 export interface SearchRequest {
   readonly subject: SearchSubject
   /**
-   * For a run, the default is `any`. For a system, the default is the guarantees that its disabled rules protect, or
-   * else all guarantees.
+   * When searching a run, the default is `any`. When searching a whole system, the default is the guarantees that
+   * depend on the disabled rules, or else all guarantees.
    */
   readonly target?: TargetId | undefined
   readonly faults?: readonly FaultKind[] | undefined
@@ -92,7 +92,7 @@ export interface SearchProgress {
 
 export interface Failure {
   readonly target: Exclude<TargetId, 'any'>
-  /** The id of the guarantee, or the kind of harm. */
+  /** The id of the violated guarantee, or the kind of client-visible failure. */
   readonly id: string
   /** A short description, such as "1 acknowledged write lost". */
   readonly text: string
@@ -144,7 +144,10 @@ export interface FailureFound {
   readonly link: string
   /** A link to the same run, with a story that leads from the start to the failure. */
   readonly walkthrough: string
-  /** Number of moves in the run, including added client requests. A fault and its heal count as one. */
+  /**
+   * Number of faults, operator commands and client requests that the search added. Injecting and healing a fault count
+   * as one.
+   */
   readonly interventions: number
   /** Number of events up to the playhead. */
   readonly events: number

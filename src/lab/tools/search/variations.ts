@@ -18,8 +18,8 @@ export function withMoves({ place, document }: Candidate, moves: readonly Move[]
 }
 
 /**
- * Lists candidates with the same moves and either one node fewer or some settings reset to their defaults. Empty for a
- * user's own run.
+ * Lists candidates with the same fault schedule and either one node fewer or some settings reset to their defaults.
+ * Empty for a user's own run.
  */
 export function listSimplerSetups(space: SearchSpace, run: Candidate): Candidate[] {
   if (space.fixed !== null) return []
@@ -79,7 +79,10 @@ function withoutSettings({ place, document, moves }: Candidate, keys: readonly s
   return { place, document: { ...document, settings }, moves }
 }
 
-/** Removes a span of time. Start and end times inside the span move to its beginning. */
+/**
+ * Cuts an interval out of the schedule and shifts later steps earlier. Start and end times inside the interval are
+ * moved to its beginning.
+ */
 function closeGap(moves: readonly Move[], fromUs: number, lengthUs: number): Move[] {
   const shift = (us: number) => (us <= fromUs ? us : Math.max(fromUs, us - lengthUs))
   return moves.map((move) => {
@@ -88,7 +91,9 @@ function closeGap(moves: readonly Move[], fromUs: number, lengthUs: number): Mov
   })
 }
 
-/** Keeps only the moves shortly before the failure, shifts them to the start of the run, and draws a new seed. */
+/**
+ * Keeps only the steps injected shortly before the failure, shifts them to the start of the run, and picks a new seed.
+ */
 export function drawEnding(run: FailingRun, dice: RandomSource): Candidate {
   const fromUs = Math.max(0, run.endUs - drawLogUniform(dice, 50_000, 3_000_000))
   const moves = run.moves.filter(
@@ -127,7 +132,7 @@ const nudge: Variation = (run, dice) =>
     return [{ ...move, atUs, untilUs: Math.max(atUs + 1, move.untilUs + dice.pick([0, byUs])) }]
   })
 
-/** Removes the time from one move to a later one, together with the moves in between. */
+/** Removes a random range of consecutive steps, and shifts the later steps earlier to close the gap. */
 const removeSpan: Variation = (run, dice) => {
   const first = dice.integer(0, run.moves.length - 1)
   const next = first + drawLogUniform(dice, 1, run.moves.length)
@@ -177,7 +182,7 @@ function changeOne(run: FailingRun, dice: RandomSource, change: (move: Move) => 
 }
 
 /**
- * Lists cosmetic variants of a move: without an end, without a target server, or with times rounded to whole
+ * Lists simpler-looking variants of a step: never healed, without a target server, or with times rounded to whole
  * milliseconds.
  */
 export function listTidierMoves(move: Move): Move[] {

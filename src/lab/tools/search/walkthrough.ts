@@ -1,5 +1,5 @@
-// Turns a generated run into a story that the page can step through, using the lines of its account and the replies to
-// clients.
+// Turns a generated run into a story that the user can step through. The steps come from the run's "What happened"
+// summary and from the replies to clients.
 
 import { type RunDocument, withStory } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
@@ -16,7 +16,7 @@ export interface Script {
   readonly title: string
   /** The caption of the first step. */
   readonly opening: string
-  /** The caption of the last step. If null, `verdict` is used unless that event already has a step. */
+  /** The caption of the last step. If null, `verdict` is used instead, unless the final event already has a step. */
   readonly closing: string | null
   /** Shown with the last step: "1 acknowledged write lost". */
   readonly verdict: string
@@ -32,7 +32,10 @@ export interface Script {
 }
 
 const MAX_REPLIES = 6
-/** If a run has more replies than this, its last few replies say nothing about the failure, so no reply gets a step. */
+/**
+ * If a run has more replies than this, the last few are unlikely to be related to the failure, so the story shows no
+ * replies.
+ */
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
 
@@ -85,9 +88,9 @@ function isConfiguration(id: string): boolean {
 }
 
 /**
- * Returns extra steps for context. An account omits successes, such as the acknowledgement of a write that is later
- * lost, so recent replies are added. If the failure needs no fault, the account is empty and the protocol's own notes
- * are used.
+ * Returns extra steps for context. The "What happened" summary omits successes, such as the acknowledgement of a write
+ * that is later lost, so recent replies are added. If the failure needs no fault, the summary is empty, so the
+ * protocol's own notes are used instead.
  */
 function listContext(
   { place: { sim } }: Candidate,

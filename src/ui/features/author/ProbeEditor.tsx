@@ -16,8 +16,7 @@ interface Offer {
 }
 
 /**
- * Lists the probes that this system supports. Systems under load record no client history, so they get no client
- * probes.
+ * Lists the probes that this system supports. Load simulations record no client history, so they have no client probes.
  */
 function offersFor({ flow, promises, nodes }: Frame, hasLeader: boolean): readonly Offer[] {
   const ofClients: readonly Offer[] = [

@@ -1,5 +1,5 @@
-// Edits a story's question at the size at which it will be displayed. The author sets the text, the options, the
-// correct answer, and the time after which the run is hidden.
+// Edits a story's question, using the same text size as the audience will see. The author sets the text, the options,
+// the correct answer, and the time after which the run is hidden.
 
 import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'

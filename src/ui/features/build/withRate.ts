@@ -5,7 +5,9 @@ import { setOption } from '../../../design/edit.ts'
 import { parseDesign } from '../../../design/legacy/grammar2/parse.ts'
 import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 
-/** Rates are clamped to this value. The lab still rejects a rate this high, with its own explanation. */
+/**
+ * Rates are clamped to this value. It is still too high to simulate, so the lab rejects it with its own error message.
+ */
 const MAX_TYPED_PER_S = 1_000_000_000
 
 /** Sets the request rate of the design's first `users` component. The design must be runnable. */

@@ -1,4 +1,5 @@
-// The controls at the end of the Design page's bottom row: the cost, and Grade (or Hand in, for a candidate).
+// The controls at the end of the Design page's bottom row: the cost and the "Grade" button, which is labelled "Hand in"
+// for an interview candidate.
 
 import { ClipboardCheck, Send } from 'lucide-react'
 import { useEffect } from 'react'

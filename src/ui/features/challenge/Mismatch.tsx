@@ -11,7 +11,7 @@ export function Mismatch({ brief }: { readonly brief: ChallengeBrief }) {
   const editor = useEditor()
   const text = useSubmission()
   const priced = useCost()
-  // A link without a grammar version opens the previously released starting design, which may be outdated.
+  // A link without a grammar version opens the starting design from an earlier release, which may be outdated.
   const isUntouched = useLabPart(({ tree }) => {
     const branch = tree?.versions[tree.at]?.branches.find(({ id }) => id === tree.current)
     return branch?.document.line === undefined

@@ -1,4 +1,4 @@
-// The challenge of the open scenario, and the design that is submitted to it.
+// Hooks for the open scenario's challenge and for the design that will be submitted.
 
 import { useEffect, useState } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'

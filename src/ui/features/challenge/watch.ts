@@ -13,7 +13,7 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   const { watch } = requirement
   if (watch === null) return
   player.pause()
-  // Rewind first, because returning to the design replays it up to its playhead.
+  // Rewind first. When the user returns to the design, its run is replayed up to the saved playhead.
   await lab.seek({ to: 'opening' })
   const design = { link: await linkHere(workspace), kept: toStoredSession(lab.getState()) }
   if (routeOf(location.hash).page === 'lab') await addHistoryEntry(workspace)

@@ -15,8 +15,8 @@ export function ClusterLine({
 }) {
   const workspace = useWorkspace()
   const { line, kit, grammar } = sketch
-  // `over` is the line that the typed text was based on. The typed text is discarded once another edit changes that
-  // line.
+  // `over` is the cluster text as it was when the user started typing. If another edit changes the cluster text, the
+  // typed text is discarded.
   const [typed, setTyped] = useState<{ readonly over: string; readonly text: string } | null>(null)
   const text = typed?.over === line ? typed.text : line
   const isChanged = text !== line

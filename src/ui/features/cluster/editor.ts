@@ -54,7 +54,7 @@ export function remove(workspace: Workspace, name: string): void {
 
 /**
  * Moves a node to a region, or to a new region if `name` is null. If the cluster has no regions yet, all nodes are
- * moved, because a cluster that has regions cannot run with nodes outside them.
+ * moved, because once a cluster has regions, every node must be in one.
  */
 export function moveToRegion(workspace: Workspace, id: string, name: string | null): void {
   const { cluster } = sketchOf(workspace.lab)

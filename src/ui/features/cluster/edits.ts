@@ -30,8 +30,8 @@ export function newNode(cluster: Cluster, { name, prefix, most }: NodeKind): Clu
 }
 
 /**
- * Replaces the nodes and updates the regions. Empty regions are removed, and a new region's latency to the others is
- * set to the median.
+ * Replaces the nodes and updates the regions. Empty regions are removed. Latencies to a new region default to the
+ * median of the existing inter-region latencies.
  */
 function withNodes(cluster: Cluster, nodes: readonly ClusterNode[]): Cluster {
   const used = nodes.flatMap(({ region }) => region ?? [])

@@ -1,5 +1,5 @@
-// The cluster being edited. An edit is shown immediately and then sent to the lab. An edit that cannot run stays here
-// as a draft, with its error, until a later edit makes it valid.
+// The cluster being edited. An edit is shown immediately and then sent to the lab. If the edited cluster cannot run, it
+// is kept here as a draft, with its error, until a later edit makes it valid.
 
 import type { Cluster, ClusterKit } from '../../../kit/cluster/cluster.ts'
 import { readCluster, writeCluster } from '../../../kit/cluster/text.ts'

@@ -14,8 +14,8 @@ export interface CoursePosition {
 }
 
 /**
- * Prefers `entered`, the course that the user came from, if it contains the lesson. Otherwise uses the first course
- * that does.
+ * Finds a lesson's position in a course. Uses `entered`, the course that the user came from, if it contains the lesson.
+ * Otherwise uses the first course that contains the lesson.
  */
 export function findCoursePosition(
   courses: readonly Course[],

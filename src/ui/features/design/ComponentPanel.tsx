@@ -150,8 +150,8 @@ function Calls({ component: { name, kind }, model }: Props) {
 }
 
 /**
- * Lists the state of each replica. The canvas itself shows these states only if it is large and the database has one
- * shard.
+ * Lists the state of each replica. The canvas shows these states only if there is enough room and the database has a
+ * single shard.
  */
 function ReplicaStates({ name }: { readonly name: string }) {
   const { flow, cluster } = useSampledFrame()

@@ -85,7 +85,7 @@ function Panel({ model, selection, brief, isTextOpen }: PanelProps) {
   )
 }
 
-/** Lists the parser's assumptions. Expanded while the text panel is open, so that they do not go unnoticed. */
+/** Lists the parser's assumptions. The list is expanded while the text panel is open, so that the user notices them. */
 function Assumptions({
   model: { notices },
   isOpen,

@@ -1,4 +1,4 @@
-// The design as text, in sync with the canvas. It is applied whenever typing pauses.
+// The design as text, kept in sync with the canvas. Edits are applied whenever the user pauses typing.
 
 import { useEffect, useRef, useState } from 'react'
 import { serializeMermaid } from '../../../design/legacy/grammar2/serialize.ts'

@@ -15,7 +15,7 @@ export interface EditorState {
   readonly text: string
   /** The model of `text`, or of the last text that could be parsed. */
   readonly model: DesignModel | null
-  /** Why the text cannot be parsed, or else why it cannot run. */
+  /** The parse error or, if the text parses, the reason why the design cannot run. */
   readonly problem: LineProblem | null
   readonly isParsed: boolean
   /** The selected component (kind 'node') or connection (kind 'link'). */
@@ -105,8 +105,8 @@ export class Editor {
   }
 
   /**
-   * Returns false and shows a notice if the text would mean something else in the latest grammar, which the grader
-   * uses.
+   * Checks that the text means the same in the latest grammar, which the grader uses. If it does not, shows a notice
+   * and returns false.
    */
   async checkGrammar(): Promise<boolean> {
     const isOld = await this.enqueue(() => this.needsUpgrade())

@@ -29,8 +29,8 @@ export function addAt(kind: Kind, target: StageItem | null): Edit {
 }
 
 /**
- * Connects a new component at the drop target. Users only make calls and databases only receive them, so neither is
- * inserted into a connection.
+ * Connects a new component at the drop target. A `users` component only makes calls and a database only receives them,
+ * so neither can be inserted into the middle of a connection.
  */
 function attach(design: Design, name: string, kind: Kind, target: StageItem | null): DesignEditResult {
   const unconnected: DesignEditResult = { ok: true, value: design }
@@ -61,8 +61,8 @@ function attach(design: Design, name: string, kind: Kind, target: StageItem | nu
 /** Inserts a component between `calls` and their callee. The calls keep their order and options. */
 function insert(design: Design, name: string, calls: readonly Connection[], to: string): DesignEditResult {
   const connections = design.connections.map((call) => (calls.includes(call) ? { ...call, to: name } : call))
-  // Put the new component just before its callee. The text lists components in order, so this keeps the calls written
-  // as a single chain.
+  // Put the new component just before its callee. The design text lists components in this order, so the calls can
+  // still be written as a single chain.
   const components = design.components.slice(0, -1)
   components.splice(
     components.findIndex((each) => each.name === to),

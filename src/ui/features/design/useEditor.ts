@@ -17,7 +17,7 @@ export function useOpenEditor(): Editor {
   editors.set(run, editor)
   const key = useLabPart(({ line, tree }) => `${tree?.at} ${line?.text}`)
   const draft = useViewPart((view) => view.draft)
-  // Deliberate extra dependencies: dialogs and scripts change the design too.
+  // `key` and `draft` are deliberate extra dependencies, because dialogs and scripts can also change the design.
   useEffect(() => void editor.sync(), [editor, key, draft])
   return editor
 }

@@ -29,7 +29,7 @@ export function Chart({ metric: { title, unit, values, others }, intervalMs, fau
   const top = Math.max(MIN_TOP[unit], ...[values, ...others].flat().map(Number))
   const y = scaleLinear([0, top], [height - MARGIN.bottom, MARGIN.top]).nice(4)
   const middle = (i: number) => x((i + 0.5) * intervalMs)
-  // With round caps, a sample between two gaps shows as a dot.
+  // Round line caps make an isolated sample visible as a dot.
   const trace = (series: Timings) =>
     line<number | null>(
       (_, i) => middle(i),

@@ -27,7 +27,10 @@ export function listClientMetrics({ clients, intervalMs }: Evidence): Metric[] {
   return [rate('Successful requests', clients.succeeded), rate('Failed requests', clients.failed)]
 }
 
-/** Lists a node's metrics. Omits those that no node of its kind has, such as fsync time for nodes without a disk. */
+/**
+ * Lists a node's metrics. A metric is omitted if no node of this kind reports it, such as fsync time for nodes without
+ * a disk.
+ */
 export function listNodeMetrics({ nodes, intervalMs }: Evidence, node: NodeEvidence): Metric[] {
   const compare = createMetricBuilder(nodes, node)
   return [

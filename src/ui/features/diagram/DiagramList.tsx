@@ -19,7 +19,7 @@ interface Props {
 export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }: Props) {
   const workspace = useWorkspace()
   const [hasFocus, setHasFocus] = useState(false)
-  // Following the playhead forces a browser layout, so a hidden list follows it only while focused.
+  // Scrolling to the playhead forces a reflow, so a hidden list does it only while it has the focus.
   const current = useLabPart(({ frame }) => (isShown || hasFocus ? frame.row : -1))
   const { lineAt, want } = useFeed()
   if (rows === 0) return null

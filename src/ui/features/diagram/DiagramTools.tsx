@@ -125,8 +125,8 @@ function ShownMenu({ model, set }: Pick<Props, 'model' | 'set'>) {
   const { nodes } = model.columns
   const hidden = hiddenMarks.length + hiddenNodes.length
   const shownMarks = MARKS.filter((mark) => !hiddenMarks.includes(mark))
-  // The message kinds listed after heartbeats in `MARKS` are rare. Offer such a kind only if the run contains it or it
-  // is currently hidden.
+  // In `MARKS`, all message kinds after heartbeats are rare. Include a rare kind in the menu only if it occurs in the
+  // run or the user has hidden it.
   const offered = MARKS.filter(
     (mark, code) =>
       code <= HEARTBEAT || hiddenMarks.includes(mark) || model.columns.messages.mark.includes(code),

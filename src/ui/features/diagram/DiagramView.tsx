@@ -83,8 +83,8 @@ export function DiagramView() {
 }
 
 /**
- * The length of a page, in one-way message latencies. It spans a few round trips, so individual messages stay
- * distinguishable.
+ * The length of the visible time window (a page), as a multiple of the one-way message latency. It spans a few round
+ * trips, so individual messages stay distinguishable.
  */
 const PAGE = { latencies: 36, minUs: 400_000 }
 

@@ -34,7 +34,7 @@ export function BranchesDialog({ rename }: { rename: string | null }) {
   )
 }
 
-/** Lists the branches that were set aside. Showing one moves it back to the main list. */
+/** Lists the branches that were evicted from the main list. Showing a branch moves it back to that list. */
 function SetAsideBranches({ aside }: Pick<LabState, 'aside'>) {
   const { lab, view } = useWorkspace()
   const show = (id: string) => () => {

@@ -1,5 +1,5 @@
-// The "Was it luck?" dialog. It simulates 200 random futures of the current moment on all cores, and any of them can be
-// opened.
+// The "Was it luck?" dialog. It uses all cores to do 200 Monte Carlo runs, which continue from the current moment with
+// different seeds. The user can open any of these runs.
 
 import { useEffect, useState } from 'react'
 import {
@@ -127,7 +127,7 @@ function Row({ title, count, of, number, isBroken = false }: RowProps) {
   )
 }
 
-/** Opens a future by injecting the one intervention that distinguishes it from the current run: a change of seed. */
+/** Opens a Monte Carlo run by injecting its seed change, which is its only difference from the current run. */
 function OpenButton({ number, label }: { number: number; label: string }) {
   const { lab, view } = useWorkspace()
   const open = () => {
@@ -144,13 +144,16 @@ function OpenButton({ number, label }: { number: number; label: string }) {
 interface FuturesState {
   readonly futures: readonly Future[]
   readonly isDone: boolean
-  /** The error that stopped the simulation of futures, or null. */
+  /** The error that stopped the Monte Carlo runs, or null. */
   readonly problem: string | null
 }
 
 const NONE: FuturesState = { futures: [], isDone: false, problem: null }
 
-/** Collects futures as they finish. Closing the dialog stops the simulation, and `again` restarts it. */
+/**
+ * Collects the results of Monte Carlo runs as they finish. Closing the dialog stops the simulation, and `again`
+ * restarts it.
+ */
 function useFutures(): FuturesState & { readonly again: () => void } {
   const { lab, startFutures } = useWorkspace()
   const [found, setFound] = useState(NONE)

@@ -24,7 +24,7 @@ const NAVIGATION_KEYS = /^(Arrow|Page)(Up|Down)$|^End$/
 
 export function Palette() {
   const workspace = useWorkspace()
-  // Subscribe to the catalog, because the actions include opening lessons.
+  // Subscribe to the catalog, because the palette has an action to open each lesson.
   useCatalogue()
   const terms = useTerms()
   const actions = paletteActions(workspace, useOffers())
@@ -39,7 +39,7 @@ export function Palette() {
   )
 }
 
-/** A palette of the runs that the current run can be compared with. */
+/** A palette for choosing the run to compare with the current run. */
 export function ComparePalette() {
   return (
     <Finder title="Compare with" hint="A branch, a setting, a rule" all={compareActions(useWorkspace())} />
@@ -61,8 +61,8 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   const [isWhole, setWhole] = useState(false)
   const list = useRef<HTMLDivElement>(null)
   const actions = rankActions([...all, ...(more?.(typed) ?? [])], typed, findLesson?.(typed))
-  // List one more item per typed character, to force the menu to refocus. It focuses its first item only when that item
-  // or the item count changes.
+  // List one more item per typed character, so that the item count changes. This forces the menu to focus its first
+  // item, which it does only when that item or the count changes.
   const listed = isWhole ? actions : actions.slice(0, INITIAL_ITEM_COUNT + typed.length)
   const type = (text: string) => {
     setTyped(text)

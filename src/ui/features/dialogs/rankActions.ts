@@ -2,7 +2,7 @@
 
 import type { Action } from '../../actions/action.ts'
 
-/** The lesson that introduces the term that was typed. */
+/** The lesson that introduces the glossary term in the query. */
 export interface MainLesson {
   readonly actionId: string
   readonly isMisspelled: boolean

@@ -1,5 +1,5 @@
-// The "Find a failure" dialog. The search starts with its defaults on opening, and restarts when the target or the
-// faults change.
+// The "Find a failure" dialog. The search starts with default options as soon as the dialog opens, and restarts when
+// the target or the faults change.
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup } from 'react-aria-components'

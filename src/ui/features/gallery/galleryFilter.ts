@@ -10,7 +10,7 @@ import { stem, wordsOf } from '../glossary/tokenize.ts'
 export interface TermMatch {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
-  /** True if the query matched only one of the term's search keywords, not its names or its main lesson. */
+  /** True if the query matched just a search keyword of the term, rather than one of its names or its main lesson. */
   readonly isRelated: boolean
 }
 
@@ -28,7 +28,7 @@ const MAX_INEXACT_TERMS = 2
 export function searchGallery(catalogue: readonly GallerySection[], sought: string): GalleryResults {
   const { terms, by } = lookUp(sought)
   const having = findMatchingLessons(catalogue, sought, by === 'name')
-  // The query matches lessons as typed, so ignore the fuzzy term matches.
+  // Some lessons match the query exactly as typed, so ignore the fuzzy matches against glossary terms.
   if (by === 'guess' && having.length > 0) return { answers: [], others: [], rest: having }
   const told = by === 'name' ? terms : terms.slice(0, MAX_INEXACT_TERMS)
   const cards = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map((card) => [card.id, card])))

@@ -11,8 +11,8 @@ import { lookUp } from './lookUp.ts'
 import './glossary.css'
 
 /**
- * `named` is the term to scroll to, given as any of its names and URL-encoded. If it is null, the page starts at the
- * top.
+ * `named` is the URL-encoded name of the term to scroll to. Any of the term's names is accepted. If `named` is null,
+ * the page starts at the top.
  */
 export function Glossary({ named }: { readonly named: string | null }) {
   const catalogue = useCatalogue()
@@ -70,8 +70,8 @@ function safeDecode(text: string): string {
 }
 
 /**
- * Returns the related names to display. Keywords that are substrings of a longer name exist only for search and are
- * omitted.
+ * Returns the related names to display. A keyword that is a substring of a longer name is omitted, because it exists
+ * only for search.
  */
 function relatedNames({ names, also }: Term): readonly string[] {
   const all = [...names, ...also]

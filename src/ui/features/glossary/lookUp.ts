@@ -41,7 +41,8 @@ export function lookUp(sought: string): TermLookup {
 }
 
 /**
- * Whether the query matches one of the term's own names, even partly or misspelled, rather than only a search keyword.
+ * True if the query matches one of the term's names, allowing for partial input and typos. Search keywords do not
+ * count.
  */
 export function isNameOf({ names }: Term, query: string): boolean {
   const typed = wordsOf(query).map(stem).join('')
@@ -54,7 +55,10 @@ function termsOf(names: readonly Name[]): readonly Term[] {
   return [...new Set(names.map(({ term }) => term))]
 }
 
-/** Returns the names in which every query word is a prefix of some word. Names that start with the query come first. */
+/**
+ * Finds names by prefix: each query word must be a prefix of some word in the name. Names that start with the query
+ * come first.
+ */
 function matchPrefixes(words: readonly string[], whole: string): readonly Name[] {
   if (whole.length < MIN_PREFIX_LENGTH) return []
   const found = NAMES.filter((name) => words.every((word) => name.words.some((own) => own.startsWith(word))))

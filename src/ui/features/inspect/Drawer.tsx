@@ -14,7 +14,7 @@ import { InspectPanel } from './InspectPanel.tsx'
 import { Splitter } from './Splitter.tsx'
 
 interface Props {
-  /** The kind of transport bar below the drawer. The drawer adds any playback controls that the bar lacks. */
+  /** The kind of playback bar below the drawer. The drawer adds any playback controls that the bar lacks. */
   readonly transport: 'full' | 'play' | 'steps'
 }
 

@@ -55,7 +55,7 @@ function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly 
   )
 }
 
-/** Hides the history while viewing as a single node, because one node cannot know every client's operations. */
+/** Hides the client history in a node's local view, because one node cannot know every client's operations. */
 function Clients() {
   const isSeen = useLabPart(({ seen }) => seen !== null)
   if (isSeen) return <Fitted figure={TimeView} />

@@ -135,9 +135,7 @@ function ViewSwitch({ current }: { readonly current: PlacementView }) {
   )
 }
 
-/**
- * Selects the measure that the ring's bars show. The replica count is omitted for a cache tier, which has no replicas.
- */
+/** Selects which metric the ring's bars show. The replica count is omitted for a cache tier, which has no replicas. */
 function BarsSwitch() {
   const { view } = useWorkspace()
   const { bars } = useView()

@@ -7,7 +7,8 @@ import { useWorkspace } from '../../state/workspace.ts'
 
 const MIN_PX = 120
 /**
- * The maximum height, matching shell.css: a share of the window height, minus room for the header and the transport.
+ * The maximum height, matching shell.css: a fraction of the window height, minus room for the header and the playback
+ * bar.
  */
 const MAX_HEIGHT = { share: 0.8, lessPx: 200 }
 const STEP_PX = 24

@@ -1,4 +1,4 @@
-// A lesson's part of the transport bar: the caption, and the labels and actions of the Back and Next buttons.
+// The lesson's controls in the playback bar: the caption, and the labels and actions of the Back and Next buttons.
 
 import { type Ref, useEffect, useState } from 'react'
 import { describeRequests } from '../../../kit/outcome/text.ts'
@@ -132,7 +132,7 @@ function summarize({ run, frame, canUndo, scenario, isOwnStory }: LabState): str
 function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
   const withLabels = useNodeLabels()
   const isExperiment = useLabPart(({ run }) => run.experiment !== undefined)
-  // Lesson captions reveal things that a single node cannot know, so they are replaced while viewing as one node.
+  // Lesson captions reveal things that a single node cannot know, so they are replaced in a node's local view.
   const viewer = useLabPart(({ seen }) => seen?.node ?? null)
   const isTakeaway = phase === 'takeaway' && viewer === null
   const caption = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))

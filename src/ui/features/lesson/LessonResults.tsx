@@ -1,5 +1,5 @@
-// The results below the stage: the worst harm so far and, at the step that reveals the answer, whether the prediction
-// was right.
+// The results below the stage. They show the worst client-visible failure so far. At the step that reveals the answer,
+// they also show whether the prediction was right.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import { SelectionTools } from '../../actions/SelectionTools.tsx'
@@ -37,7 +37,10 @@ export function LessonResults() {
   )
 }
 
-/** Shows the candidate's answer, which is the first thing an interviewer looks for in a returned link. */
+/**
+ * Shows the candidate's answer. It is the first thing that an interviewer looks for when the candidate sends the link
+ * back.
+ */
 function GivenAnswer({ state: { prediction, run } }: { readonly state: LabState }) {
   const options = run.predict?.options ?? []
   const answer =

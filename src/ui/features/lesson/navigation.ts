@@ -52,7 +52,8 @@ const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>>
 }
 
 /**
- * Extends the recording to cover the effects of a fault injected near its end, by seeking past those effects and back.
+ * If a fault was injected near the end of the recording, extends the recording to cover its effects. It does so by
+ * seeking past those effects and then back.
  */
 async function recordExperiment({ lab }: Workspace): Promise<void> {
   const { run, frame } = lab.getState()
@@ -75,7 +76,7 @@ export function moveInLesson(workspace: Workspace, move: LessonMove): void {
     }
     if (move === 'NEXT') await recordExperiment(workspace)
     const effect = findLessonEffect(findLessonPosition(lab.getState(), view.get().summedUp), move)
-    // In a set list, Back from the first step goes to the previous story.
+    // When playing a set list (a playlist of stories), Back on the first step goes to the previous story.
     return effect === null ? goToAdjacentStory(-1) : EFFECTS[effect](workspace)
   }
   queueMove(run)

@@ -1,4 +1,4 @@
-// Shows what clients experienced up to the playhead. Each harm links to its first event.
+// Shows what clients experienced up to the playhead. Each kind of failure links to its first occurrence.
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { describeHarm, describeRequests, describeService } from '../../../kit/outcome/text.ts'

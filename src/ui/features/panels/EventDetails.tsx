@@ -126,7 +126,7 @@ interface LinkProps {
   readonly line: FeedLine
   readonly isHere: boolean
   readonly isTold: boolean
-  /** Whether to also show the rule from the paper and the raw message. */
+  /** Whether to also show the raw message and the relevant rule from the protocol's paper. */
   readonly isDetailed: boolean
   readonly onGo: () => void
 }

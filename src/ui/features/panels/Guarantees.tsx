@@ -67,7 +67,7 @@ function GuaranteeList({ promises, isHarmed }: { promises: readonly GuaranteePic
   )
 }
 
-/** Groups the guarantees that do not apply under the current settings, by the reason why they do not apply. */
+/** Lists the guarantees that do not apply under the current settings, grouped by reason. */
 function groupUnofferedByReason(promises: readonly GuaranteePicture[]) {
   const groups = new Map<string, string[]>()
   for (const { notMade: why, title, broken } of promises)

@@ -1,4 +1,4 @@
-// Shows what one node knows: its own state, and the last message from each other node with its age.
+// Shows what one node knows: its own state, the last message from each other node, and the age of that message.
 
 import type { PeerSummary } from '../../../lab/explain/localView/picture.ts'
 import { formatSimTime } from '../../base/format.ts'

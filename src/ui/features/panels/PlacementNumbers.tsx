@@ -1,4 +1,4 @@
-// Key figures for the latest placement change: the share of keys moved, against the minimum needed.
+// Summary statistics for the latest placement change: the fraction of keys moved, compared with the minimum needed.
 
 import { maxOverMean, type RingModel } from '../../figures/ring/model.ts'
 import { bytesProgressText, groupedNumberText, loadRatioText, percent } from '../../figures/ring/numbers.ts'
@@ -17,7 +17,7 @@ export function PlacementNumbers({ model }: { readonly model: RingModel }) {
   )
 }
 
-/** Returns [title, value] pairs, with the headline figure first. */
+/** Returns [title, value] pairs, with the most important statistic first. */
 export function placementFiguresOf({ picture, totals }: RingModel): readonly (readonly [string, string])[] {
   const { moved, ideal, change, nodes } = picture
   if (moved === null || ideal === null || change === null) {

@@ -123,7 +123,10 @@ function ComparedSummary({ here, there, names }: Props & { readonly there: RingM
   )
 }
 
-/** Counts the keys present in both runs whose primary owner differs, as "N of M". */
+/**
+ * Counts the keys that have a different primary owner in the two runs, formatted as "N of M". Only keys present in both
+ * runs are counted.
+ */
 function differingOwnersText(here: RingModel, there: RingModel): string {
   const theirs = new Map(there.picture.keys.map((key) => [key.key, ownerIn(there, key.owners[0])]))
   const both = here.picture.keys.filter(({ key }) => theirs.has(key))

@@ -65,8 +65,8 @@ function Rules() {
 }
 
 /**
- * Links to a lesson that shows what disabling the rule breaks. That failure usually needs a specially constructed event
- * order.
+ * Links to a lesson that shows what breaks when the rule is disabled. The failure usually needs a carefully constructed
+ * sequence of events.
  */
 function RunLink({ rule }: { rule: RuleSwitch }) {
   const { sim, task, isHanded } = useLab()

@@ -1,5 +1,5 @@
-// Compares all sharding schemes on the same keys and membership change, and draws the selected scheme's placement. Node
-// and key counts may exceed those of any run.
+// Compares all sharding schemes on the same keys and membership change, and draws the selected scheme's placement. It
+// supports more nodes and keys than a simulated run can have.
 
 import { useState } from 'react'
 import type { PlacingPicture } from '../../../kit/pictures/placement.ts'
@@ -193,7 +193,10 @@ function titlesOf(hasHeir: boolean): readonly string[] {
   return ['scheme', 'keys moved', 'share', 'unnecessary', 'max / fair share', 'spread', ...heir]
 }
 
-/** Returns a scheme's table cells. "Unnecessary" movement is between nodes that neither joined nor left. */
+/**
+ * Returns a scheme's table cells. A key's move counts as "unnecessary" if it is between two nodes that neither joined
+ * nor left.
+ */
 function cellsOf(placing: PlacingPicture | undefined): readonly string[] {
   if (placing === undefined) return ['…', '', '', '', '']
   const { ring, keys, needless, maxOverMeanBefore, maxOverMean, sdOverMean, heir } = placing

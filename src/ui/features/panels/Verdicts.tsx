@@ -1,5 +1,5 @@
-// Consistency verdicts on the client history, one per line. A violated one expands to show its evidence as a diagram
-// and as text.
+// Results of the consistency checks on the client history, one per line. A failed check expands to show its evidence as
+// a diagram and as text.
 
 import type { OperationRemark, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'

@@ -1,5 +1,5 @@
-// Pure layout for a virtualized list. Browsers limit element height to some ten million pixels, so a taller list scales
-// its scroll position.
+// Pure layout for a virtualized list. Browsers limit element height to roughly ten million pixels, so the scroll
+// position is scaled for taller lists.
 
 /** The maximum height of the list element, chosen so that all browsers support it. */
 const MAX_HEIGHT_PX = 12_000_000

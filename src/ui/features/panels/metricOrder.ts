@@ -3,7 +3,10 @@
 import type { Metric } from '../../../kit/metrics/metric.ts'
 import type { ScenarioCard } from '../../../lab/session/state.ts'
 
-/** Sorts metrics by the number of word stems their title shares with the lesson's title, description and question. */
+/**
+ * Sorts metrics by relevance: the number of word stems that a metric's title shares with the lesson's title,
+ * description and question.
+ */
 export function sortMetricsByRelevance(
   metrics: readonly Metric[],
   { title, blurb, question }: Pick<ScenarioCard, 'title' | 'blurb' | 'question'>,

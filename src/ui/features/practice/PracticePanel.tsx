@@ -53,7 +53,10 @@ function Task({ current, next }: { current: Current; next: string | null }) {
   )
 }
 
-/** Reports a failed attempt with the time of the last action, because attempts often fail on timing alone. */
+/**
+ * Reports a failed attempt and shows the time of the user's last action, because attempts often fail only because of
+ * timing.
+ */
 function Unsolved() {
   const { interventions } = useLab().run
   const last = interventions.findLast(({ isPlanned, isDisabled }) => !isPlanned && !isDisabled)

@@ -9,7 +9,10 @@ export interface Progress {
   readonly done: readonly MetCondition[]
   /** The first unmet condition, or null if all are met. */
   readonly missing: string | null
-  /** The seek target: the next row that meets a condition, or else the end of the run. Null if already at the end. */
+  /**
+   * The seek target: the next event that satisfies a part of the goal, or else the end of the run. Null if already at
+   * the end.
+   */
   readonly ahead: { readonly row: number } | { readonly to: 'end' } | null
 }
 

@@ -1,4 +1,5 @@
-// The strip below the audience's stage: the worst harm so far, a few key metrics, and the time.
+// The strip below the stage in the audience window: the worst client-visible failure so far, a few key metrics, and the
+// time.
 
 import { type Metric, metricText, P99_TITLE } from '../../../kit/metrics/metric.ts'
 import { formatSimTime } from '../../base/format.ts'

@@ -1,5 +1,5 @@
-// The audience's view of the first chart of a system under load. Future values are removed rather than masked, so
-// neither the lines nor the scale reveal them.
+// Shows the first chart of a load simulation in the audience window. Values after the playhead are removed rather than
+// masked, so that neither the lines nor the scale reveal them.
 
 import { useMemo } from 'react'
 import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'

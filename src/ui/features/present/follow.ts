@@ -8,7 +8,10 @@ import type { Cue } from './cue.ts'
 
 interface FollowerState {
   readonly cue: Cue | null
-  /** A frozen state that is displayed while another run loads, so that the new run's first frame does not flash. */
+  /**
+   * A frozen state to display while another run loads, so that the audience does not briefly see the new run's first
+   * frame.
+   */
   readonly still: LabState | null
 }
 

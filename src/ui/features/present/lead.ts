@@ -1,4 +1,5 @@
-// The speaker side of a presentation: sends a cue on every change, and executes moves requested by the audience window.
+// The speaker side of a presentation. It sends its state (a cue) to the audience window on every change, and executes
+// that window's navigation commands.
 
 import { opened } from '../../state/openLink.ts'
 import { presentationStore } from '../../state/presentation/talk.ts'
@@ -9,7 +10,7 @@ import { cueOf } from './cue.ts'
 import { HELLO_MS, listen, post } from './messages.ts'
 import { move } from './moves.ts'
 
-/** Starts sending cues and listening for moves. Returns a function that stops both. */
+/** Starts sending cues and listening for navigation commands. Returns a function that stops both. */
 export function startSendingCues(workspace: Workspace, talk: string): () => void {
   const { player, view } = workspace
   const send = cueSender(workspace, talk)

@@ -1,5 +1,6 @@
-// Next and Back in a presentation. They move through a story's steps, question and ending, then on through the set
-// list. The speaker's window jumps to each step without animation, because browsers do not animate a covered window.
+// Next and Back in a presentation. They move through a story's steps, question and ending, and then to the next story
+// in the set list. The speaker's window jumps to each step without animation, because browsers suspend animation in a
+// window that is covered by another.
 
 import { NEXT } from '../../../lab/run/words/next.ts'
 import { isQuestionOpen } from '../../state/player.ts'
@@ -10,7 +11,7 @@ import type { Move } from './messages.ts'
 
 let latest: Promise<unknown> = Promise.resolve()
 
-/** Queues a move. Moves run one at a time, because each depends on where the previous one ended. */
+/** Queues a navigation command. Commands run one at a time, because each starts where the previous one ended. */
 export function move(workspace: Workspace, wanted: Move): Promise<unknown> {
   const make = async () => {
     workspace.player.pause()

@@ -1,5 +1,5 @@
-// Totals since the start of the run: failed requests, two system-specific metrics, and the worst harm that those
-// metrics do not cover.
+// Totals since the start of the run: failed requests, two system-specific metrics, and the worst client-visible failure
+// that those metrics do not cover.
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
@@ -12,7 +12,10 @@ export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availab
 const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
 const P99 = 'p99Ms'
 const P99_HELP = 'Successful requests since the start of the run. It has no value while every request fails.'
-/** These metrics get a check mark when they are zero. Other metrics, such as keys moved, do not indicate harm. */
+/**
+ * These metrics count failures, so they get a check mark when they are zero. Other metrics, such as keys moved, are not
+ * failures.
+ */
 const HARM_COUNTS = ['errors', 'lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
 export function LiveOutcome({
@@ -70,8 +73,8 @@ function formatFigure(id: string, value: number | null): string {
 }
 
 /**
- * Returns a violated guarantee or the worst harm not shown elsewhere. Failed and late requests already appear in the
- * timelines and in "What happened".
+ * Describes a violated guarantee, or else the worst client-visible failure that is not shown elsewhere. Failed and late
+ * requests already appear in the timelines and in "What happened".
  */
 function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): string | null {
   const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]

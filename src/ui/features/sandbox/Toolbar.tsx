@@ -107,7 +107,10 @@ interface ToolButtonProps {
   readonly title: string
   readonly Icon: LucideIcon
   readonly isPressed?: boolean
-  /** Uses `aria-disabled` so that the button keeps focus when pressing it disables it. */
+  /**
+   * Disables the button with `aria-disabled` rather than `disabled`, so that it keeps the focus if clicking it causes
+   * it to become disabled.
+   */
   readonly isDisabled?: boolean
   readonly onPress: () => void
 }

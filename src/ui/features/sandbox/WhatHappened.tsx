@@ -167,8 +167,8 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
         {action.consequences
           .filter(({ row }) => row <= seenRow)
           .map((line, i, all) => (
-            // The React key must not depend on the line's text. The text counts requests up to the playhead, so it
-            // changes when "Why?" seeks.
+            // The React key must not depend on the line's text. The text includes a count of requests up to the
+            // playhead, so it changes when "Why?" moves the playhead.
             <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
               <Line
                 line={line}
@@ -223,8 +223,8 @@ function Line({ line, time, reachedRow }: { line: AccountLine; time: string; rea
 }
 
 /**
- * The "Why?" button, which explains a consequence. It is always shown for harms, and for other lines only while the
- * playhead is paused on them.
+ * The "Why?" button, which explains a consequence. It is always shown on lines that report a failure. Other lines show
+ * it only while playback is paused at their event.
  */
 function Why({ row, tone }: Consequence) {
   const { player } = useWorkspace()

@@ -7,7 +7,7 @@ import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
 import { listLinks, type StageItem, type StageLink } from '../../base/selectable.ts'
 
-/** A menu entry. The Crash and Slow tools run the entry whose `tool` names them. */
+/** A menu entry. If `tool` is set, the Crash or Slow tool runs this entry. */
 export interface Choice {
   readonly title: string
   readonly tool?: 'crash' | 'slow'
@@ -66,13 +66,13 @@ export function listChoices(scene: Scene, target: StageItem, items: readonly Men
     : [...serverFaults(scene, target.id, items), ...own]
 }
 
-/** Systems that model service time provide their own slowdown action. This is the id of that menu item. */
+/** The menu item id of a system's own slowdown action. Only systems that model service time provide one. */
 const SYSTEM_SLOW = 'slower'
 
 /**
  * Returns the faults for a client. Database sessions are the only clients that can be crashed, which is instructive
- * because a session may hold locks. The database figure draws no links, so a session's menu also offers slowing its
- * link.
+ * because a session may hold locks. The database figure draws no links, so the action that slows a session's link is in
+ * the session's own menu.
  */
 function clientFaults(scene: Scene, node: string): Choice[] {
   const { database } = scene.frame
@@ -177,7 +177,7 @@ export function findMessage({ cluster }: Frame, id: number) {
   return flight && { ...flight, caption: flight.label, isLost: flight.lost !== null }
 }
 
-/** A message arrow covers its link, so the message's menu includes the link's entries. */
+/** A message's arrow is drawn over its link, so the message's menu also includes the link's entries. */
 function messageChoices(scene: Scene, id: number): Choice[] {
   const message = findMessage(scene.frame, id)
   if (message === undefined) return []

@@ -3,7 +3,7 @@
 import type { ClientStatus, Frame } from '../../../lab/run/frame.ts'
 import { formatSeconds } from '../../base/format.ts'
 
-/** A client group counts as idle after sending nothing for this many slots. */
+/** A client group counts as idle after sending nothing for this many consecutive time slots. */
 const GROUP_IDLE_SLOTS = 6
 
 export function describeClients({

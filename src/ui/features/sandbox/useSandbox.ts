@@ -1,4 +1,4 @@
-// Hooks that fetch the sandbox's controls and the "What happened" account from the lab.
+// Hooks that fetch the sandbox's controls and the "What happened" summary from the lab.
 
 import { useEffect, useState } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
@@ -41,8 +41,8 @@ export function useAccount(): Account {
 }
 
 /**
- * Refetches the account immediately after an edit or a seek, and a few times per second during playback. Returns an
- * unsubscribe function.
+ * Refetches the "What happened" summary immediately after an edit or a seek, and a few times per second during
+ * playback. Returns an unsubscribe function.
  */
 function followAccount(lab: Lab, player: Player, show: (account: Account) => void): () => void {
   let asked = { tree: undefined as unknown, row: Number.NaN, atMs: 0 }

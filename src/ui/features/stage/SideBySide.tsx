@@ -1,4 +1,4 @@
-// Draws the open run, and beside it the run that it is compared with.
+// Draws the current run and the comparison run side by side.
 
 import type { ReactNode } from 'react'
 import type { FeedLine, Frame } from '../../../lab/run/frame.ts'

@@ -60,7 +60,7 @@ export function SpeedButton() {
 }
 
 interface FullProps {
-  /** The account whose actions and harms are marked on the timeline. */
+  /** The "What happened" summary. Its actions and failures are marked on the timeline. */
   readonly account?: Account
   readonly onStep: (step: 1 | -1) => void
 }

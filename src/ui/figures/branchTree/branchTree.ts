@@ -13,9 +13,12 @@ export interface TreeRow {
   readonly y: number
   readonly x: number
   readonly endX: number
-  /** The y of the parent branch's row, or null for the main line. */
+  /** The y of the parent branch's row, or null for the main branch. */
   readonly fromY: number | null
-  /** The x up to which the current run follows this branch, or null if it does not follow it. */
+  /**
+   * The x at which the current run's path along this branch ends. Null if the branch is not part of the current run's
+   * history.
+   */
   readonly shownX: number | null
   /** The position of the name and its background box, either beside the line or on top of it. */
   readonly label: {
@@ -80,8 +83,8 @@ function orderDepthFirst(branches: readonly BranchPicture[], parent: string | nu
 }
 
 /**
- * Maps each ancestor of the current branch to the time at which the current run forks off it. The current branch maps
- * to null.
+ * For each ancestor of the current branch, gives the time at which the current run forks from that ancestor. The
+ * current branch itself maps to null.
  */
 function currentPathOf(branches: readonly BranchPicture[]): Map<string, number | null> {
   const shown = new Map<string, number | null>()

@@ -40,7 +40,7 @@ interface ComparedCharts {
 }
 
 /**
- * Returns the value labels for one chart. The compared run gets only one label, for the main line of its first chart.
+ * Returns the value labels for one chart. The comparison run gets only one label, for the main line of its first chart.
  */
 export function valuesOf(
   row: ChartRow,

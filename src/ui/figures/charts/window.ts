@@ -1,5 +1,5 @@
-// The visible time window of the charts. The playhead moves right until only the value labels fit beside it. After that
-// it stays fixed and the window scrolls.
+// The visible time window of the charts. The playhead moves right until there is just enough room left for the value
+// labels. From then on, the playhead stays fixed and the window scrolls.
 
 import { type Tick, timeTicks } from '../shared/time.ts'
 

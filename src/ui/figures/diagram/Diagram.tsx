@@ -80,7 +80,7 @@ const KEY_ZOOM = 0.7
 /** During playback, the viewport scrolls to keep the playhead within this fraction of its width. */
 const FOLLOW_AT = 0.85
 const MAX_CAUSES = 400
-/** The number of subsequent events searched for an event's effects. */
+/** The search for an event's effects looks at most this many events ahead. */
 const MAX_EFFECT_DISTANCE = 20_000
 
 export function Diagram(props: DiagramProps) {

@@ -1,6 +1,6 @@
 // Aggregates messages that are too dense to draw individually, by pixel column and lane pair. Near-vertical messages
-// merge into one stroke per column and lane gap. Slanted ones form a ribbon per lane pair. Lost messages are always
-// marked separately.
+// merge into one stroke per column and lane gap. Slanted messages form one ribbon per lane pair. Lost messages are
+// always marked separately.
 
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'

@@ -1,5 +1,6 @@
 // Computes an event's causal past and future (Lamport's happened-before relation) from delivered messages and per-lane
-// order. On each lane the past is a prefix and the future is a suffix, so a cone is one boundary row per lane.
+// order. On each lane, the past is a prefix of the events and the future is a suffix. Each of these two causal cones
+// can therefore be stored as one boundary row per lane.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { DELIVERED, LOST, NO_LANE } from '../../../lab/run/diagram/part.ts'
@@ -31,8 +32,8 @@ export function coneOf(columns: RunColumns, row: number): Cone {
 }
 
 /**
- * Computes the causal past by scanning backward from the event. Each delivery inside the cone adds the sender's events
- * up to the send.
+ * Computes the causal past by scanning backward from the event. If a message delivery is in the causal past, so are all
+ * of the sender's events up to and including the send.
  */
 function pastOf(columns: RunColumns, row: number) {
   const { rows, messages, nodes } = columns
@@ -78,7 +79,7 @@ function arrivalAt({ rows, messages }: RunColumns, row: number): number {
   return id >= 0 && messages.fate[id] === DELIVERED && messages.endRow[id] === row ? id : -1
 }
 
-/** Returns the lowest boundary row. Rows at or below it cannot extend the cone. */
+/** Returns the earliest boundary row over all lanes. Events at or before that row cannot extend the cone. */
 function minBoundaryOf(border: Int32Array): number {
   let least = NEVER
   for (const row of border) least = Math.min(least, row)

@@ -1,5 +1,5 @@
 // Draws the diagram to a canvas or as SVG. From back to front: aggregated messages, faults, lanes, messages, individual
-// events, the landmark rail and the axis. Losses and violations are drawn on top.
+// events, the strip of landmark markers (the rail) and the axis. Losses and violations are drawn on top.
 
 import { ALARM, type CanvasTheme, DIAMOND, drawText, hatch, outline, type Pen } from '../shared/pen.ts'
 import { drawClocks } from './clocks.ts'

@@ -1,5 +1,5 @@
-// Draws the diagram's overlay: the playhead, the dimmed future, the selected causal chain, and the causal past and
-// future of the hovered event.
+// Draws the diagram's overlay: the playhead, the dimmed area after it, the selected causal chain, and the causal past
+// and future of the hovered event.
 
 import { lerpPoint, type Point } from '../shared/geometry.ts'
 import { type CanvasTheme, drawText, type Pen } from '../shared/pen.ts'

@@ -16,7 +16,9 @@ export interface FaultView {
   readonly y: number
   /** A wall between two lanes, a band, or a gap in a lane. Gaps are drawn as part of the lane. */
   readonly shape: 'wall' | 'band' | 'gap'
-  /** For a one-way partition, the direction of the side whose messages are blocked: -1 up, 1 down. Otherwise 0. */
+  /**
+   * For a one-way partition, points toward the side whose messages are blocked: -1 is up and 1 is down. Otherwise 0.
+   */
   readonly teeth: -1 | 0 | 1
   /** Whether the fault's start and end are inside the viewport. */
   readonly begins: boolean
@@ -113,7 +115,8 @@ function placedWalls(model: Model, layout: Layout): readonly Placed[] {
 }
 
 /**
- * Returns which of two adjacent lanes cannot send to the other: -1 the upper, 1 the lower, 0 both, or null for neither.
+ * Returns which of two adjacent lanes cannot send to the other: -1 for the upper lane, 1 for the lower lane, 0 for
+ * both, or null for neither.
  */
 function teethOf({ cut }: FaultStretch, above: Lane, below: Lane): -1 | 0 | 1 | null {
   // Clients never send messages to each other, so no wall is drawn between two clients.

@@ -16,7 +16,10 @@ export interface Hit {
   readonly distancePx: number
 }
 
-/** Events are treated as this many pixels closer than messages, because every message starts and ends on an event. */
+/**
+ * Events count as this many pixels closer than they are, so that they win over the message lines that start or end on
+ * them.
+ */
 const EVENT_BONUS_PX = 3
 /** The maximum number of rows searched on each side of the pointer. */
 const MAX_ROWS = 3_000

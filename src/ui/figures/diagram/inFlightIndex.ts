@@ -1,5 +1,5 @@
-// An index for finding the messages in flight at a given row. It stores the latest end row per block in a hierarchy, so
-// a message sent long before the viewport is found without a linear scan.
+// An index for finding the messages in flight at a given row. It groups messages into a tree of blocks and stores each
+// block's latest end row. A message sent long before the viewport can then be found without a linear scan.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 

@@ -15,7 +15,7 @@ export interface StretchView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** Whether the stretch starts inside the viewport. `row` is the event that starts it. */
+  /** Whether this segment of the lane starts inside the viewport. `row` is the event that starts the segment. */
   readonly begins: boolean
   readonly row: number
 }

@@ -27,7 +27,7 @@ export interface Model {
   readonly tallies: Tallies
   /** The rows of interventions by the user or the scenario. */
   readonly interventionRows: Int32Array
-  /** For each lane, the indexes of its stretches in order. */
+  /** For each lane, the indexes of its segments (periods in one state), in order. */
   readonly stretchesOf: readonly Int32Array[]
   /** For each lane, the ids of its operations in order. */
   readonly operationsOf: readonly Int32Array[]

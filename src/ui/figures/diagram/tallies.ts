@@ -1,5 +1,5 @@
-// Range counts of messages by sender, receiver, hue and fate. Prefix sums are stored at every 64th message, so a query
-// takes constant time for any range.
+// Counts the messages in any index range by sender, receiver, hue and outcome (such as lost). Prefix sums are stored at
+// every 64th message, so a query takes constant time for any range.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { HEARTBEAT, LOST_IN_TRANSIT } from '../../../lab/run/diagram/part.ts'

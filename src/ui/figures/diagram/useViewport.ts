@@ -11,7 +11,8 @@ export interface Viewport {
   /** Shows a new span immediately, and reports it once movement stops. Null shows the whole run. */
   readonly move: (next: Span | null) => void
   /**
-   * Applies a span from props. A gesture that has not been reported yet takes precedence, unless the mode has changed.
+   * Applies a span from props. If the user has panned or zoomed and that change has not been reported yet, it takes
+   * precedence, unless the axis mode has changed.
    */
   readonly take: (next: Span | null, whole: Span, mode: Mode) => void
 }

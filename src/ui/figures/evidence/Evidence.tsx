@@ -97,7 +97,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
   )
 }
 
-/** A numbered disc that shows an operation's position in the longest valid order. */
+/** A numbered disc that shows an operation's position in the longest valid ordering that the checker found. */
 function OrderDisc({ number, x, y }: { readonly number: number; readonly x: number; readonly y: number }) {
   return (
     <g transform={`translate(${px(x)} ${y})`}>

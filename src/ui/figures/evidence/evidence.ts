@@ -1,5 +1,5 @@
-// Pure geometry of the evidence figure: one time bar per operation involved in a violation, numbered by its position in
-// the longest valid order.
+// Pure geometry of the evidence figure. Each operation involved in a violation gets a time bar, numbered by its
+// position in the longest valid ordering that the checker found.
 
 import { scaleLinear } from 'd3-scale'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -14,7 +14,7 @@ export interface EvidenceOperation {
   readonly invokedUs: number
   /** Null if the operation never completed. */
   readonly completedUs: number | null
-  /** The 1-based position in the longest valid order, or null if the operation is not in it. */
+  /** The 1-based position in the longest valid ordering, or null if the operation is not part of that ordering. */
   readonly place: number | null
   readonly isMisfit: boolean
 }

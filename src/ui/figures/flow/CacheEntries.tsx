@@ -11,8 +11,8 @@ const CHIP_EXTRA_PX = 9
 const PADDING_PX = 14
 
 /**
- * A group of cache servers shares one row. The row shows the entries of one server, preferably one that has a stale
- * entry.
+ * A row of entries for a group of cache servers. It shows the entries of just one server, preferably a server with a
+ * stale entry.
  */
 export function CacheEntries({
   boxes,

@@ -92,7 +92,7 @@ function useLayout({ flow, cluster, graph, maxZoom = 1 }: FlowFigureProps, room:
 
 /**
  * Returns the link fault marks, recomputed only when the faults or the layout change. A network-wide fault is omitted,
- * because it is stated once below the figure.
+ * because a single note below the figure describes it.
  */
 function useFaults(
   layout: Layout,

@@ -18,9 +18,10 @@ interface Props {
 }
 
 export function ReasonCallouts({ nodes, layout, faults, viewport, room }: Props) {
-  // Place the callouts of the most downstream servers first, because an upstream problem is caused by a downstream one.
+  // Place the callouts of the most downstream servers first, because problems upstream are caused by problems
+  // downstream.
   const explained = nodes.filter(({ reason }) => reason !== undefined).reverse()
-  // Digits are masked in the key, because rates change every frame and must not move the callouts.
+  // Digits are masked in the memoization key, because rates change every frame and must not move the callouts.
   const key = explained.map(({ id, reason }) => id + reason!.replace(/\d/g, '0')).join()
   const { x, y, zoom } = viewport
   const callouts = useMemo(

@@ -28,7 +28,8 @@ interface Props {
 
 const GAP_PX = 14
 /**
- * The placement cost of each pixel of distance from the server, expressed as the equivalent overlap in square pixels.
+ * The placement penalty per pixel of distance from the server. One pixel of distance costs as much as this many square
+ * pixels of overlap.
  */
 const COST_PER_PX = 150
 /** The width to keep free for the sandbox's server menu, which opens above or below the server's left edge. */

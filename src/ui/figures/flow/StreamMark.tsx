@@ -1,4 +1,5 @@
-// Draws the traffic on a wire. Its width shows the rate, retries have their own hue, and the failing share is dashed.
+// Draws the traffic on a wire. The width shows the request rate, retries have their own hue, and the fraction of
+// requests that fail is dashed.
 
 import { px } from '../shared/geometry.ts'
 import { lengthOf, offsetPathOf, type Polyline, spotAt } from './polyline.ts'
@@ -18,8 +19,8 @@ export function StreamMark({
   readonly movedPx: number
 }) {
   const { width, first, again, failing } = stripes
-  // Omit chevrons on a narrow stream with failing traffic. Its moving dashes already show the direction and would
-  // obscure them.
+  // Omit the chevrons on a narrow stream with failing traffic. The moving dashes already show the direction, and they
+  // would obscure the chevrons.
   const hasChevrons = width >= (failing.width > 0 ? 10 : 4) && failing.width < width
   return (
     <>

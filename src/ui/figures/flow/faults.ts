@@ -99,8 +99,8 @@ function markRoute(layout: Layout, route: Route, links: readonly LinkPicture[]):
 }
 
 /**
- * Traces the nth extra wire of a route. Extra wires run parallel to the route on alternating sides, because the route
- * already avoids every component.
+ * Computes the path of a route's nth extra wire. Extra wires run parallel to the route on alternating sides, because
+ * the route already avoids every component.
  */
 function traceWire(
   layout: Layout,

@@ -1,5 +1,5 @@
-// The structure of a design: the part of a flow picture that does not change during a run. The layout depends on nothing
-// else, so no component moves or grows while time passes.
+// The structure of a design, which is the part of its display data that does not change during a run. The layout
+// depends on nothing else, so no component moves or grows during playback.
 
 import type { BoxShape, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { MapPicture } from '../../../kit/pictures/picture.ts'

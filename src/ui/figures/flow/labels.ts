@@ -48,7 +48,7 @@ export function listGroupLines({ servers, shape }: FlowComponent, views: readonl
   return [figures.filter(Boolean).join(', '), second]
 }
 
-/** Combines the headline figures of servers without workers: rates are summed and hit ratios are averaged. */
+/** Combines the main metric of several servers that have no workers. Rates are summed and hit ratios are averaged. */
 function summarize(views: readonly ServerView[]): string {
   const parts = views.map(({ box }) => /^(\d+)(.*)$/.exec(box.says[0] ?? ''))
   const unit = parts.find((part) => part?.[2]?.startsWith('%'))?.[2] ?? parts[0]?.[2]

@@ -81,7 +81,7 @@ interface Ranked {
   readonly width: number
 }
 
-/** Runs Dagre. For each call, `crossings` holds its y in every column that it passes through. */
+/** Runs Dagre. `crossings` holds each call's y coordinate in every column that the call passes through. */
 function rank(
   { components, calls }: FlowGraph,
   shapes: readonly { size: Box; body: Box }[],

@@ -16,7 +16,7 @@ export interface Route extends FlowCall {
   readonly senders: readonly string[]
   /** The receiving servers: a single server if the callee's servers are drawn separately, otherwise all of them. */
   readonly receivers: readonly string[]
-  /** True for the one route of each call that carries the label. */
+  /** True if this route shows the call's label. Each call has exactly one such route. */
   readonly isMain: boolean
   readonly hasRate: boolean
   readonly way: Polyline
@@ -43,8 +43,8 @@ interface Strand {
 const PORT_PITCH_PX = 16
 
 /**
- * Whether a call gets a rate label: only for a fallback, or where the caller's traffic splits. Elsewhere the caller or
- * callee already shows the rate.
+ * Whether a call gets a rate label. Only fallback calls, and calls from a component with several callees, get one. In
+ * other cases the caller or callee already shows the rate.
  */
 export function isLabeled({ from, role }: FlowCall, { calls }: FlowGraph): boolean {
   return role === 'fallback' || calls.filter((call) => call.from === from && call.role === 'call').length > 1
@@ -91,7 +91,8 @@ function listStrands(
   isVertical: boolean,
 ): Strand[] {
   const locate = ({ component }: End, { x, y, w, h }: Box): Box => {
-    // Start wires under the middle of the users triangle, so that they meet its slanted side.
+    // The `users` component is a triangle. Start its wires at its center, hidden behind it, so that they emerge from
+    // its slanted side.
     const inset = component.form === 'users' && !isVertical ? w / 2 : 0
     return isVertical
       ? { x: component.y + y, y: component.x + x, w: h, h: w }
@@ -113,7 +114,7 @@ function listStrands(
   })
 }
 
-/** Spreads out strands that attach to the same side of a component, ordered by where they go next. */
+/** Spreads out the routes that attach to the same side of a component, ordered by their y in the adjacent column. */
 function spreadPorts(strands: readonly Strand[]): void {
   for (const side of [0, 1] as const) {
     const keyOf = ({ boxes }: Strand) => `${boxes[side].x} ${boxes[side].y}`

@@ -1,5 +1,5 @@
-// The per-frame state that the figure's nodes and edges read. It is passed by context, so React Flow's own lists change
-// only with the layout.
+// The per-frame state that the figure's nodes and edges read. It is passed through React context, so that React Flow's
+// node and edge lists change only when the layout does.
 
 import { createContext, use } from 'react'
 import type { StageItem } from '../../base/selectable.ts'
@@ -31,7 +31,8 @@ export interface Scene extends Views, Style {
   readonly editing: FlowEditing | null
   readonly selectedKey: string | null
   /**
-   * Returns the attributes that make an element the button for `key`, or none if it is not interactive in this mode.
+   * Returns the attributes that make an element act as a button for the item `key`. Returns no attributes if the item
+   * is not interactive in this mode.
    */
   readonly press: (key: string, label: () => string) => Pressable
 }

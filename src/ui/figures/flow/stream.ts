@@ -64,8 +64,9 @@ export function stripesOf({ perS, againPerS, failedPerS }: Rates): Stripes {
 }
 
 /**
- * Returns the width of the stripe for failing requests. Failures lag behind requests, so a failure share above 90%
- * fills the whole stream. A share below 5% is not drawn, and any larger share gets a visible minimum width.
+ * Returns the width of the stripe for failing requests. The measured failure rate lags behind the request rate, so a
+ * failure ratio above 90% is drawn as 100%. A ratio below 5% is not drawn, and any larger ratio gets a minimum visible
+ * width.
  */
 function failingOf(width: number, share: number): number {
   if (share < 0.05) return 0

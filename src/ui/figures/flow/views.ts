@@ -13,7 +13,7 @@ export interface ServerView {
   readonly box: BoxPicture
   /** Faults other than the server's status, e.g. "five times slower" or "cut off". */
   readonly badges: readonly string[]
-  /** The reason that no caller uses this server, e.g. "ejected, back in 9 s", or null. */
+  /** Why callers are not sending to this server, e.g. "ejected, back in 9 s". Null if the server is in use. */
   readonly out: string | null
   /** The state of the circuit breakers in front of this server, or null if they are closed. */
   readonly breaker: string | null
@@ -87,7 +87,7 @@ function groupWires(wires: readonly WirePicture[], end: 'from' | 'to'): Map<stri
 
 const REVERSED = { none: 'none', both: 'both', forth: 'back', back: 'forth' } as const
 
-/** Returns the links between the two sets, each oriented so that `a` is the sender. */
+/** Returns the links between `senders` and `receivers`, each oriented so that `a` is the sender. */
 export function listLinksBetween(
   senders: readonly string[],
   receivers: readonly string[],
@@ -100,7 +100,9 @@ export function listLinksBetween(
   })
 }
 
-/** Summarizes the faults on the links between the two sets. The cut direction is relative to the senders. */
+/**
+ * Summarizes the faults on the links between `senders` and `receivers`. The cut direction is relative to the senders.
+ */
 export function findLinkFault(
   senders: readonly string[],
   receivers: readonly string[],
@@ -138,7 +140,7 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
   })
 }
 
-/** A lost message stays where it was lost, and a held one waits halfway. */
+/** A lost message is drawn at the point where it was lost, and a held message at the halfway point. */
 function shareOf({ sentUs, arrivesUs, lost, isHeld }: FlightPicture, atUs: number): number {
   const untilUs = Math.min(atUs, lost?.atUs ?? atUs)
   const share = arrivesUs <= sentUs ? 1 : Math.max(0, Math.min(1, (untilUs - sentUs) / (arrivesUs - sentUs)))

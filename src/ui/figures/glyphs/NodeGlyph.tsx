@@ -1,5 +1,5 @@
-// A node in a thumbnail, centered on the origin. Shape and letter show its role, hue its term, and hatching a crash or
-// pause.
+// A node in a thumbnail, centered on the origin. The shape and letter show its role, the hue shows its term, and
+// hatching marks a crash or pause.
 
 import type { CSSProperties } from 'react'
 import type { Glyph, Hue, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -19,7 +19,7 @@ export interface NodeGlyphProps {
 /** Clients are drawn smaller than servers: they are outside the system. */
 const CLIENT_SHARE = 0.63
 
-/** The half-width and half-height of the payment card glyph, in radii. */
+/** The half-width and half-height of the payment card glyph, as multiples of the node radius. */
 const CARD_WIDTH = 1.02
 const CARD_HEIGHT = 0.7
 

@@ -21,8 +21,8 @@ export function diamond(r: number): string {
 }
 
 /**
- * Polygon corners in radii, pointing along the x axis: a block for a snapshot, and a double arrowhead for a leadership
- * transfer.
+ * Polygon vertices as multiples of the radius, pointing along the x axis: a block for a snapshot, and a double
+ * arrowhead for a leadership transfer.
  */
 export const CORNERS = {
   snapshot: [

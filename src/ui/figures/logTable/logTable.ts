@@ -120,7 +120,7 @@ const LEGEND_LABELS = {
   members: 'configuration',
 } as const
 
-/** Returns the cell width in characters: that of the longest entry, clamped to between 5 and 14. */
+/** Returns the cell width in characters. It is the length of the longest entry, clamped to between 5 and 14. */
 export function cellChars(table: TablePicture): number {
   const lengths = table.rows
     .flatMap((row) => row.cells)

@@ -1,5 +1,5 @@
-// Pure geometry of a request waterfall: a bar for the user, then each attempt with a row for every component that held
-// it. Time starts when the user issued the request.
+// Pure geometry of a request's waterfall chart. The first bar shows how long the user waited. Each attempt follows,
+// with one row per component in which the request spent time. The time axis starts when the user issued the request.
 
 import { scaleLinear } from 'd3-scale'
 import type {

@@ -31,7 +31,10 @@ export function NodeBars({ picture }: { readonly picture: RingPicture }) {
 
 interface BarProps {
   readonly value: number
-  /** The filled part of the bar. The rest is hollow and represents keys that the node owns but does not hold. */
+  /**
+   * The filled part of the bar. The rest is hollow and represents keys that are assigned to the node but not stored on
+   * it.
+   */
   readonly filled: number
   readonly max: number
 }

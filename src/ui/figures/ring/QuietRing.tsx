@@ -33,8 +33,8 @@ interface QuietRingProps {
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  // When the ring is drawn, the second line of the placement rule goes in the notes below it, so that a lookup does not
-  // replace that line.
+  // During a lookup, the lookup's steps replace the placement rule here. When the ring is drawn, the rule's second line
+  // is therefore shown in the notes below the ring, where it stays visible.
   const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">

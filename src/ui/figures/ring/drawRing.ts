@@ -105,7 +105,10 @@ function spoke(pen: Pen, { centre }: RingGeometry, from: number, to: number, ang
   pen.lineTo(b.x, b.y)
 }
 
-/** Draws each pixel bin's token count from the outer edge, and the selected node's share from the inner edge. */
+/**
+ * Draws two bars per pixel bin: the token count, growing from the ring's outer edge, and the fraction that the selected
+ * node owns, growing from the inner edge.
+ */
 function drawPieces(
   pen: Pen,
   geometry: RingGeometry,
@@ -153,10 +156,10 @@ function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, loo
   if (geometry.rimPieces !== null) drawRimPieces(pen, geometry, geometry.rimPieces, look)
 }
 
-/** The maximum factor by which small moved shares are uniformly scaled up. */
+/** If little of the ring changed owner, the bars that show the change are scaled up by at most this factor. */
 const MAX_MAGNIFICATION = 8
 
-/** Draws the moved share of each pixel bin as a bar, stacked by hue. */
+/** For each pixel bin, draws the fraction that changed owner as a bar, stacked by hue. */
 function drawRimPieces(
   pen: Pen,
   geometry: RingGeometry,

@@ -139,7 +139,7 @@ function drawKey(
   const { owners, ownersBefore } = picture.keys[key]!
   const { isMoved, isAwaited } = states[key]!
   const progress = progressOf(picture, isMoved, key, atUs)
-  // In the by-key strip the cells already show ownership, so only moved keys are drawn.
+  // In the strip sorted by key, the cells already show ownership, so only moved keys are drawn.
   if (strip.id === 'key' && !isMoved) return
   const to = rowY(geometry, strip, owners[0]!)
   const from = isMoved ? rowY(geometry, strip, ownersBefore[0]!) : to

@@ -14,22 +14,22 @@ export interface KeyDot {
 }
 
 /**
- * Returns one dot per copy of the key, starting at the ring: owners that hold the key, then other nodes that hold it,
- * then owners that lack it.
+ * Returns one dot per copy of the key, starting with the dot nearest the ring. The order is: owners that store the key,
+ * other nodes that store it, and owners that do not have it.
  */
 export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
   const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
   return [...new Set([...holders, ...owners])].map((node) => ({ node, isHeld: holders.has(node) }))
 }
 
-/** Whether the latest node join or departure moved the key to a different primary. */
+/** Whether the key got a different primary when a node last joined or left. */
 export function hasNewPrimary(picture: RingPicture, { owners, ownersBefore }: RingKeyPicture): boolean {
   return isRebalance(picture) && owners[0] !== ownersBefore[0]
 }
 
 /**
- * Returns the keys listed in the table under a ring: all keys if they are replicated, otherwise those that the latest
- * change moved.
+ * Returns the keys to list in the table under the ring. With replication, that is every key. Without replication, it is
+ * only the keys that moved in the latest change.
  */
 export function listTableKeys(picture: RingPicture): readonly RingKeyPicture[] {
   if (!hasNamedKeys(picture)) return []
@@ -43,7 +43,7 @@ export interface KeyNote {
   readonly text: string
 }
 
-/** Returns the ring's legend entries with counts. Marks that no key has are omitted. */
+/** Returns the ring's legend entries with counts. Entries that apply to no key are omitted. */
 export function listKeyNotes(picture: RingPicture): KeyNote[] {
   const { keys, nodes, keyBytes, outageReason } = picture
   const absent = keys.filter(
@@ -88,8 +88,8 @@ function describeRewritten({ keys }: RingPicture): KeyNote[] {
 }
 
 /**
- * Describes the copies still to be made. With replication this text counts replicas, whereas the headline counts keys
- * whose primary changes.
+ * Describes the copies that are still pending. With replication, this text counts replicas, unlike the headline number,
+ * which counts the keys whose primary changes.
  */
 function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
   const copies = moving.flatMap((key) => listTargets(picture, key)).length

@@ -13,7 +13,7 @@ interface KeyState {
 
 interface Totals {
   readonly keys: number
-  /** The number of keys whose primary owner changed in the latest change. */
+  /** The number of keys that got a new primary owner in the latest placement change. */
   readonly moved: number
   /** The number of copies that the change requires, and the number made so far. */
   readonly copies: number
@@ -94,8 +94,8 @@ export function maxOverMean(picture: RingPicture, measure: Measure): number | nu
 }
 
 /**
- * Returns the tokens at which a clockwise walk from the key meets its owners, or null if the scheme does not walk the
- * ring.
+ * Walks clockwise from the key and returns the token at which each of its owners is found. Returns null if the scheme
+ * does not walk the ring.
  */
 export function walkOf({ arcs }: RingPicture, { at, owners }: RingKeyPicture) {
   if (arcs === null || !arcs.isWalked) return null

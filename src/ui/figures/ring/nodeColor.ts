@@ -10,7 +10,10 @@ function hueAt(index: number): number {
   return (index % RING_HUES) + 1
 }
 
-/** Data attributes for quietRing.css. Hues repeat, so later nodes get another shade. A crashed node has no hue. */
+/**
+ * Data attributes for quietRing.css. When the hues run out, they repeat in a different shade. A crashed node has no
+ * hue.
+ */
 export function colorOf({ nodes }: RingPicture, index: number) {
   return nodes[index]!.isUp
     ? { 'data-hue': hueAt(index), 'data-shade': Math.floor(index / RING_HUES) % 3 }

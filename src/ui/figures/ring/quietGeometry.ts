@@ -60,7 +60,7 @@ export function quietGeometry(
   const stepPx = 2 * dotRadius + 1
   const copies = keys[0]?.owners.length ?? 1
   // The dots of labeled keys are stacked inward, away from the labels. The dots of unlabeled keys are stacked outward,
-  // with room for one copy in transit.
+  // with room for one extra copy that is being transferred.
   const outside = Math.max(nodeRadius, isNamed ? 0 : 6 + (copies + 1) * stepPx)
   const labelWidth = labelPx && Math.max(...keys.map(({ key }) => dataWidth(key, labelPx))) + labelPx * 1.4
   const margins = { x: Math.max(outside, labelWidth), y: Math.max(outside, labelPx * 2.2) }
@@ -74,7 +74,7 @@ export function quietGeometry(
   return { radius, labelPx, dots, ...placeBadges(arcs, radius, nodeRadius, clearancePx) }
 }
 
-/** Virtual nodes are drawn `clearancePx` inside the ring, where they hide no keys. */
+/** Virtual nodes are drawn `clearancePx` inside the ring, so that they do not cover any keys. */
 function placeBadges(
   arcs: ArcsPicture,
   radius: number,

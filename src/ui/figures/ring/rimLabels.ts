@@ -1,5 +1,5 @@
-// Places labels beside the ring that name the new and old owner of the larger moved ranges. Labels that do not fit are
-// omitted; the table lists them all.
+// Labels the larger moved ranges with their new and old owners. The labels go beside the ring. Those that do not fit
+// are omitted, but the table lists every range.
 
 import type { Box, Point } from '../shared/geometry.ts'
 import { costOf, createLabelSpace, OVERLAP_COST } from '../shared/labelPlacement.ts'

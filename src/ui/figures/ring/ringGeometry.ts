@@ -75,7 +75,9 @@ export interface RingGeometry {
 
 /** The minimum average arc width for drawing arcs individually. */
 const MIN_ARC_PX = 3
-/** The radius that bars and their names must leave free in the center, for the headline number. */
+/**
+ * The radius of the area kept free in the center for the headline number. Bars and their labels must stay outside it.
+ */
 const MIN_FREE_PX = 36
 /** The room reserved for node names inside the ring of bars, in ems. */
 const NAME_ROOM = 2.1

@@ -19,7 +19,9 @@ export const KIND_NAMES: Readonly<Record<RingItemKind, string>> = {
   key: 'keys',
 }
 
-/** Returns the kinds of item present, in the order that the Up and Down keys cycle through them. */
+/**
+ * Returns the kinds of item that the figure contains, in the order in which the Up and Down keys cycle through them.
+ */
 export function kindsOf({ picture }: RingModel): readonly RingItemKind[] {
   return [
     'node',
@@ -148,7 +150,7 @@ function keySentence({ picture, states }: RingModel, index: number): string {
   ].join('')
 }
 
-/** Describes the nodes whose stale routing table sends this key to another owner. */
+/** Describes the nodes that would route this key to the wrong owner because their routing table is stale. */
 function describeStaleRoutes({ keys, nodes, behind }: RingPicture, index: number): readonly string[] {
   return behind
     .filter(({ owners }) => owners[index] !== keys[index]!.owners[0])

@@ -40,8 +40,8 @@ export function chooseRingLayout(
   const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
   const widePx = Math.round(Math.max(RING_WIDTH.minPx, Math.min(width * RING_WIDTH.share, usefulPx)))
   if (!isNamed) return { kind: 'beside', ringPx: widePx }
-  // Prefer a ring width that leaves room for full cards, because only those list their keys. Partition walls are
-  // ignored here, so that a partition does not change the layout.
+  // Prefer a ring width that leaves room for full-size cards, because smaller cards do not list the node's keys.
+  // Partition walls are ignored here, so that a partition does not change the layout.
   const keepsFullCards = (ringPx: number) =>
     planStage(
       { ...cluster, walls: [] },
@@ -54,8 +54,8 @@ export function chooseRingLayout(
 }
 
 /**
- * Removes the cards of idle spare nodes. A spare keeps its card while it has a fault, or if it gave up keys in the
- * latest change.
+ * Removes the cards of idle spare nodes. A spare node keeps its card while it has a fault, or if keys were moved off it
+ * in the latest rebalance.
  */
 export function withoutIdleSpares(cluster: ClusterPicture, ring: RingPicture): ClusterPicture {
   const involved = ring.nodes.filter(

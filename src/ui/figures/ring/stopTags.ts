@@ -1,4 +1,5 @@
-// Places the numbered tags of a key's replicas outside their tokens, spread apart so that they do not overlap.
+// Places a numbered tag for each of a key's replicas just outside the replica's token. The tags are spread apart so
+// that they do not overlap.
 
 import type { Point } from '../shared/geometry.ts'
 import { angleOf, onCircle } from './polar.ts'

@@ -19,7 +19,7 @@ interface Place {
 
 export interface Pointing {
   readonly lit: RingItem | null
-  /** The keyboard position, and the number of items of that kind. */
+  /** The position of the keyboard focus, and the number of items of the same kind as the focused item. */
   readonly here: Place & { readonly thing: RingItem; readonly count: number }
   readonly hover: (thing: RingItem | null) => void
   readonly setFocus: (hasFocus: boolean) => void

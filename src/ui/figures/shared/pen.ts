@@ -110,7 +110,10 @@ export function crossAt(pen: Pen, x: number, y: number, r: number): void {
   pen.lineTo(x - r, y + r)
 }
 
-/** Adds a closed polygon to the path. `corners` are in radii, and the shape is rotated to point along (dx, dy). */
+/**
+ * Adds a closed polygon to the path. `corners` are multiples of the radius `r`, and the shape is rotated to point along
+ * (dx, dy).
+ */
 export function outline(
   pen: Pen,
   corners: readonly (readonly [number, number])[],

@@ -1,4 +1,4 @@
-// Formats simulated time: integer microseconds in, milliseconds with thousands separators out.
+// Formats simulated time. Input is in integer microseconds, and output is in milliseconds with thousands separators.
 
 import { ticks } from 'd3-array'
 

@@ -17,7 +17,7 @@ export function useSlider(
   ref: RefObject<HTMLElement | null>,
   { atUs, endUs, stepUs, timeAt, onSeek }: SliderInput,
 ) {
-  // Seeking can scroll the axis, so a drag keeps the scale that it started with.
+  // Seeking can scroll the axis, so the whole drag uses the scale from when the drag started.
   const dragScale = useRef(timeAt)
   useDrag(ref, {
     start({ x }) {

@@ -10,7 +10,7 @@ interface Props {
   readonly density: Density
 }
 
-/** Memoized by content, because every frame arrives as new objects although most cards are unchanged. */
+/** Memoized by content, because every frame consists of new objects even though most cards are unchanged. */
 export const CardContents = memo(
   function CardContents({ node, density }: Props) {
     if (density === 'tiny') return <Tiny node={node} />
@@ -89,7 +89,7 @@ function Compact({ node }: NodeProps) {
   )
 }
 
-/** The roles whose letter is shown on a tiny card. */
+/** The roles that show their letter even on the smallest card size. */
 const LETTERED: readonly NodePicture['glyph'][] = ['leader', 'candidate']
 
 function Tiny({ node }: NodeProps) {

@@ -1,5 +1,6 @@
-// Arranges nodes on the stage. Each candidate shape is improved by swapping nodes, and the lowest cost wins. The cost
-// favors large cards, short arrows that cross no card, grouped regions, and separable partition sides.
+// Arranges nodes on the stage. Each candidate shape is improved by swapping nodes, and the arrangement with the lowest
+// cost wins. The cost function favors large cards, short arrows that cross no card, keeping each region's nodes
+// together, and leaving room for a wall between the sides of a partition.
 
 import { least, sort } from 'd3-array'
 import { type Box, centre, distance, meetsBox, type Point } from '../shared/geometry.ts'
@@ -96,8 +97,8 @@ function groupedOrder({ kinds, partitions, regions }: LayoutProblem): number[] {
 }
 
 /**
- * Returns an extra starting order that puts both clients in the first line of cards. That line may fit only because
- * clients are narrow, and swapping one pair of nodes at a time would not find this order.
+ * Returns an extra starting order for the optimizer, with both clients in the first row or column of cards. That row or
+ * column may fit only because client cards are narrow, and pairwise swaps would not find this order.
  */
 function withClientsAtEnds(
   nodes: readonly number[],
@@ -170,7 +171,10 @@ function arrowCost(a: number, b: number, boxes: readonly Box[], points: readonly
   return cost
 }
 
-/** Prefers clients at the sides, coordinators before their participants, and reading order. */
+/**
+ * A cost term that favors placing clients at the sides, coordinators before their participants, and nodes in reading
+ * order.
+ */
 function positionCost(points: readonly Point[], { kinds, places }: LayoutProblem): number {
   const share = (axis: 'x' | 'y') => {
     const values = points.map((point) => point[axis])

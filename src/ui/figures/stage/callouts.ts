@@ -56,7 +56,7 @@ const WALL_HALF_WIDTH_PX = 5
 /** Text metrics, which must match the `.stage-callout` styles. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
-/** The widest possible age prefix of a decision, used to measure its text. */
+/** The widest possible "… ago:" prefix on a decision line. It is used to measure the line's width. */
 const AGE = '2.5 s ago:'
 const COST = {
   arrow: 160,
@@ -69,7 +69,9 @@ const COST = {
   distance: 0.15,
 }
 
-/** Caches the last placement. It takes a few milliseconds, and callouts change far less often than frames arrive. */
+/**
+ * Caches the last placement. Placement takes a few milliseconds, and callouts change far less often than frames arrive.
+ */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
 
 export function calloutsOf(
@@ -118,8 +120,9 @@ function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
 }
 
 /**
- * Orders nodes for callouts. Nodes with an ongoing condition come first, then nodes with decisions by rank, with harmed
- * nodes winning ties. A node whose text only repeats an earlier node's goes last.
+ * Sorts nodes by callout priority. Nodes with an ongoing condition come first, followed by nodes with recent decisions,
+ * in order of the decisions' rank. Ties go to nodes marked `isBroken`. A node goes last if its text only repeats that
+ * of an earlier node.
  */
 function byImportance(nodes: readonly NodePicture[]): { node: NodePicture; isRepeat: boolean }[] {
   const explained = sort(
@@ -142,8 +145,8 @@ interface Spot extends Omit<Callout, 'node' | 'title'> {
 }
 
 /**
- * Places one callout, or returns null if there is no room. To cover fewer links, it may move away from its card or drop
- * its older line.
+ * Places one callout, or returns null if there is no room. To cover fewer links, the callout may be moved away from its
+ * card, or its older line of text may be dropped.
  */
 function place(
   node: NodePicture,

@@ -5,8 +5,8 @@ import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { Size } from '../shared/geometry.ts'
 
 /**
- * The detail levels, from most to least detailed. `compact` shows one part and the status line, `mini` one part, and
- * `tiny` one value.
+ * The detail levels, from most to least detailed. `compact` shows one part and the status line, `mini` shows one part,
+ * and `tiny` shows one value.
  */
 export const DENSITIES = ['full', 'compact', 'mini', 'tiny'] as const
 export type Density = (typeof DENSITIES)[number]

@@ -87,7 +87,10 @@ export function placeCards(arrangement: Arrangement, sizes: readonly Size[], are
   return boxes
 }
 
-/** Returns the center of each item, with equal gaps between items, and also at both ends if `isInset`. */
+/**
+ * Returns the center of each item, with equal gaps between items. If `isInset` is set, the same gap is also left at
+ * both ends.
+ */
 function spread(lengths: readonly number[], room: number, isInset: boolean): number[] {
   const gap = (room - sum(lengths)) / (lengths.length + (isInset ? 1 : -1))
   let start = isInset ? gap : 0
@@ -97,7 +100,7 @@ function spread(lengths: readonly number[], room: number, isInset: boolean): num
   })
 }
 
-/** Lists the candidate shapes for this many cards. Large clusters get only full rings. */
+/** Lists the candidate shapes for this many cards. For large clusters, it lists only shapes that form a closed ring. */
 export function listShapes(cards: number): Shape[] {
   const lists: number[][] = cards <= 4 ? [[cards]] : []
   const inner =

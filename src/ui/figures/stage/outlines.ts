@@ -12,7 +12,9 @@ import {
   translatePoint,
 } from '../shared/geometry.ts'
 
-/** Candidate wall normals in order of preference: a vertical wall, a horizontal one, then slanted ones. */
+/**
+ * Candidate normal vectors for a wall, in order of preference: a vertical wall, a horizontal wall, then slanted walls.
+ */
 const DIRECTIONS: readonly Point[] = [0, 90, 15, -15, 75, 105, 30, -30, 60, 120, 45, -45].map((degrees) => ({
   x: Math.cos((degrees * Math.PI) / 180),
   y: Math.sin((degrees * Math.PI) / 180),
@@ -81,7 +83,7 @@ export function enclose(boxes: readonly Box[], paddingPx: number): Point[] {
   return [...hull, ...hull.slice(0, 1)]
 }
 
-/** Whether the outline of `inside` leaves all the other cards outside. */
+/** Whether an outline can be drawn around the `inside` cards without enclosing any other card. */
 export function canEnclose(
   inside: readonly Box[],
   others: readonly Box[],
@@ -98,8 +100,8 @@ export function segmentsOf(points: readonly Point[]): Segment[] {
 }
 
 /**
- * Returns a partition's wall: a straight line across the stage if possible, otherwise an outline around one side,
- * otherwise one around each card of the smaller side.
+ * Returns the path of a partition's wall. It is a straight line across the stage if possible. Otherwise it is an
+ * outline around one side or, as a last resort, a separate outline around each card of the smaller side.
  */
 export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Point[][] {
   const divider = findDivider(a, b)

@@ -42,8 +42,8 @@ export interface PlanOptions {
 }
 
 /**
- * Nodes are arranged for the first of these typical sizes whose `minWidth` fits, rather than for the actual size. This
- * keeps the nodes in the same order when a panel opens.
+ * Nodes are arranged for a typical stage size rather than the actual size, so that they keep their order when a panel
+ * opens. The first entry whose `minWidth` fits is used.
  */
 const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
   { minWidth: 820, width: 940, height: 440 },
@@ -76,7 +76,7 @@ export function planStage(cluster: ClusterPicture, size: Size, options: PlanOpti
 }
 
 /**
- * Returns the box of a card expanded to full detail. It is scaled to stay readable however far the stage is zoomed out.
+ * Returns the box of a card expanded to full detail. The card is scaled so that it stays readable at any zoom level.
  */
 export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan): Box {
   const { width, height } = cardSize(node, 'full')
@@ -86,7 +86,8 @@ export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan)
 }
 
 /**
- * Whether a cut can be drawn as a wall. One-way cuts and cuts that leave out a server are drawn on their links instead.
+ * Whether a cut can be drawn as a wall. If the cut is one-way, or if some server is on neither side, it is drawn on the
+ * affected links instead.
  */
 function isPartition(
   { sides, isOneWay }: Pick<WallPicture, 'sides' | 'isOneWay'>,

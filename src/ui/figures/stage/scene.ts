@@ -135,7 +135,8 @@ function annotate(
   )
   const labelled = new Set(faulty.slice(0, MAX_FAULT_LABELS))
   return {
-    // Arrow labels are placed first. A fault label names its link, so it stays clear even when placed further away.
+    // Arrow labels are placed first. A fault label includes the name of its link, so it is still unambiguous if it ends
+    // up further away.
     arrows: labelArrows(arrows, place),
     links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
     notes: labelWalls(cluster, plan, place),
@@ -186,8 +187,8 @@ function findDrop(
 }
 
 /**
- * Whether the link is selected or touches the selected node. Most idle links are hidden, so this keeps each one
- * reachable.
+ * Whether the link is selected or connects to the selected node. Most idle links are hidden, so the user reaches a
+ * hidden link by selecting one of its nodes.
  */
 function isPicked({ a, b }: LinkPicture, selected: StageItem | null): boolean {
   if (selected?.kind === 'node') return selected.id === a || selected.id === b
@@ -220,7 +221,9 @@ function routeLink({ a, b, cut }: LinkPicture, plan: StagePlan): Pick<LinkView, 
   return { route: plan.route(a, b, asidePx), openRoute: plan.route(a, b, -asidePx) }
 }
 
-/** Places each cut marker clear of healthy links. A cross on an intersection would appear to cut both links. */
+/**
+ * Places each cut marker away from healthy links. A marker at the intersection of two links would appear to cut both.
+ */
 function withCutMarks(links: readonly LinkView[]): LinkView[] {
   const healthy = links.filter(({ link }) => link.cut === 'none').map(({ route }) => route)
   return links.map((view) => {

@@ -20,7 +20,10 @@ export interface StrokeSide {
 const NOTHING: StrokeSide = { nodes: [], area: [] }
 /** A shorter stroke is treated as accidental movement during a click. */
 const MIN_LENGTH_PX = 40
-/** A stroke that winds this many turns around a node is a loop. A straight line always winds less than half a turn. */
+/**
+ * A stroke counts as a loop around a node if its winding number is at least this value. A straight line always has a
+ * winding number below 0.5.
+ */
 const LOOP_TURNS = 0.62
 /** A distance beyond the edge of any screen. */
 const FAR_PX = 20_000

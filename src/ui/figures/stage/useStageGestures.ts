@@ -34,7 +34,7 @@ export interface ThingProps {
   readonly onBlur: () => void
 }
 
-/** Returns a function that gives the event handlers for each item on the stage, by key. */
+/** Returns a function that maps the key of a stage item to its event handlers. */
 export function useStageGestures(
   box: RefObject<HTMLElement | null>,
   stops: readonly Stop[],

@@ -11,7 +11,8 @@ import { LogsStill } from './LogsStill.tsx'
 import { RingStill } from './RingStill.tsx'
 
 /**
- * Lessons outside a topic's core appear as cards only in search results, so their thumbnails are a separate download.
+ * Thumbnails of non-core lessons are a separate download, because those lessons are shown as cards only in search
+ * results.
  */
 const useMoreThumbnails = lazyValue(
   async () => (await import('../../../catalog/moreThumbnails.generated.ts')).THUMBNAILS,

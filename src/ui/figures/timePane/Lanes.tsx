@@ -142,7 +142,7 @@ function Line({ view: { style, x1, x2 } }: { readonly view: LaneView }) {
   }
 }
 
-/** Marks the event that starts a stretch: a crash, a pause or a candidacy. */
+/** Marks the event that changes a node's state: a crash, a pause, or becoming a candidate. */
 export function StretchStart({ view: { style, hue, x1, y } }: { readonly view: LaneView }) {
   const at = `translate(${px(x1)} ${y})`
   if (style === 'down') {

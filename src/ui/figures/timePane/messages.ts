@@ -12,16 +12,16 @@ export interface LaneFlightView {
   readonly from: Point
   readonly at: Point
   readonly isLost: boolean
-  /** True if the message was sent but its fate is unknown. */
+  /** True if the message was sent, but it is not known whether it arrived. */
   readonly isOpen?: true
 }
 
 type Scale = (us: number) => number
 type Middles = ReadonlyMap<string, number>
 
-/** A message's mark is pulled back by this radius, so that it touches the lane instead of covering it. */
+/** A message's mark is moved back along its line by this radius, so that it touches the lane instead of covering it. */
 const MARK = 4.5
-/** The fraction of the path drawn for a message whose fate is unknown. */
+/** The fraction of the path to draw if it is not known whether the message arrived. */
 const OPEN_SHARE = 0.4
 /**
  * Heartbeats that span fewer horizontal pixels than this are omitted, because they would form a dense row of vertical

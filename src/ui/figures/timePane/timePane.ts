@@ -45,7 +45,7 @@ export interface LaneView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** True if the stretch starts inside the window, so its start is marked. */
+  /** True if this segment of the lane starts inside the window, in which case its start is marked. */
   readonly begins: boolean
   /** True if this state is known only second-hand, from another node's view. */
   readonly isHearsay?: true
@@ -282,8 +282,8 @@ function placeFaultLabels(
     const y = span.node === null ? undefined : middle.get(span.node)
     const at = x(span.fromUs)
     const needs = textWidth(span.title, sizes.small)
-    // A label must not extend past the playhead, so it is placed before the fault's mark until there is room after the
-    // mark.
+    // A label must not extend past the playhead. It is placed to the left of the fault's mark until there is room on
+    // the right.
     const left = at + 14 + needs > Math.min(width, x(input.atUs)) ? at - 12 - needs : at + 10
     const isShown = y !== undefined && at >= 0 && left >= 0 && span.fromUs <= input.atUs
     if (!isShown || left < (taken.get(y) ?? 0)) return []

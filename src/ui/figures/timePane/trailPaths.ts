@@ -12,7 +12,7 @@ export interface TrailPaths {
   /** True for heartbeats, which are drawn thinner. */
   readonly isQuiet: boolean
   readonly lines: string
-  /** Path data for messages that were sent but whose fate is unknown. */
+  /** Path data for messages that were sent but are not known to have arrived. */
   readonly open: string
   readonly solid: string
   readonly hollow: string
@@ -98,7 +98,10 @@ function polygonPath(p: Point, d: Point, corners: readonly (readonly [number, nu
   return `${pathOf(...corners.map(([x, y]) => rotateCorner(p, d, x, y)))}Z`
 }
 
-/** Converts a mark's corner (x, y), given in radii, to pixels for a mark at `p` that points along `d`. */
+/**
+ * Converts a vertex (x, y), given as multiples of the mark's radius, to pixels. The mark is at `p` and points along
+ * `d`.
+ */
 function rotateCorner(p: Point, d: Point, x: number, y: number): Point {
   return { x: p.x + RADIUS * (x * d.x - y * d.y), y: p.y + RADIUS * (x * d.y + y * d.x) }
 }

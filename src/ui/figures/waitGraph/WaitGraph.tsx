@@ -1,4 +1,5 @@
-// The wait-for graph, as a drawing and as a list that also names the lock each transaction waits for.
+// The wait-for graph, shown as a drawing and as a list. The list also names the lock that each transaction is waiting
+// for.
 
 import { useRef } from 'react'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'

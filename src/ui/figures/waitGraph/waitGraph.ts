@@ -1,5 +1,5 @@
-// Pure geometry of a wait-for graph: transactions on a circle in name order, with an arrow from each to the one it
-// waits for. Also extracts a deadlock cycle for the caption.
+// Pure geometry of a wait-for graph. Transactions are placed on a circle in name order, with an arrow from each waiting
+// transaction to the transaction that blocks it. Also extracts a deadlock cycle for the caption.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'

@@ -98,8 +98,8 @@ interface HeaderProps {
 }
 
 /**
- * The lesson header with its step counter. The story and its variant are numbered separately, and each counts its
- * summary as the last step.
+ * The lesson header with its step counter. The story and its variant are numbered separately, and in both the summary
+ * counts as the last step.
  */
 const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: HeaderProps) {
   const workspace = useWorkspace()

@@ -48,7 +48,7 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
   const offersSafer = isLast && onSwitch !== null && !isSafer
   const isWhyOpen = whyAt === `${title} ${row}`
   const leave = () => (origin === null ? openInSandbox(workspace) : history.back())
-  // Wait for the previous move to finish, because each move starts where the previous one ended.
+  // Wait for the previous seek to finish, because each step starts where the previous one ended.
   const move = async (direction: 1 | -1, mayLeave: boolean) => {
     if (!player.getPlaying().isPlaying) await lab.settled()
     const { row: now } = lab.getState().frame

@@ -202,7 +202,7 @@ function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 
       tools.send({ type: 'CANCEL' })
       view.set({ selection: null })
     })
-    // While a search or a single node's view is open, Escape closes that instead of cancelling the tool.
+    // While a search is running or a node's local view is shown, Escape ends that instead of cancelling the tool.
     return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
   }, [lab, view, tools, onStep])
   useModeCommands(list)

@@ -1,5 +1,5 @@
-// The audience's window: an enlarged workspace. It has no timeline, events or menu, which would reveal later steps, and
-// it never writes to its URL or history.
+// The audience window: an enlarged workspace. It omits the timeline, events and menu, because they would reveal later
+// steps. It never writes to its URL or history.
 
 import { Maximize } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
@@ -34,7 +34,10 @@ const InspectPanel = lazyView(
   async () => (await import('../../features/inspect/InspectPanel.tsx')).InspectPanel,
 )
 
-/** The tabs of the speaker's drawer that are mirrored to the audience, because they reveal no future events. */
+/**
+ * The Inspect tabs that are mirrored from the speaker's window to the audience. These tabs are safe to show, because
+ * they reveal no later events.
+ */
 const MIRRORED_TABS: readonly (InspectTab | null)[] = ['placement', 'transactions', 'logs']
 /** Some presentation clickers send arrow keys. */
 const KEYS: ClickerKeys = { ...PAGE_KEYS, ArrowRight: 'next', ArrowLeft: 'back' }

@@ -1,5 +1,6 @@
-// Shows a generated run in the lesson view. This is either a failure that the search found, followed by the run with a
-// safer setting, or an incident. Each run has its own lab, so the user's run, branches and undo history are unaffected.
+// Shows a generated run in the lesson view. The run is either an incident or a failure that the search found. A failure
+// is followed by the same run with a safer setting. Each run has its own lab, so the user's run, branches and undo
+// history are unaffected.
 
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'

@@ -1,5 +1,6 @@
-// The causal chain to display: the chain the user requested while the playhead stays on it, otherwise the chain of the
-// current event. The lab computes the chain, and this hook only caches it.
+// Provides the causal chain to display. A chain that the user requested is shown for as long as the playhead stays on
+// one of its events. Otherwise the current event's chain is shown. The lab computes the chain, and this hook only
+// caches it.
 
 import { useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -21,7 +22,7 @@ export function useChain(): ShownChain {
   const { now, fingerprint } = useLab().frame
   const [chain, setChain] = useState<readonly FeedLine[]>([])
 
-  // Deliberate extra dependency: the fingerprint changes when the run's history does
+  // The fingerprint is a deliberate extra dependency: it changes whenever the run's history changes.
   useEffect(() => {
     if (now === null || isPlaying) return
     let isStale = false

@@ -1,5 +1,5 @@
-// The furthest time that the user has reached in this run. The scrub bar draws nothing beyond it, so that it does not
-// reveal the answer to a prediction question.
+// The furthest time that the user has reached in this run. The scrub bar draws nothing after that time, to avoid
+// revealing the answer to a prediction question.
 
 import { useRef } from 'react'
 import { useLab, useViewPart } from '../workspace.ts'

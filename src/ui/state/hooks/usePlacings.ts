@@ -8,7 +8,10 @@ import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { rejectIfStopped } from '../../../lab/remote/rejectIfStopped.ts'
 import { type SpareLab, useWorkspace } from '../workspace.ts'
 
-/** If `change` is null, the run's latest node change is used, or a node join if the run has none. */
+/**
+ * If `change` is null, it defaults to the run's latest membership change. If the run has none, it defaults to a node
+ * joining.
+ */
 export type PlacingChoice = Omit<PlacementQuery, 'scheme' | 'change'> & {
   readonly change: PlacementQuery['change'] | null
 }
@@ -38,7 +41,7 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
   const [problem, setProblem] = useState<unknown>(null)
   const asked = JSON.stringify([choice, placementKeyOf(ring)])
 
-  // Deliberate extra dependency: recompute when the choice or the run's layout changes
+  // Deliberate extra dependency: recompute when the user's choice or the run's key placement changes
   useEffect(() => {
     let spare: SpareLab | null = null
     let isStale = false
@@ -82,7 +85,7 @@ function sortChosenSchemeFirst({ schemes }: RingPicture): RingPicture['schemes']
   return [...schemes].sort((a, b) => Number(b.isChosen) - Number(a.isChosen))
 }
 
-/** The parts of the run's placement that the results depend on. */
+/** Returns the parts of the run's placement that affect the results, for use as a cache key. */
 function placementKeyOf({ scheme, schemeBefore, change, nodes, arcs }: RingPicture): unknown {
   const members = nodes.map(({ id, weight, isMember }) => [id, weight, isMember])
   return [scheme, schemeBefore, change, members, arcs?.until.length]

@@ -1,6 +1,6 @@
 // Routing: derives the open page from the URL, and updates the URL with the run's link as the playhead moves. Playhead
-// moves replace the URL at most once a second. Opening another scenario adds a history entry, so Back returns to the
-// previous scenario and not to every playhead position.
+// moves replace the URL at most once a second. Only opening another scenario adds a history entry, so Back returns to
+// the previous scenario instead of stepping through playhead positions.
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
@@ -72,7 +72,9 @@ function followLink(event: MouseEvent): void {
   goTo(link.getAttribute('href')!)
 }
 
-/** Returns the current route, and opens the run that the URL names, on load and whenever the user changes the URL. */
+/**
+ * Returns the current route. Also opens the run in the URL, both on page load and whenever the user changes the URL.
+ */
 export function useRoute(workspace: Workspace, home: string): Route {
   const [route, setRoute] = useState(() => routeOf(location.hash))
   const { page } = route
@@ -80,8 +82,9 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
-      // A link may match the last written URL even though the run has changed since, and must then be reopened. The
-      // history state tells the cases apart: Back restores that state, but following a link does not.
+      // The user may follow a link that equals the last written URL, although the run has changed since. That link must
+      // be reopened. The history state distinguishes this case from the Back button: Back restores the state, but
+      // following a link does not.
       const isOpen = text === lastWrittenHash && (isReturningToLab || readHistorySession() !== null)
       isReturningToLab = false
       if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
@@ -111,7 +114,8 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (route.page !== 'lab' || route.text === null || route.text === lastWrittenHash) return
     void openLink(workspace, route.text, readHistorySession())
   }, [workspace, route])
-  // Deliberate extra dependency: the effects above have handled this route.
+  // `route` is a deliberate extra dependency. Once the effects above have run for a new route, mark its hash as
+  // handled.
   useEffect(() => {
     lastHandledHash = location.hash
   }, [route])
@@ -141,7 +145,8 @@ function write(lab: Lab, address: string, isNew = false): void {
   const to = (state: unknown) =>
     isNew ? history.pushState(state, '', address) : history.replaceState(state, '', address)
   writtenMs = performance.now()
-  // Fall back to null if the session exceeds the browser's size limit. The link still contains the run and its origin.
+  // Fall back to null if the session exceeds the browser's size limit. The link still contains the run and its ancestor
+  // branches.
   for (const state of [{ kept: toStoredSession(lab.getState()) }, null]) {
     try {
       to(state)

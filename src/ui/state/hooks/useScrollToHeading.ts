@@ -1,4 +1,4 @@
-// Scrolls to the heading that the URL names.
+// Scrolls to the heading identified in the URL.
 
 import { useEffect } from 'react'
 

@@ -1,5 +1,5 @@
-// The current position in a set list, used to continue from the end of a story. The set list code itself is loaded
-// separately.
+// The current position in a set list, used to advance to the next story when one ends. The rest of the set list code is
+// loaded separately.
 
 import { createStore } from '../../base/store.ts'
 

@@ -20,8 +20,8 @@ interface AutosaveState {
   entry: { id: string; content: string } | null
   content: string
   /**
-   * The first version of the run that the entry belongs to. Undoing past this version leads to a different run, which
-   * must not overwrite the entry.
+   * The earliest undo version that belongs to this entry. Undoing further back leads to a different run, which must not
+   * overwrite the entry.
    */
   firstVersion: number
 }
@@ -70,7 +70,8 @@ export async function autosaveEdits({ lab, view }: Workspace): Promise<void> {
   const work = getAutosaveState()
   if (work === null || state.tree === null || content === work.content) return
   work.content = content
-  // Faults injected during a presentation are not edits of the story. A challenge solved during one is still saved.
+  // Faults injected during a presentation are not edits of the story, so do not save them. A challenge solved during a
+  // presentation is still saved.
   if (presentationStore.get().talk !== null && !isChallenge(state)) return
   if (state.tree.at < work.firstVersion) work.entry = null
   if (work.entry === null && (await isStockSandbox(lab, state))) return

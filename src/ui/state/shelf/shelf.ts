@@ -22,7 +22,7 @@ const EntrySchema = v.object({
 
 /**
  * An item of the draft set list. `of` is either a scenario id or the id of a saved entry. In the latter case, the item
- * follows edits to that entry.
+ * is updated whenever that entry is edited.
  */
 const Pick = v.object({ id: v.string(), of: v.string(), title: v.string(), link: PageLink })
 const Schema = v.object({
@@ -55,8 +55,8 @@ export function withEntry(shelf: Shelf, entry: Entry): Shelf {
 }
 
 /**
- * Returns the entry to save for an edit that was based on `baseContent`. Normally this is the edited entry. If another
- * tab has changed the entry since, it is a separate copy.
+ * Returns the entry to save for an edit that was based on `baseContent`. Normally this is the edited entry itself. If
+ * another tab has changed the entry in the meantime, the edit is saved as a separate copy.
  */
 export function resolveEdit({ entries }: Shelf, edit: Entry, baseContent: string): Entry {
   const stored = entries.find(({ id }) => id === edit.id)
@@ -95,8 +95,8 @@ export function listOf({ draft }: Shelf): SetList {
 }
 
 /**
- * Makes `list` the draft set list. Items that match a saved entry are linked to that entry again, so that they follow
- * its edits.
+ * Makes `list` the draft set list. Items that match a saved entry are linked to that entry again, so that they pick up
+ * later edits to it.
  */
 export function withList(shelf: Shelf, list: SetList): Shelf {
   const picks = list.items.map(({ title, link }) => {
