@@ -47,8 +47,9 @@ export function markDropped(
   )
 }
 
-export function explainLoss(settings: ReplicationSettings): string | null {
+export function explainLoss(settings: ReplicationSettings, isUnfenced: boolean): string | null {
   const { protocol, acks } = settings
+  if (isUnfenced) return 'Fencing is off, so an old primary can keep acknowledging writes.'
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayDiverge(settings))
 }

@@ -258,7 +258,7 @@ export function markWriteLost(
       truth,
       world,
       { operation: known.operation, word: 'lost', truth: text },
-      explainLoss(world.settings),
+      explainLoss(world.settings, world.broken?.noFencing === true),
     )
     if (known.isSafe && whyNotDurable(settingsInEffect(truth, world)) === null)
       report.violate('noLostWrite', known.operation, text, chief)

@@ -10,14 +10,18 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 import { createInterventionLookup, namesOf } from '../../run/words/narrate.ts'
 import { type Action, groupActions } from './actions.ts'
 import { describeAction } from './actionText.ts'
-import { Blame } from './blame.ts'
-import { type Horizon, listConsequences, selectLines } from './consequences.ts'
+import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
+import { addCauses } from './causes.ts'
+import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
 import { defaultWords } from './defaultWords.ts'
-import type { Account, ActionAccount, Consequence } from './picture.ts'
+import { VIOLATION } from './findings.ts'
+import { describeOtherHarm, HarmTally } from './harmLines.ts'
+import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
+import { Outages, RECOVERY } from './recovery.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { StartPoints } from './startPoints.ts'
-import { findVerdict, lowerFirst, type Verdict } from './verdict.ts'
+import { findVerdict, isContradicted, lowerFirst, type Verdict } from './verdict.ts'
 
 /** How far the account looks ahead of the playhead. Under heavy load it stops sooner. */
 const LOOKAHEAD_US = 3_000_000
@@ -27,6 +31,8 @@ export interface AccountedRun {
   readonly timeline: Pick<Timeline, 'spec' | 'marks'>
   /** The interventions that are not the user's. */
   readonly plannedIds: ReadonlySet<string>
+  /** Set if the caller reports the run's failure and the configuration behind it. The account then omits both. */
+  readonly isCounterexample?: boolean
 }
 
 export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
@@ -41,6 +47,7 @@ export function lookAheadOf({ us }: Playhead): Playhead {
 export class AccountBuilder {
   readonly system: System
   readonly blame: Blame
+  private readonly outages = new Outages()
   private readonly starts = new StartPoints()
   private run: AccountedRun
   private spec: WorldSpec
@@ -70,6 +77,7 @@ export class AccountBuilder {
     this.starts.checkpoints = marks
     const staleUs = this.blame.setSubject({ spec, starts: this.starts, actions: this.actions })
     for (const [id, { knownUs }] of this.verdicts) if (knownUs > staleUs) this.verdicts.delete(id)
+    this.outages.dropAfter(staleUs)
   }
 
   /** The account at the playhead, with the lines that follow until `limit`. */
@@ -84,34 +92,78 @@ export class AccountBuilder {
     const inTense = (line: Consequence) =>
       setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
     const requestLines = listRequestLines(this.actions, this.blame, this.system.words)
+    const tally = new HarmTally(this.blame.log, horizon)
+    const outages = this.system.isSampled
+      ? null
+      : this.outages.list(this.blame, this.actions, playhead, horizon)
+    const listEffects = (action: Action) =>
+      this.listEffects(action, this.listHarms(action, tally), outages?.get(action.id) ?? [], horizon)
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
       if (action.isSetup || occurrence === undefined || !isVisible(occurrence)) return []
       const { row, atUs } = occurrence
-      const consequences = (requestLines.get(id) ?? this.listEffects(action, horizon))
+      const consequences = (requestLines.get(id) ?? listEffects(action))
         .filter(isVisible)
         .map((line) => inTense(notBefore(line, row)))
       const ids = interventions.map((each) => each.id)
       const { kind } = interventions[0]!.do
       return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
     })
-    return { actions }
+    return createAccount(actions, actions.length === 0 ? [] : this.listOtherHarms(tally))
   }
 
-  private listEffects(action: Action, horizon: Horizon): readonly Consequence[] {
-    const ranked = listConsequences(this.blame.effects.get(action.id) ?? new Map(), horizon)
-    if (ranked.some(({ line }) => line.tone !== 'event')) return selectLines(ranked)
-    const verdict = this.verdictOn(action, horizon.lastUs)
-    if (verdict === null || (verdict.isEarly && ranked.length > 0)) return selectLines(ranked)
-    return selectLines([...ranked, { line: verdict.line, rank: 2 }])
+  /** Lists the harms that an action caused, or those under another key of `Blame.effects`. */
+  private listHarms(source: Action | string, tally: HarmTally): readonly Consequence[] {
+    const [id, action] = typeof source === 'string' ? [source, null] : [source.id, source]
+    const harms = tally.list(this.blame.effects.get(id) ?? new Map())
+    if (this.run.isCounterexample)
+      return harms.map(({ line }) => line).filter(({ topic }) => topic !== VIOLATION)
+    const subject = { system: this.system, blame: this.blame, actions: this.actions }
+    return harms.map((harm) => (id === UNTRACED ? harm.line : addCauses(subject, action, harm)))
+  }
+
+  private listOtherHarms(tally: HarmTally): readonly Consequence[] {
+    if (this.run.isCounterexample) return []
+    // Without a fault, the outcome may regard a long wait as normal, as it does for a lock.
+    const hasFault = this.actions.some(({ isRequest }) => !isRequest)
+    return [NO_FAULT, UNTRACED]
+      .flatMap((key) => this.listHarms(key, tally).map((line) => describeOtherHarm(line, key === NO_FAULT)))
+      .filter(({ topic }) => topic !== 'stalls' && (hasFault || topic !== 'slow'))
+      .sort((a, b) => a.row - b.row)
+  }
+
+  private listEffects(
+    action: Action,
+    harms: readonly Consequence[],
+    outage: readonly Ranked[],
+    horizon: Horizon,
+  ): readonly Consequence[] {
+    const events = listEvents(this.blame.effects.get(action.id) ?? new Map(), horizon)
+    const isHarmless = harms.length === 0 && events.every(({ line }) => line.tone === 'event')
+    const verdict = isHarmless ? this.verdictOn(action, horizon.lastUs) : null
+    const isSuperseded =
+      verdict === null ||
+      (verdict.isEarly && events.length > 0) ||
+      (verdict.line.tone === 'safe' && outage.length > 0)
+    const ranked = [...events, ...outage, ...(isSuperseded ? [] : [{ line: verdict.line, rank: 2 }])]
+    if (!isContradicted(this.blame.log, action, this.nextAfter(action), horizon))
+      return selectLines(harms, ranked)
+    const unassured = ranked.flatMap(({ line, rank }): Ranked[] => {
+      if (line.tone !== 'safe') return [{ line, rank }]
+      return line.topic === RECOVERY ? [{ line: { ...line, tone: 'event' }, rank }] : []
+    })
+    return selectLines(harms, unassured)
+  }
+
+  private nextAfter(action: Action): Action | undefined {
+    return this.actions.slice(this.actions.indexOf(action) + 1).find(({ isRequest }) => !isRequest)
   }
 
   private verdictOn(action: Action, lastUs: number): Verdict | null {
     const known = this.verdicts.get(action.id)
     if (known !== undefined) return known.knownUs <= lastUs ? known : null
-    const next = this.actions.slice(this.actions.indexOf(action) + 1).find(({ isRequest }) => !isRequest)
-    const verdict = findVerdict(this.blame, action, next, lastUs)
+    const verdict = findVerdict(this.blame, action, this.nextAfter(action), lastUs)
     if (verdict !== null) this.verdicts.set(action.id, verdict)
     return verdict
   }

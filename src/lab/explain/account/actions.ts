@@ -93,6 +93,10 @@ export function isRepair({ interventions }: Action): boolean {
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
 
+export function isWipe({ interventions }: Action): boolean {
+  return interventions.some(({ do: command }) => command.kind === 'crash' && command.loseDisk === true)
+}
+
 export function isEndedBy({ interventions }: Action, { ends }: Action): boolean {
   return interventions.some(({ id }) => ends.includes(id))
 }

@@ -4,12 +4,12 @@
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
-import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
-import { type Finding, FindingLog, requestHarmOf, Series } from './findings.ts'
+import { type Action, isEndedBy, isRandomFault, isRepair, isWipe } from './actions.ts'
+import { type Finding, FindingLog, isSafetyHarm, requestHarmOf, Series } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
 import { Replay, SECOND_US, secondBefore, TICK_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
-import type { Subject } from './reruns.ts'
+import type { Detail, Subject } from './reruns.ts'
 
 /**
  * Candidate causes (suspects) are the actions from the last one to two windows of this length, plus older faults that
@@ -24,6 +24,13 @@ const BASELINE_US = 30 * SECOND_US
 const STARTUP_US = 1_500_000
 /** Once random faults have caused a kind of finding this many times, those findings count toward the base rate. */
 const MIN_RANDOM_EVENTS = 3
+
+/** A harm that no recent action explains is traced to older ones, if the first of them is at most this old. */
+export const MAX_RERUN_US = 120 * SECOND_US
+
+/** The keys of `Blame.effects` for harms that happen without any fault, and for those whose cause was not found. */
+export const NO_FAULT = ' no fault'
+export const UNTRACED = ' untraced'
 
 interface Suspects {
   /** `recent` holds the suspects from `startUs` on, and `older` those before it. */
@@ -156,6 +163,8 @@ export class Blame {
       const cause = this.blame(finding, series, causes.length)
       causes.push(cause?.id ?? null)
       if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
+      else if (finding.tone === 'harm')
+        this.effectsOf(this.listPastSuspects(finding) === null ? UNTRACED : NO_FAULT, topic).add(finding)
     }
   }
 
@@ -167,7 +176,7 @@ export class Blame {
       seenUs,
       startUs,
       harmed: [...older, ...recent].some(({ isOnClient }) => isOnClient) ? undefined : finding.harmed,
-      detail: finding.counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events',
+      detail: detailOf(finding),
       isStuck: requestHarmOf(finding) !== null && Boolean(this.log.tickAt(seenUs)?.stuck.length),
       countSince: (fromUs) =>
         series.total(index + 1) - series.total(Math.min(index, series.lengthAt(fromUs - 1))),
@@ -177,13 +186,49 @@ export class Blame {
     const cause =
       this.oracle.findCause(question, recent) ??
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
-      this.oracle.findCause(question, older)
-    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair.
+      this.oracle.findCause(question, older) ??
+      this.findPastCause(finding, question)
+    return cause !== null && isRepair(cause) ? (this.findFaultBehind(cause, finding) ?? cause) : cause
+  }
+
+  /** Looks for a harm's cause among the actions before the window, such as a healed fault that left damage behind. */
+  private findPastCause(finding: Finding, question: Question): Action | null {
+    const past = finding.tone === 'harm' ? this.listPastSuspects(finding) : null
+    return past && this.oracle.findCause({ ...question, startUs: 0 }, past)
+  }
+
+  /** Returns the suspects before the window of a finding; null if rerunning without them would cost too much. */
+  private listPastSuspects({ row, seenUs }: Finding): readonly Action[] | null {
+    const { startUs } = this.suspectsAt(row, seenUs)
+    const past = this.suspects.filter(({ atUs }) => atUs < startUs)
+    if (past.length === 0) return past
+    const isAffordable = past.length <= MAX_OLDER_SUSPECTS && seenUs - past[0]!.atUs <= MAX_RERUN_US
+    return isAffordable && !this.system.isSampled ? past : null
+  }
+
+  /** Returns the fault whose damage a repair merely revealed; null if the repair itself is the cause. */
+  private findFaultBehind(repair: Action, finding: Finding): Action | null {
+    if (isSafetyHarm(finding)) return this.findWipe(repair, finding)
+    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair. A request
+    // that is late only with the repair was not held up by the fault.
     const isHeldUp =
-      cause !== null &&
-      isRepair(cause) &&
-      (finding.wait?.startRow ?? row) < this.log.occurrences.get(cause.id)!.row
-    return (isHeldUp && this.suspects.findLast((each) => isEndedBy(each, cause))) || cause
+      requestHarmOf(finding) !== 'slow' &&
+      (finding.wait?.startRow ?? finding.row) < this.log.occurrences.get(repair.id)!.row
+    return (isHeldUp && this.suspects.findLast((each) => isEndedBy(each, repair))) || null
+  }
+
+  /** Returns the latest wipe before a repair without which the harm disappears, although its node still crashes. */
+  private findWipe(repair: Action, finding: Finding): Action | null {
+    const { topic, seenUs } = finding
+    const untilUs = seenUs + this.oracle.aheadUs
+    const isNeeded = (keepsDisks: Action) =>
+      this.oracle.reruns
+        .runEdited({ keepsDisks }, detailOf(finding), untilUs)
+        .countBetween(topic, repair.atUs, untilUs) === 0
+    const wipes = this.suspects
+      .slice(0, this.suspects.indexOf(repair))
+      .filter((each) => isWipe(each) && seenUs - each.atUs <= MAX_RERUN_US)
+    return wipes.slice(-MAX_OLDER_SUSPECTS).findLast(isNeeded) ?? null
   }
 
   /**
@@ -245,6 +290,11 @@ export class Blame {
     if (!topics.has(topic)) topics.set(topic, new Series())
     return topics.get(topic)!
   }
+}
+
+/** The level of detail at which a rerun logs findings like this one. */
+export function detailOf({ counted, topic }: Finding): Detail {
+  return counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events'
 }
 
 /** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */

@@ -28,6 +28,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly explanation?: string | undefined
   /** The request that a harm is about, if the system can tell. */
   readonly harmed?: Request | undefined
+  /** True for a request that ended without success but may have taken effect. */
+  readonly isUnknown?: boolean
 }
 
 /** Enough of an operation to recognize it in a rerun, where its id may differ. */
@@ -51,6 +53,17 @@ export type RequestHarm = 'errors' | 'slow' | 'stalls'
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
   const [kind] = topic.split(' ')
   return kind === 'errors' || kind === 'slow' || kind === 'stalls' ? kind : null
+}
+
+export const VIOLATION = 'violation'
+
+export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {
+  return topic.startsWith(`${VIOLATION} `)
+}
+
+/** True for a violated guarantee, and for a harm to data rather than to availability. */
+export function isSafetyHarm(finding: Finding): boolean {
+  return isViolation(finding) || (finding.counted !== undefined && requestHarmOf(finding) === null)
 }
 
 /** A time series with prefix sums of its counts. Items must be added in time order. */
@@ -98,10 +111,18 @@ export interface Tick extends EventRef {
 }
 
 /** A request that succeeded. */
-export interface Success {
+export interface Success extends EventRef {
+  readonly client: string
   readonly seenUs: number
   readonly count: 1
   readonly latencyUs: number
+}
+
+/** A drop in the outcome's count of a harm, as when a lost write reappears. */
+interface Retraction extends EventRef {
+  readonly topic: string
+  readonly seenUs: number
+  readonly count: number
 }
 
 /** An intervention as it occurred in the replay. */
@@ -125,6 +146,7 @@ export class FindingLog {
   readonly topics = new Map<string, Series>()
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
+  readonly retractions = new Series<Retraction>()
   /** Keyed by intervention id. */
   readonly occurrences = new Map<string, Occurrence>()
   /** Keyed by operation id. */
@@ -155,7 +177,8 @@ export class FindingLog {
   }
 
   dropAfter(us: number): void {
-    for (const series of [...this.topics.values(), this.ticks, this.successes]) series.dropAfter(us)
+    for (const series of [...this.topics.values(), this.ticks, this.successes, this.retractions])
+      series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
     for (const wait of this.waits.values()) if ((wait.endRow ?? -1) > lastRow) delete wait.endRow
     for (const [id, { atUs }] of this.occurrences) if (atUs > us) this.occurrences.delete(id)

@@ -43,6 +43,7 @@ export class HarmAudit {
     for (const harm of harms) {
       const added = harm.count - (this.counts.get(harm.topic) ?? 0)
       if (added > 0) this.report(harm, added, nowUs)
+      if (added < 0) this.log.retractions.add({ topic: harm.topic, count: -added, ...this.now(nowUs) })
     }
     if (countsOf(harms).get('lostWrites')! < this.counts.get('lostWrites')!) this.reportRecovery(nowUs)
     this.counts = countsOf(harms)

@@ -37,8 +37,8 @@ export interface Question {
 }
 
 export class Oracle {
-  private readonly reruns: Reruns
-  private readonly aheadUs: number
+  readonly reruns: Reruns
+  readonly aheadUs: number
   private readonly salts: readonly string[]
   private actions: readonly Action[] = []
 
@@ -169,6 +169,6 @@ function scale(count: number, share: number): number {
 }
 
 /** True if `actual` is at most three standard deviations above `expected`, assuming Poisson arrivals. */
-function isWithinExpected(actual: number, expected: number): boolean {
+export function isWithinExpected(actual: number, expected: number): boolean {
   return expected > 0 && actual <= expected + 3 * Math.sqrt(expected) + 0.5
 }

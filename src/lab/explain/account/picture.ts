@@ -5,6 +5,8 @@ import type { CommandKind } from '../../../engine/intervention.ts'
 export interface Account {
   /** In time order. */
   readonly actions: readonly ActionAccount[]
+  /** The harms that are listed under no action, in time order. Absent if there are none, or if there is no action. */
+  readonly otherHarms?: readonly Consequence[]
   /** For a failed drill, the moment that shows why it failed. */
   readonly miss?: Consequence
 }
@@ -42,14 +44,30 @@ export interface Consequence extends AccountLine {
   readonly until?: { readonly row: number; readonly atUs: number }
   /** What allowed a harm: "Async replication does not protect against this." */
   readonly explanation?: string
+  /** The number of the outcome's harms that this line accounts for. No harm is counted in two lines. */
+  readonly count?: number
+  readonly causes?: Causes
+}
+
+/** What has to be removed from a run to prevent a harm, as shown by reruns. */
+export interface Causes {
+  /** Action ids. Several are listed if each would cause the harm alone, and none if it happens without any fault. */
+  readonly actions: readonly string[]
+  /** Ids of disabled rules. Restoring them prevents the harm although the actions stay. */
+  readonly rules?: readonly string[]
+  /** Keys of settings. Their defaults prevent the harm although the actions stay. */
+  readonly settings?: readonly string[]
 }
 
 /** Returns the account without the lines after `row`. */
-export function withoutFuture({ actions }: Account, row: number): Account {
+export function withoutFuture({ actions, otherHarms = [] }: Account, row: number): Account {
   const isPast = (line: AccountLine) => line.row <= row
-  return {
-    actions: actions
-      .filter(isPast)
-      .map((each) => ({ ...each, consequences: each.consequences.filter(isPast) })),
-  }
+  return createAccount(
+    actions.filter(isPast).map((each) => ({ ...each, consequences: each.consequences.filter(isPast) })),
+    otherHarms.filter(isPast),
+  )
+}
+
+export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {
+  return actions.length > 0 && otherHarms.length > 0 ? { actions, otherHarms } : { actions }
 }

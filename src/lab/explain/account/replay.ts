@@ -9,8 +9,9 @@ import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import { type AccountView, FAILED_REQUEST } from '../../../kit/account/words.ts'
 import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
+import { fill } from '../../../kit/system/words.ts'
 import { MAX_ROWS } from '../../run/timeline/timeline.ts'
-import type { FindingLog, Occurrence } from './findings.ts'
+import { type FindingLog, type Occurrence, VIOLATION } from './findings.ts'
 import { HarmAudit } from './harmAudit.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
 
@@ -80,6 +81,7 @@ export class Replay {
   private readonly requests: RequestWatch
   private readonly audit: HarmAudit | null
   private maxRows: number
+  private loggedViolations: number
 
   constructor(system: System, plan: ReplayPlan, log: FindingLog) {
     const { spec, start, fromUs } = plan
@@ -91,6 +93,7 @@ export class Replay {
     if (start !== null) this.world.restore(start)
     while (fromUs > 0 && this.world.step(fromUs));
     this.maxRows = this.world.rows + MAX_ROWS
+    this.loggedViolations = this.world.violations.length
     this.untilUs = fromUs > 0 ? fromUs : -1
     const { events = {} } = system.words
     this.notes.isWanted = (code) => plan.logsEveryNote || code in events || code in ORDER_NOTES
@@ -169,6 +172,23 @@ export class Replay {
   private read(): void {
     this.requests.update(this.notes.isIntervention)
     for (const note of this.notes.collected) this.readNote(note)
+    while (this.loggedViolations < this.world.violations.length) this.readViolation()
+  }
+
+  private readViolation(): void {
+    const { invariant, row, atUs, params } = this.world.violations[this.loggedViolations++]!
+    const { invariants, words } = this.system.sim
+    const template = invariants.find(({ id }) => id === invariant)?.broken ?? invariant
+    const text = fill(template, params, '', words.reasons)
+    this.log.add({
+      topic: `${VIOLATION} ${invariant}`,
+      tone: 'harm',
+      text,
+      count: 1,
+      row,
+      atUs,
+      seenUs: atUs,
+    })
   }
 
   private readNote({ node, code, params }: TraceNote): void {

@@ -94,7 +94,14 @@ export class RequestWatch {
     if (operation.outcome === 'pending') return true
     if (!hasFailed) this.answeredUs = atUs
     if (operation.outcome === 'ok')
-      this.log.successes.add({ seenUs: atUs, count: 1, latencyUs: atUs - operation.invokedUs })
+      this.log.successes.add({
+        row,
+        atUs,
+        seenUs: atUs,
+        count: 1,
+        client: operation.client,
+        latencyUs: atUs - operation.invokedUs,
+      })
     lines?.push({ ...describeReply(this.system, operation, this.world), topic: 'reply', row, atUs })
     return true
   }
@@ -118,14 +125,15 @@ export class RequestWatch {
     return requestStatus(operation, this.system.sim.isAnswer) === 'answered'
   }
 
-  private report(kind: RequestHarm, { id, client, invokedRow }: Operation): void {
+  private report(kind: RequestHarm, { id, client, invokedRow, f, outcome }: Operation): void {
     if (this.system.isSampled) return
     const { row, nowUs: atUs } = this.world
     if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
     // Use one topic per client, because different faults may fail the requests of different clients.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
-    this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place })
+    const isUnknown = outcome === 'unknown' && f !== 'read'
+    this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place })
   }
 }
 

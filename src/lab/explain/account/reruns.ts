@@ -2,6 +2,7 @@
 // action, so reruns are retained and resume where they stopped.
 
 import type { Intervention } from '../../../engine/intervention.ts'
+import type { Settings } from '../../../engine/process.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
 import { FindingLog } from './findings.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
@@ -32,6 +33,18 @@ export interface Variant {
   readonly detail: Detail
 }
 
+/** A rerun that differs from the actual run in exactly these ways. */
+export interface Edit {
+  /** Faults to remove, together with the repairs that end only them. */
+  readonly removed?: readonly Action[]
+  /** An action whose crashes keep their disks. */
+  readonly keepsDisks?: Action
+  readonly restoredRules?: readonly string[]
+  readonly settings?: Settings
+}
+
+type Plan = Pick<ReplayPlan, 'spec' | 'start' | 'fromUs'>
+
 export class Reruns {
   private readonly system: System
   private subject: Subject | null = null
@@ -56,7 +69,29 @@ export class Reruns {
     const { suspect, excused, startUs, salt, detail } = variant
     const healUs = [suspect, ...excused].some(({ atUs }) => atUs < startUs) ? startUs : 0
     const name = [detail, salt, healUs, suspect.id, ...excused.map(({ id }) => id)].join(' ')
-    if (!this.replays.has(this.keys.get(name) ?? '')) this.keys.set(name, this.prepare(variant, healUs))
+    if (!this.isCached(name))
+      this.keys.set(name, this.prepare(planRerun(this.subject!, variant, healUs), detail, startUs))
+    return this.resume(name, untilUs)
+  }
+
+  runEdited(edit: Edit, detail: Detail, untilUs: number): FindingLog {
+    const { removed = [], keepsDisks, restoredRules, settings } = edit
+    const name = JSON.stringify([
+      detail,
+      removed.map(({ id }) => id),
+      keepsDisks?.id,
+      restoredRules,
+      settings,
+    ])
+    if (!this.isCached(name)) this.keys.set(name, this.prepare(planEdit(this.subject!, edit), detail, 0))
+    return this.resume(name, untilUs)
+  }
+
+  private isCached(name: string): boolean {
+    return this.replays.has(this.keys.get(name) ?? '')
+  }
+
+  private resume(name: string, untilUs: number): FindingLog {
     const key = this.keys.get(name)!
     const replay = this.replays.get(key)!
     this.replays.delete(key)
@@ -66,10 +101,9 @@ export class Reruns {
   }
 
   /** Creates the replay for a variant unless it is cached, and returns its key. */
-  private prepare(variant: Variant, healUs: number): string {
-    const { detail, startUs } = variant
-    const plan = planRerun(this.subject!, variant, healUs)
-    const key = JSON.stringify([detail, plan.fromUs, plan.spec.interventions])
+  private prepare(plan: Plan, detail: Detail, startUs: number): string {
+    const { interventions, broken, settings } = plan.spec
+    const key = JSON.stringify([detail, plan.fromUs, interventions, broken, settings])
     if (this.replays.has(key)) return key
     for (const [old, { untilUs }] of this.replays)
       if (untilUs < startUs || this.replays.size >= MAX_CACHED_RERUNS) this.replays.delete(old)
@@ -82,11 +116,31 @@ export class Reruns {
   }
 }
 
+function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
+  const { removed = [], keepsDisks, restoredRules = [], settings } = edit
+  const faultIds = removed.flatMap(({ interventions }) => interventions.map(({ id }) => id))
+  const isObsolete = (action: Action) =>
+    isRepair(action) && action.ends.length > 0 && action.ends.every((id) => faultIds.includes(id))
+  const interventions = actions
+    .filter((action) => !removed.includes(action) && !isObsolete(action))
+    .flatMap((action) => (action === keepsDisks ? action.interventions.map(keepDisk) : action.interventions))
+  const broken = spec.broken.filter((rule) => !restoredRules.includes(rule))
+  const edited = { ...spec, interventions, broken, settings: { ...spec.settings, ...settings } }
+  if (restoredRules.length > 0 || settings !== undefined) return { spec: edited, start: null, fromUs: 0 }
+  const fromUs = secondBefore(Math.min(...[keepsDisks ?? [], removed].flat().map(({ atUs }) => atUs)))
+  return { spec: edited, start: starts.find(fromUs), fromUs }
+}
+
+function keepDisk(intervention: Intervention): Intervention {
+  const { do: command } = intervention
+  return command.kind === 'crash' ? { ...intervention, do: { ...command, loseDisk: false } } : intervention
+}
+
 function planRerun(
   { spec, starts, actions }: Subject,
   { suspect, excused, salt }: Variant,
   healUs: number,
-): Pick<ReplayPlan, 'spec' | 'start' | 'fromUs'> {
+): Plan {
   const index = actions.indexOf(suspect)
   const earlier = actions
     .slice(0, index)

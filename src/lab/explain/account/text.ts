@@ -3,15 +3,30 @@
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Account, AccountLine, Consequence } from './picture.ts'
 
-export function formatAccount({ actions }: Account): readonly string[] {
-  const column = (text: string) => `${text} ms`.padStart(12)
-  return actions.flatMap(({ text, atUs, consequences }) => [
-    `${column(milliseconds(atUs))}  ${text}`,
-    ...consequences.map((line) => {
-      const end = line.until === undefined ? '' : ` (by +${milliseconds(line.until.atUs - atUs)} ms)`
-      return `${column(`+${milliseconds(line.atUs - atUs)}`)}    ${line.text}${end}`
-    }),
+const TIME_WIDTH = 12
+
+export function formatAccount({ actions, otherHarms = [] }: Account): readonly string[] {
+  const listed = actions.flatMap(({ text, atUs, consequences }) => [
+    `${formatColumn(milliseconds(atUs))}  ${text}`,
+    ...consequences.flatMap((line) => formatLine(line, (us) => `+${milliseconds(us - atUs)}`)),
   ])
+  const others = otherHarms.flatMap((line) => formatLine(line, milliseconds))
+  return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  Other harm`, ...others]
+}
+
+function formatColumn(time: string): string {
+  return `${time} ms`.padStart(TIME_WIDTH)
+}
+
+function formatLine(line: Consequence, formatTime: (us: number) => string): readonly string[] {
+  const { text, atUs, until, causes, explanation } = line
+  const end = until === undefined ? '' : ` (by ${formatTime(until.atUs)} ms)`
+  // The outcome already prints a system's own explanations, so only those that come from reruns are printed here.
+  const isFromReruns = causes && (causes.actions.length > 1 || causes.rules || causes.settings)
+  return [
+    `${formatColumn(formatTime(atUs))}    ${text}${end}`,
+    ...(isFromReruns ? [`${' '.repeat(TIME_WIDTH)}      ${explanation}`] : []),
+  ]
 }
 
 /**

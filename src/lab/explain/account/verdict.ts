@@ -5,8 +5,18 @@ import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type Finding, type FindingLog, requestHarmOf, type Tick } from './findings.ts'
+import type { Horizon } from './consequences.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isSafetyHarm,
+  isViolation,
+  requestHarmOf,
+  type Success,
+  type Tick,
+} from './findings.ts'
 import type { Consequence } from './picture.ts'
+import { describeRecovery } from './recovery.ts'
 import { SECOND_US } from './replay.ts'
 
 /** How long to wait for an action to cause harm. The wait extends to `MAX_SETTLE_US` while a request is pending. */
@@ -45,8 +55,12 @@ export function findVerdict(
   const tick = settled ?? (next !== undefined && next.atUs <= lastUs ? own.at(-1) : undefined)
   if (tick === undefined) return null
   const isTooSoon = tick.seenUs - action.atUs < SECOND_US
+  const knownUs = settled?.seenUs ?? next!.atUs
+  const trouble = describeTrouble(blame, action, tick)
+  const restored = trouble === null && !isTooSoon ? findRestoredService(blame, action, tick) : null
+  if (restored !== null) return { line: describeRecovery(restored), isEarly: settled === undefined, knownUs }
   const text = () => (isTooSoon ? findReason(blame.log, action, tick) : describeSafety(blame, action, tick))
-  const state = describeTrouble(blame, action, tick) ?? { tone: 'safe' as const, text: text() }
+  const state = trouble ?? { tone: 'safe' as const, text: text() }
   if (state.text === null) return null
   const line = {
     tone: state.tone,
@@ -56,7 +70,27 @@ export function findVerdict(
     row: tick.row,
     atUs: tick.atUs,
   }
-  return { line, isEarly: settled === undefined, knownUs: settled?.seenUs ?? next!.atUs }
+  return { line, isEarly: settled === undefined, knownUs }
+}
+
+/**
+ * True if calling the action safe would mislead: a guarantee has been violated, or data was harmed before the next
+ * action, whatever the cause.
+ */
+export function isContradicted(
+  log: FindingLog,
+  action: Action,
+  next: Action | undefined,
+  { playheadRow, lastRow, lastUs }: Horizon,
+): boolean {
+  const untilUs = Math.min(lastUs, next?.atUs ?? lastUs)
+  return [...log.topics.values()].some((series) => {
+    const [first] = series.items
+    if (first === undefined || !isSafetyHarm(first)) return false
+    const found = isViolation(first) ? first : series.items[series.lengthAt(action.atUs - 1)]
+    if (found === undefined || found.seenUs > (isViolation(first) ? lastUs : untilUs)) return false
+    return found.row <= Math.min(playheadRow, lastRow)
+  })
 }
 
 function isRequestHarm(finding: Finding): boolean {
@@ -83,7 +117,6 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string {
   const { log } = blame
   const { atUs } = action
   const hasTraffic = log.successes.countBetween(atUs, tick.seenUs) > 0
-  if (hasTraffic && hasRestoredService(blame, action, tick)) return 'Requests succeeded again'
   if (tick.isWaiting) return 'No additional harm to clients'
   const reason = findReason(log, action, tick)
   const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec)}`
@@ -99,17 +132,40 @@ function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string |
   return safe === log.tickAt(atUs - 1)?.safe ? null : safe
 }
 
-/** True if requests succeed now but would not without the action. */
-function hasRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): boolean {
+/** If requests succeed now but would not without the action, returns the first success that shows it; otherwise null. */
+function findRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): Success | null {
   const { seenUs } = tick
   const isHealthy = (each: FindingLog) => {
     const { stuck = [], isWaiting = false } = each.tickAt(seenUs) ?? {}
     return stuck.length === 0 && !isWaiting && each.countAll(isRequestHarm, seenUs - SECOND_US, seenUs) === 0
   }
-  const before = log.tickAt(action.atUs - 1)
-  const wasHarmed = log.countAll(isRequestHarm, action.atUs - MAX_SETTLE_US, action.atUs) > 0
-  if (before === undefined || (before.stuck.length === 0 && !wasHarmed)) return false
-  return !tick.isWaiting && !isFailing(log, tick) && !isHealthy(oracle.logWithout(action, seenUs))
+  if (tick.isWaiting || isFailing(log, tick)) return null
+  const harms = [...log.topics.values()]
+    .flatMap((series) => series.between(action.atUs - MAX_SETTLE_US, seenUs))
+    .filter(isRequestHarm)
+  const lastErrorUs = harms.reduce(
+    (us, each) => (requestHarmOf(each) === 'errors' ? Math.max(us, each.seenUs) : us),
+    action.atUs,
+  )
+  const successes = log.successes.between(lastErrorUs, seenUs)
+  const unserved = listUnserved(log, harms, action)
+  const wasStuck = Boolean(log.tickAt(action.atUs - 1)?.stuck.length)
+  const first =
+    successes.find(({ client }) => unserved.has(client) || unserved.has(undefined)) ??
+    (wasStuck ? successes[0] : undefined)
+  return first === undefined || isHealthy(oracle.logWithout(action, seenUs)) ? null : first
+}
+
+/**
+ * Returns the clients that had a request harmed shortly before the action, or no success since an earlier harm. The set
+ * holds `undefined` for harms that name no client.
+ */
+function listUnserved(log: FindingLog, harms: readonly Finding[], { atUs }: Action): Set<string | undefined> {
+  const isOngoing = (harm: Finding) =>
+    harm.node === undefined ||
+    (requestHarmOf(harm) === 'errors' && atUs - harm.seenUs < SECOND_US) ||
+    log.successes.between(harm.seenUs, atUs).every(({ client }) => client !== harm.node)
+  return new Set(harms.filter((harm) => harm.seenUs <= atUs && isOngoing(harm)).map(({ node }) => node))
 }
 
 /**

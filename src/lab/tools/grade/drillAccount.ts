@@ -14,6 +14,7 @@ export function addDrillResult(account: Account, drill: DrillResult | null): Acc
   if (drill?.requirement.status !== 'failed') return account
   const { explanation } = drill.requirement
   return {
+    ...account,
     // "No request failed" would read as a pass where the requirement is about something else, such as job delay.
     actions: account.actions.map((action) => ({
       ...action,

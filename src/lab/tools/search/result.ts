@@ -97,6 +97,7 @@ async function explainRun(candidate: Candidate, playhead: Playhead) {
   const builder = new AccountBuilder(await loadSystem(candidate.place.sim, spec), {
     timeline,
     plannedIds: new Set(),
+    isCounterexample: true,
   })
   const account = withoutFuture(builder.build(playhead, lookAheadOf(playhead)), playhead.row)
   return { account, log: builder.blame.log }

@@ -23,9 +23,9 @@ import { LessonWhy } from '../lesson/LessonWhy.tsx'
 import { armTrigger } from './Toolbar.tsx'
 import { PENDING_ACCOUNT } from './useSandbox.ts'
 
-function listLines({ actions, miss }: Account): AccountLine[] {
+function listLines({ actions, otherHarms = [], miss }: Account): AccountLine[] {
   const lines = actions.flatMap((each) => [each, ...each.consequences])
-  return [...lines, ...(miss ? [miss] : [])].sort((a, b) => a.row - b.row)
+  return [...lines, ...otherHarms, ...(miss ? [miss] : [])].sort((a, b) => a.row - b.row)
 }
 
 /** Moves to the next or previous line of "What happened". If there is none, moves to the next or previous key event. */
@@ -83,6 +83,7 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
         {account.actions.map((each) => (
           <ActionEntry key={each.id} action={each} {...rows} />
         ))}
+        {account.otherHarms && <OtherHarms lines={account.otherHarms} {...rows} />}
         {account.miss && <Miss line={account.miss} reachedRow={rows.reachedRow} />}
       </ol>
     </section>
@@ -135,7 +136,7 @@ function Empty({ trigger }: { readonly trigger: SandboxPicture['triggers'][numbe
   )
 }
 
-function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: ActionAccount }) {
+function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccount }) {
   const workspace = useWorkspace()
   const { ids = [action.id] } = action
   const listActive = ({ frame }: LabState) => frame.faults.filter(({ id }) => ids.includes(id))
@@ -150,7 +151,7 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
     <li>
       <div className="sandbox-action">
         <Icon size={18} aria-hidden />
-        <Line line={action} time={formatSeconds(action.atUs)} reachedRow={reachedRow} />
+        <Line line={action} time={formatSeconds(action.atUs)} reachedRow={rows.reachedRow} />
         {isActive && (
           <button
             type="button"
@@ -162,23 +163,45 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
           </button>
         )}
       </div>
-      <ol>
-        {action.consequences
-          .filter(({ row }) => row <= seenRow)
-          .map((line, i, all) => (
-            // The key must not use the text: it counts requests up to the playhead, so it changes when "Why?" seeks.
-            <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
-              <Line
-                line={line}
-                time={`+${formatDuration(line.atUs - action.atUs)}`}
-                reachedRow={reachedRow}
-              />
-              {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}
-              {!line.isState && <Why {...line} />}
-            </li>
-          ))}
-      </ol>
+      <Consequences
+        lines={action.consequences}
+        formatTime={(us) => `+${formatDuration(us - action.atUs)}`}
+        {...rows}
+      />
     </li>
+  )
+}
+
+/** The harms that are listed under no action. */
+function OtherHarms({ lines, ...rows }: Rows & { readonly lines: readonly Consequence[] }) {
+  if (lines.every(({ row }) => row > rows.seenRow)) return null
+  return (
+    <li>
+      <p className="soft">Other harm</p>
+      <Consequences lines={lines} formatTime={formatSeconds} {...rows} />
+    </li>
+  )
+}
+
+interface ConsequencesProps extends Rows {
+  readonly lines: readonly Consequence[]
+  readonly formatTime: (us: number) => string
+}
+
+function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesProps) {
+  return (
+    <ol>
+      {lines
+        .filter(({ row }) => row <= seenRow)
+        .map((line, i, all) => (
+          // The key must not use the text: it counts requests up to the playhead, so it changes when "Why?" seeks.
+          <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
+            <Line line={line} time={formatTime(line.atUs)} reachedRow={reachedRow} />
+            {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}
+            {!line.isState && <Why {...line} />}
+          </li>
+        ))}
+    </ol>
   )
 }
 

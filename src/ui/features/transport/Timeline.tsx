@@ -93,8 +93,8 @@ const Marks = memo(function Marks(props: { account: Account; endUs: number; widt
         const Icon = iconOf(each)
         return <Icon key={each.id} className="timeline-mark" size={16} style={at(each.atUs)} aria-hidden />
       })}
-      {account.actions
-        .flatMap(({ consequences }) => consequences.filter(({ tone }) => tone === 'harm'))
+      {[...account.actions.flatMap(({ consequences }) => consequences), ...(account.otherHarms ?? [])]
+        .filter(({ tone }) => tone === 'harm')
         .map(({ row, text, atUs }) => (
           <i key={`${row} ${text}`} className="timeline-harm" style={at(atUs)} />
         ))}

@@ -28,16 +28,15 @@ async function check(sim: Sim, spec: WorldSpec, endUs: number, name: string): Pr
   )
   const claimed = { errors: 0, staleReads: 0 }
   for (const action of actions) {
-    assert.ok(action.consequences.length <= 5, name)
+    assert.ok(action.consequences.filter(({ tone }) => tone !== 'harm').length <= 5, name)
     for (const line of [action, ...action.consequences]) {
       const label = `${name}: ${line.text}`
       if (process.env.SHOW) console.log(`@${sim.id} ${line.text}`)
       assert.doesNotMatch(line.text, /undefined|NaN|null|\[object|[a-z]\|[a-z]|\{|^$| {2}| $|\.$/, label)
       assert.ok(line.row >= action.row && timeline.trace.atUs(line.row) === line.atUs, label)
     }
-    for (const { topic, text, row, until } of action.consequences) {
+    for (const { topic, text, row, until, count = 0 } of action.consequences) {
       if (topic !== 'errors' && topic !== 'staleReads') continue
-      const count = Number.parseInt(text.replaceAll(',', ''), 10)
       claimed[topic] += count
       assert.ok(count <= countHarm(sim, timeline, until?.row ?? row, topic), `${name}: ${text}`)
     }

@@ -112,7 +112,7 @@ describe('isolation', () => {
         "You restarted db → db had nothing to replay from its WAL → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
-        "You crashed c1 → c2 waited for a row lock held by c1, which was down → 1 request waited past the client timeout → db rolled back T101, whose session it had lost",
+        "You crashed c1 → c2 waited for a row lock held by c1, which was down → 1 request waited past the client timeout → db rolled back T101, whose session it had lost → Requests succeeded again",
         "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a",
       ]
     `)
@@ -194,7 +194,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
       "You wrote x=1 → c1 got no reply within its timeout → Chosen: 3 of 3 acceptors accepted it",
-      "You crashed p1 → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2",
+      "You crashed p1 → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2 → Requests succeeded again",
       "You wrote x=2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
       "You wrote y=3 → Chosen without a1",
@@ -264,7 +264,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
       "You restarted n3 → n3 rejoined with a higher incarnation number → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
-      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request failed",
+      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again",
       "You resumed n4 → n4 rejoined with a higher incarnation number → No request failed: indirect probes can bypass the cut",
     ]
   `)
@@ -278,7 +278,7 @@ test('a rare wrong answer that first occurred at startup is not blamed on a harm
   session.setInterventions(nudge)
   expect(await told(play(session, '8000'))).toMatchInlineSnapshot(`
     [
-      "You slowed c2’s disk to 3 ms per fsync → No request failed",
+      "You slowed c2’s disk to 3 ms per fsync",
     ]
   `)
 })

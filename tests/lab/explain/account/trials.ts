@@ -98,9 +98,9 @@ const EVENTS: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   gossip: { declaresDead: /declared \w+ dead/, confirmsDead: /declared \w+ dead/ },
 }
 
-const UNAVAILABLE = /requests? failed|past the client timeout|No client got a reply/
+const UNAVAILABLE = /requests? failed|unknown outcome|past the client timeout|No client got a reply/
 const HARMS: Readonly<Record<string, RegExp>> = {
-  errors: /^[\d,]+ requests? failed/,
+  errors: /^[\d,]+ requests? (failed|ended with an unknown outcome)/,
   slow: UNAVAILABLE,
   overdue: UNAVAILABLE,
   stalls: UNAVAILABLE,
@@ -172,11 +172,13 @@ export interface Trial {
   readonly nudge: readonly Intervention[]
 }
 
-export function drawTrial(system: string, seed: number, setups = SETUPS[system]!): Trial {
-  const random = createStreams(`${system} ${seed}`).open('trial')
+function createDice(name: string) {
+  const random = createStreams(name).open('trial')
   const below = (count: number) => Math.floor(random() * count)
-  const pick = <T>(items: readonly T[]) => items[below(items.length)]!
-  const session = open(system, { ...pick(setups), seed: String(seed) })
+  return { below, pick: <T>(items: readonly T[]) => items[below(items.length)]! }
+}
+
+function drawFault({ below, pick }: ReturnType<typeof createDice>, session: Session) {
   const { sim, scenario } = scenarioOf(SIMS, session.document)
   const ids = scenario.topology.map(({ id }) => id)
   const servers = scenario.topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
@@ -198,6 +200,32 @@ export function drawTrial(system: string, seed: number, setups = SETUPS[system]!
     { kind: 'latency', links: linksOf([node]), latency: { kind: 'constant', us: (200 + below(1000)) * MS } },
     { kind: 'loss', links: linksOf([node]), probability: 0.5 },
   ])
+  return { ids, node, command }
+}
+
+/** A session with two or three faults between 2 and 6 s. Each is healed in half of the runs. */
+export function drawFaults(system: string, seed: number) {
+  const dice = createDice(`${system} ${seed} faults`)
+  const { below, pick } = dice
+  const session = open(system, { ...pick(SETUPS[system]!), seed: String(seed) })
+  const faults = Array.from({ length: 2 + below(2) }, (_, i): readonly Intervention[] => {
+    const fault = {
+      id: `fault${i}`,
+      atUs: 2000 * MS + below(4000 * MS),
+      do: drawFault(dice, session).command,
+    }
+    const atUs = fault.atUs + 500 * MS + below(3000 * MS)
+    const heal: Intervention = { id: `${fault.id}-end`, atUs, do: { kind: 'heal', fault: fault.id } }
+    return below(2) === 0 ? [fault, heal] : [fault]
+  })
+  return { session, interventions: faults.flat() }
+}
+
+export function drawTrial(system: string, seed: number, setups = SETUPS[system]!): Trial {
+  const dice = createDice(`${system} ${seed}`)
+  const { below, pick } = dice
+  const session = open(system, { ...pick(setups), seed: String(seed) })
+  const { ids, node, command } = drawFault(dice, session)
   const atUs = 3000 * MS + below(1000 * MS)
   const heal: Intervention = {
     id: 'fault-end',

@@ -1,0 +1,128 @@
+// Turns harms into lines whose counts add up to the outcome's. A request that was late and then failed counts only as
+// failed, and a harm that the outcome has stopped counting is reported as temporary.
+
+import { pluralize } from '../../../kit/system/words.ts'
+import { formatThousands } from '../../../kit/util/result.ts'
+import { type Horizon, isVisible, until } from './consequences.ts'
+import {
+  type Finding,
+  type FindingLog,
+  isViolation,
+  requestHarmOf,
+  type Series,
+  VIOLATION,
+  type Wait,
+} from './findings.ts'
+import type { Consequence } from './picture.ts'
+
+export interface HarmLine {
+  readonly line: Consequence
+  /** The findings that the line stands for, in time order. */
+  readonly findings: readonly Finding[]
+}
+
+/** Counts the harms of a run up to the playhead. */
+export class HarmTally {
+  private readonly horizon: Horizon
+  private readonly failed = new Set<Wait>()
+  private readonly retracted: ReadonlyMap<Finding, number>
+
+  constructor(log: FindingLog, horizon: Horizon) {
+    this.horizon = horizon
+    this.retracted = countRetracted(log, horizon.playheadRow)
+    for (const [topic, { items }] of log.topics)
+      if (requestHarmOf({ topic }) === 'errors')
+        for (const { wait, row } of items) if (wait && row <= horizon.playheadRow) this.failed.add(wait)
+  }
+
+  /** Returns one line for each kind of harm among these findings. */
+  list(effects: ReadonlyMap<string, Series>): readonly HarmLine[] {
+    const kinds = this.groupByKind(effects)
+    const isTold = (kind: string) => kinds.get(kind)?.some(({ row }) => row <= this.horizon.playheadRow)
+    if (isTold('errors') || isTold('slow')) kinds.delete('stalls')
+    return [...kinds].map(([topic, all]) => {
+      const first = all[0]!
+      const findings = all.filter(({ row }) => row <= Math.max(first.row, this.horizon.playheadRow))
+      const { row, atUs, explanation } = first
+      const place = { row, atUs, ...(topic !== VIOLATION && until(first, findings.at(-1)!)) }
+      const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
+      return { line: { tone: 'harm', topic, ...words, ...place }, findings }
+    })
+  }
+
+  private groupByKind(effects: ReadonlyMap<string, Series>): Map<string, readonly Finding[]> {
+    const kinds = new Map<string, readonly Finding[]>()
+    for (const { items } of effects.values()) {
+      const [first] = items
+      if (first?.tone !== 'harm') continue
+      const kind = isViolation(first) ? VIOLATION : (requestHarmOf(first) ?? first.topic)
+      const hasFailed = ({ wait }: Finding) => kind === 'slow' && wait !== undefined && this.failed.has(wait)
+      const found = items.filter((each) => isVisible(each, this.horizon) && !hasFailed(each))
+      if (found.length > 0) kinds.set(kind, (kinds.get(kind) ?? []).concat(found).sort(byRow))
+    }
+    return kinds
+  }
+
+  private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {
+    if (kind === 'stalls') return { text: 'No client got a reply for over 1 s' }
+    const total = sumCounts(findings)
+    const temporary = findings.reduce((sum, each) => sum + (this.retracted.get(each) ?? 0), 0)
+    const text = describeTotal(kind, findings, total)
+    if (temporary === 0) return { text, count: total }
+    const count = total - temporary
+    if (count === 0) return { text: `${text}, but only temporarily`, count }
+    return {
+      text: `${describeTotal(kind, findings, count, true)}, and ${formatThousands(temporary)} more only temporarily`,
+      count,
+    }
+  }
+}
+
+/** Adds to a line that is listed under no action why it has none. */
+export function describeOtherHarm(line: Consequence, isWithoutFault: boolean): Consequence {
+  const reason = isWithoutFault ? 'also happens without any fault' : 'not caused by a recent action'
+  return { ...line, text: `${line.text} (${reason})` }
+}
+
+function describeTotal(kind: string, findings: readonly Finding[], count: number, isPart = false): string {
+  const { text } = findings[0]!
+  if (kind === 'errors')
+    return describeErrors(count, sumCounts(findings.filter(({ isUnknown }) => isUnknown)))
+  if (kind === 'slow') return `${pluralize(count, 'request')} waited past the client timeout`
+  if (kind === VIOLATION)
+    return count === 1 ? `Guarantee violated: ${text}` : `${count} guarantees violated, first: ${text}`
+  return count === 1 && text !== '' && !isPart ? text : findings.at(-1)!.counted!(count)
+}
+
+function describeErrors(total: number, unknown: number): string {
+  const failed = `${pluralize(total - unknown, 'request')} failed`
+  if (unknown === 0) return failed
+  const subject =
+    unknown === total ? pluralize(total, 'request') : `${failed} and ${formatThousands(unknown)} more`
+  return `${subject} ended with an unknown outcome`
+}
+
+/** Returns how many of each finding's harms the outcome no longer counts at `row`. The latest are retracted first. */
+function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, number> {
+  const retracted = new Map<Finding, number>()
+  for (const retraction of log.retractions.items.filter((each) => each.row <= row)) {
+    const series = log.topics.get(retraction.topic)
+    let left = retraction.count
+    for (let i = (series?.lengthAt(retraction.seenUs) ?? 0) - 1; i >= 0 && left > 0; i--) {
+      const finding = series!.items[i]!
+      const before = retracted.get(finding) ?? 0
+      const taken = Math.min(left, finding.count - before)
+      retracted.set(finding, before + taken)
+      left -= taken
+    }
+  }
+  return retracted
+}
+
+function sumCounts(findings: readonly Finding[]): number {
+  return findings.reduce((sum, { count }) => sum + count, 0)
+}
+
+function byRow(a: Finding, b: Finding): number {
+  return a.row - b.row
+}

@@ -1,0 +1,115 @@
+// In random runs with two or three faults, the account's totals equal the outcome's, and each harm is listed under a
+// minimal set of causes. The causes are checked with plain runs of the engine, which share no code with the account.
+// `RUNS=100 FIRST_SEED=1001` selects the runs, and prints the rates and every miss.
+
+import { expect, test } from 'vitest'
+import { SIMS } from '../../../../src/app/registry.ts'
+import { scenarioOf, specOfRun } from '../../../../src/document/document.ts'
+import type { Intervention } from '../../../../src/engine/intervention.ts'
+import { createWorld } from '../../../../src/engine/world.ts'
+import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
+import { type Consequence, withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
+import { IS_LONG } from '../../../effort.ts'
+import { drawFaults, SETUPS } from './trials.ts'
+
+const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1)
+const RUNS = Number(process.env.RUNS ?? (IS_LONG ? 6 : 2))
+const END_US = 11_000_000
+/** Harms are compared up to this long after a line's last event. Later ones belong to other lines. */
+const SLACK_US = 500_000
+const TIMEOUT_MS = 3_600_000
+/** Other random numbers for the fault-free run. A rare harm needs no fault if any of these runs has it. */
+const SALTS = ['a', 'b', 'c', 'd', 'e', 'f']
+
+type Counts = Readonly<Record<string, number>>
+
+/** The harms of a plain run by the account's topics. Stalls are durations, and overlap the other kinds. */
+function countHarms(session: Session, interventions: readonly Intervention[], untilUs = END_US): Counts {
+  const place = scenarioOf(SIMS, session.document)
+  const world = createWorld(specOfRun(place, session.document, interventions))
+  world.advanceTo(untilUs)
+  const counts: Record<string, number> = { violation: world.violations.length }
+  for (const { kind, count } of measureOutcome(place.sim, world).outcome.harms) {
+    const topic = kind === 'overdue' ? 'slow' : kind
+    if (kind !== 'stalls') counts[topic] = (counts[topic] ?? 0) + count
+  }
+  return counts
+}
+
+function findWrongTotals(lines: readonly Consequence[], actual: Counts): readonly string[] {
+  const counted = lines.filter(({ count }) => count !== undefined)
+  return [...new Set([...Object.keys(actual), ...counted.map(({ topic }) => topic!)])].flatMap((kind) => {
+    const told = counted.reduce((sum, { topic, count }) => sum + (topic === kind ? count! : 0), 0)
+    return told === (actual[kind] ?? 0) ? [] : [`${kind}: account ${told}, outcome ${actual[kind] ?? 0}`]
+  })
+}
+
+/** Returns what is wrong with a line's causes, or null. Removing a fault also removes its heal. */
+function judgeCauses(
+  session: Session,
+  interventions: readonly Intervention[],
+  { topic, causes, atUs, until }: Consequence,
+): string | null {
+  if (causes === undefined) return 'has no causes'
+  // A delay is not prevented if the request fails instead.
+  const kinds = topic === 'slow' ? ['slow', 'errors'] : [topic!]
+  const countIn = (
+    run: readonly Intervention[],
+    untilUs = Math.min(END_US, (until?.atUs ?? atUs) + SLACK_US),
+  ) => {
+    const counts = countHarms(session, run, untilUs)
+    return kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0)
+  }
+  const countWithout = (ids: readonly string[]) =>
+    countIn(interventions.filter(({ id }) => !ids.includes(id) && !ids.includes(id.replace('-end', ''))))
+  const { actions } = causes
+  if (actions.length === 0) {
+    const reroll = (salt: string): Intervention => ({ id: 'dice', atUs: 0, do: { kind: 'dice', salt } })
+    return [[], ...SALTS.map((salt) => [reroll(salt)])].some((run) => countIn(run, END_US) > 0)
+      ? null
+      : 'needs a fault'
+  }
+  const left = countWithout(actions)
+  if (left >= countIn(interventions)) return 'is not prevented'
+  const isSpare = (id: string) => countWithout(actions.filter((each) => each !== id)) <= left
+  return actions.length > 1 && actions.some(isSpare) ? 'is not minimal' : null
+}
+
+async function checkRun(system: string, seed: number) {
+  const { session, interventions } = drawFaults(system, seed)
+  session.setInterventions(interventions)
+  session.seek({ us: END_US })
+  const { actions, otherHarms = [] } = withoutFuture(await session.account(), session.state.frame.row)
+  const lines = [...actions.flatMap(({ consequences }) => consequences), ...otherHarms]
+  const actual = countHarms(session, interventions)
+  const harms = lines.filter(({ count = 0 }) => count > 0)
+  const label = (text: string) => `seed ${seed}: ${text}`
+  const wrongCauses = harms.flatMap((line) => {
+    const problem = judgeCauses(session, interventions, line)
+    return problem === null ? [] : [label(`“${line.text}” under [${line.causes?.actions}] ${problem}`)]
+  })
+  const reassurances = lines.filter(({ tone }) => tone === 'safe' && actual.violation! > 0)
+  const contradictions = [...findWrongTotals(lines, actual), ...reassurances.map(({ text }) => text)]
+  return { harms: harms.length, contradictions: contradictions.map(label), wrongCauses }
+}
+
+test.each(Object.keys(SETUPS))(
+  '%s: every harm is counted once, under a minimal set of causes',
+  async (system) => {
+    const runs: Awaited<ReturnType<typeof checkRun>>[] = []
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) runs.push(await checkRun(system, seed))
+    const harms = runs.reduce((sum, run) => sum + run.harms, 0)
+    const contradictions = runs.flatMap((run) => run.contradictions)
+    const wrongCauses = runs.flatMap((run) => run.wrongCauses)
+    if (process.env.RUNS) {
+      const equal = runs.filter((run) => run.contradictions.length === 0).length
+      const summary = `${system}: totals equal in ${equal} of ${RUNS} runs, causes confirmed for ${harms - wrongCauses.length} of ${harms} lines`
+      console.log([summary, ...contradictions, ...wrongCauses].join('\n  '))
+    }
+    expect(contradictions).toEqual([])
+    // Any change shifts the timing of a run, so a plain rerun sometimes has a similar harm by chance.
+    expect(wrongCauses.slice(Math.max(1, Math.floor(0.1 * harms)))).toEqual([])
+  },
+  TIMEOUT_MS,
+)
