@@ -3,6 +3,7 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
+import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
 import { type Action, isEndedBy, isRandomFault, isRepair, isWipe } from './actions.ts'
 import { type Finding, FindingLog, isSafetyHarm, requestHarmOf, Series } from './findings.ts'
@@ -209,12 +210,18 @@ export class Blame {
   /** Returns the fault whose damage a repair merely revealed; null if the repair itself is the cause. */
   private findFaultBehind(repair: Action, finding: Finding): Action | null {
     if (isSafetyHarm(finding)) return this.findWipe(repair, finding)
-    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair. A request
-    // that is late only with the repair was not held up by the fault.
-    const isHeldUp =
-      requestHarmOf(finding) !== 'slow' &&
-      (finding.wait?.startRow ?? finding.row) < this.log.occurrences.get(repair.id)!.row
-    return (isHeldUp && this.suspects.findLast((each) => isEndedBy(each, repair))) || null
+    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair.
+    return (
+      (this.wasHeldUp(repair, finding) && this.suspects.findLast((each) => isEndedBy(each, repair))) || null
+    )
+  }
+
+  private wasHeldUp(repair: Action, finding: Finding): boolean {
+    const { wait, row, seenUs } = finding
+    if (requestHarmOf(finding) !== 'slow')
+      return (wait?.startRow ?? row) < this.log.occurrences.get(repair.id)!.row
+    // A request that is late only with the repair was not held up. Under load, however, a delay is counted at the reply.
+    return wait === undefined && seenUs - repair.atUs <= clientTimeoutUs(this.spec.settings)
   }
 
   /** Returns the latest wipe before a repair without which the harm disappears, although its node still crashes. */

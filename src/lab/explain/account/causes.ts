@@ -45,7 +45,8 @@ export function addCauses(
   { line, findings }: HarmLine,
 ): Consequence {
   const { sim, isSampled } = subject.system
-  const redundant = action === null ? [] : findRedundant(subject, action, findings)
+  const faults = action === null ? [] : findFaults(subject, action, findings)
+  const redundant = faults.filter((each) => each !== action)
   const canRerun = !isSampled && findings.at(-1)!.seenUs <= MAX_RERUN_US
   const rules = canRerun ? findRules(subject, findings) : null
   const settings = canRerun && rules === null ? findSettings(subject, findings) : null
@@ -58,38 +59,37 @@ export function addCauses(
     .filter(Boolean)
     .join(' ')
   const causes = {
-    actions: [action ?? [], redundant].flat().map(({ id }) => id),
+    actions: faults.map(({ id }) => id),
     ...(rules && { rules: rules.ids }),
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
 }
 
-/** Returns the other faults that must be removed together with `action` to prevent the findings. */
-function findRedundant(
-  { blame, actions }: Subject,
-  action: Action,
-  all: readonly Finding[],
-): readonly Action[] {
+/** Returns a minimal set of actions whose removal prevents the findings. It is `action` alone if that suffices. */
+function findFaults({ blame, actions }: Subject, action: Action, all: readonly Finding[]): readonly Action[] {
   const findings = all.filter(({ seenUs }) => seenUs - action.atUs <= MAX_APART_US)
   const last = findings.at(-1)
-  if (last === undefined || isRepair(action)) return []
+  if (last === undefined || isRepair(action)) return [action]
   const untilUs = last.seenUs + SLACK_US
   const isNear = ({ atUs }: Action) => action.atUs - MAX_APART_US <= atUs && atUs <= last.seenUs
   const faults = actions.filter(
     (each) => each !== action && !each.isRequest && !isRepair(each) && isNear(each),
   )
-  if (faults.length === 0 || faults.length > MAX_OTHER_FAULTS) return []
-  const countWithout = (others: readonly Action[]) => {
-    const log = blame.oracle.reruns.runEdited({ removed: [action, ...others] }, detailOf(last), untilUs)
+  if (faults.length === 0 || faults.length > MAX_OTHER_FAULTS) return [action]
+  const countWithout = (removed: readonly Action[]) => {
+    const log = blame.oracle.reruns.runEdited({ removed }, detailOf(last), untilUs)
     return countLike(log, findings, action.atUs, untilUs)
   }
   // Harms of the same kind that belong to other lines may remain.
   const own = findings.reduce((sum, { count }) => sum + count, 0)
   const unrelated = countLike(blame.log, findings, action.atUs, last.seenUs) - own
-  if (isAtMost(countWithout([]), unrelated)) return []
-  const allowed = Math.max(unrelated, countWithout(faults))
-  return minimize(faults, (others) => isAtMost(countWithout(others), allowed))
+  if (isAtMost(countWithout([action]), unrelated)) return [action]
+  const allowed = Math.max(unrelated, countWithout([action, ...faults]))
+  const others = minimize(faults, (kept) => isAtMost(countWithout([action, ...kept]), allowed))
+  const isEarlierEnough =
+    others.some(({ atUs }) => atUs <= action.atUs) && isAtMost(countWithout(others), allowed)
+  return isEarlierEnough ? others : [action, ...others]
 }
 
 function findRules(subject: Subject, findings: readonly Finding[]): Needed | null {

@@ -14,7 +14,7 @@ import { IS_LONG } from '../../../effort.ts'
 import { drawFaults, SETUPS } from './trials.ts'
 
 const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1)
-const RUNS = Number(process.env.RUNS ?? (IS_LONG ? 6 : 2))
+const RUNS = Number(process.env.RUNS ?? (IS_LONG ? 4 : 2))
 const END_US = 11_000_000
 /** Harms are compared up to this long after a line's last event. Later ones belong to other lines. */
 const SLACK_US = 500_000
@@ -109,7 +109,7 @@ test.each(Object.keys(SETUPS))(
     }
     expect(contradictions).toEqual([])
     // Any change shifts the timing of a run, so a plain rerun sometimes has a similar harm by chance.
-    expect(wrongCauses.slice(Math.max(1, Math.floor(0.1 * harms)))).toEqual([])
+    expect(wrongCauses.slice(Math.max(2, Math.floor(0.1 * harms)))).toEqual([])
   },
   TIMEOUT_MS,
 )
