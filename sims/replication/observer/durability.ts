@@ -50,10 +50,15 @@ export function markDropped(
   )
 }
 
-export function explainLoss({ groupChanges }: Truth, settings: ReplicationSettings): string | null {
+export function explainLoss(
+  { groupChanges }: Truth,
+  settings: ReplicationSettings,
+  isUnfenced: boolean,
+): string | null {
   if (groupChanges.failover?.isForced)
     return 'A forced promotion does not wait for a replica that has every acknowledged write.'
   const { protocol, acks } = settings
+  if (isUnfenced) return 'Fencing is off, so an old primary can keep acknowledging writes.'
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayDiverge(settings))
 }

@@ -33,6 +33,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly mechanism?: string
   /** The request that was harmed, if the system can identify it. */
   readonly harmed?: Request | undefined
+  /** True for a request that ended without success but may have taken effect. */
+  readonly isUnknown?: boolean
 }
 
 /** The fields that identify an operation in a rerun, where its id may differ. */
@@ -65,6 +67,17 @@ export type RequestHarm = 'errors' | 'slow' | 'stalls'
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
   const [kind] = topic.split(' ')
   return kind === 'errors' || kind === 'slow' || kind === 'stalls' ? kind : null
+}
+
+export const VIOLATION = 'violation'
+
+export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {
+  return topic.startsWith(`${VIOLATION} `)
+}
+
+/** True for a violated guarantee, and for a harm to data rather than to availability. */
+export function isSafetyHarm(finding: Finding): boolean {
+  return isViolation(finding) || (finding.counted !== undefined && requestHarmOf(finding) === null)
 }
 
 /** A time series with prefix sums of its counts. Items must be added in time order. */
@@ -111,10 +124,19 @@ export interface Tick extends EventRef {
   readonly isWaiting: boolean
 }
 
-export interface Success {
+/** A request that succeeded. */
+export interface Success extends EventRef {
+  readonly client: string
   readonly seenUs: number
   readonly count: 1
   readonly latencyUs: number
+}
+
+/** A drop in the outcome's count of a harm, as when a lost write reappears. */
+interface Retraction extends EventRef {
+  readonly topic: string
+  readonly seenUs: number
+  readonly count: number
 }
 
 /** An intervention as it occurred in the replay. */
@@ -137,6 +159,7 @@ export class FindingLog {
   readonly topics = new Map<string, Series>()
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
+  readonly retractions = new Series<Retraction>()
   /** Keyed by intervention id. */
   readonly occurrences = new Map<string, Occurrence>()
   /** Keyed by operation id. */
@@ -171,7 +194,8 @@ export class FindingLog {
   }
 
   dropAfter(us: number): void {
-    for (const series of [...this.topics.values(), this.ticks, this.successes]) series.dropAfter(us)
+    for (const series of [...this.topics.values(), this.ticks, this.successes, this.retractions])
+      series.dropAfter(us)
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
     for (const [id, wait] of this.waits) {
       if (wait.startRow > lastRow) this.waits.delete(id)

@@ -35,13 +35,6 @@ function lower(word: string): string {
   return word.toLowerCase()
 }
 
-/** Returns the mechanism of the earliest request harm in these series, if it has one. */
-export function findMechanism(requests: readonly Series[], row: number): Pick<Consequence, 'mechanism'> {
-  const firsts = requests.map(({ items }) => items[0]!).filter((each) => each.row <= row && each.mechanism)
-  const mechanism = firsts.sort((a, b) => a.row - b.row)[0]?.mechanism
-  return mechanism === undefined ? {} : { mechanism }
-}
-
 /** Returns a line about the first of the harmed requests that was in progress when a fault began, once it has ended. */
 export function describeFate(
   requests: readonly Series[],

@@ -134,7 +134,14 @@ export class RequestWatch {
     if (operation.outcome === 'pending') return
     if (!hasFailed) this.answeredUs = atUs
     if (operation.outcome === 'ok')
-      this.log.successes.add({ seenUs: atUs, count: 1, latencyUs: atUs - operation.invokedUs })
+      this.log.successes.add({
+        row,
+        atUs,
+        seenUs: atUs,
+        count: 1,
+        client: operation.client,
+        latencyUs: atUs - operation.invokedUs,
+      })
     const lines = log.ordered.get(operation.id)?.lines
     const reason = hasFailed && lines?.every(({ mechanism }) => !mechanism) ? this.explain(operation) : {}
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
@@ -188,7 +195,8 @@ export class RequestWatch {
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
     // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
-    this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place, ...this.explain(operation) })
+    const isUnknown = operation.outcome === 'unknown' && operation.f !== 'read'
+    this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place, ...this.explain(operation) })
   }
 }
 

@@ -108,7 +108,7 @@ describe('isolation', () => {
         "You restarted db → db had nothing to replay from its WAL → No client was affected",
         "You ran BEGIN as c1 → T101 began",
         "You ran DELETE a as c1 → T101 deleted a",
-        "You crashed c1 → c2 waited for a row lock held by c1, which was down → 1 request waited past the client timeout → db rolled back T101, whose session it had lost",
+        "You crashed c1 → c2 waited for a row lock held by c1, which was down → 1 request waited past the client timeout → db rolled back T101, whose session it had lost → Requests succeeded again",
         "You ran DELETE a as c2 → T102 waited for T101’s row lock on a → T102 deleted a",
       ]
     `)
@@ -260,7 +260,7 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
       "You restarted n3 → n3 rejoined with a higher incarnation number → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
-      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request failed",
+      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again",
       "You resumed n4 → n4 rejoined with a higher incarnation number → No request failed: indirect probes can bypass the cut",
     ]
   `)
@@ -274,7 +274,7 @@ test('a rare wrong answer that first occurred at startup is not blamed on a harm
   session.setInterventions(nudge)
   expect(await told(play(session, '8000'))).toMatchInlineSnapshot(`
     [
-      "You slowed c2’s disk to 3 ms per fsync → No request failed",
+      "You slowed c2’s disk to 3 ms per fsync",
     ]
   `)
 })
