@@ -25,7 +25,8 @@ const READS: SettingControl = {
 const DELIVERY: SettingControl = {
   title: 'Commit offset',
   keyFigures: ['eventsSkipped', 'eventsAppliedTwice'],
-  // The order of the two writes matters only if a read model crashes between them.
+  // The order in which the offset and the read model are written matters only if the projector crashes between the two
+  // writes.
   relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'projector') ? 2 : 0),
   options: [
     { name: 'Atomic commit', label: 'Atomically', settings: { commit: 'together' } },

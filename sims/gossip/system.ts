@@ -10,7 +10,10 @@ export type Status = 'alive' | 'suspect' | 'dead'
 /** An entry of a membership list. Only the member itself raises its incarnation number. */
 export type Entry = { readonly member: kit.NodeId; readonly status: Status; readonly incarnation: number }
 
-/** The fields of every probe message. `origin` is the member that started the probe, and `seq` its protocol period. */
+/**
+ * The fields of every probe message. `origin` is the member that started the probe, and `seq` is the sequence number of
+ * that member's protocol period.
+ */
 export type ProbeFields = {
   origin: kit.NodeId
   target: kit.NodeId

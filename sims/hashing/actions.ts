@@ -27,8 +27,8 @@ function weightOf(node: NodeView): number {
 }
 
 /**
- * Finds where to split a range so that this node can take part of it. Returns the median partition key of the largest
- * range owned by another node, or null if no range can be split.
+ * Finds where to split a range so that this node can take over part of the range. Returns the median partition key of
+ * the largest range owned by another node, or null if no range can be split.
  */
 function findSplitPoint(node: NodeView): string | null {
   const layout = layoutOf(node)
@@ -46,8 +46,8 @@ function findSplitPoint(node: NodeView): string | null {
 }
 
 /**
- * Picks the other node with the most partitions relative to its weight, and returns its last partition. Returns -1 if
- * no other node has a partition.
+ * Picks the other node with the most partitions relative to its weight, and returns that node's last partition. Returns
+ * -1 if no other node has a partition.
  */
 function findPartitionToTakeOver(node: NodeView): number {
   const layout = layoutOf(node)
@@ -132,8 +132,8 @@ const clientActions = forClients<HashingSystem>([
     id: 'write',
     title: 'Write a new value',
     key: 'W',
-    // The key and the value are derived from the operation count, so that writes cycle through the keys and each has a
-    // unique value.
+    // The key and the value are derived from the operation count, so that writes cycle through the keys and each write
+    // has a unique value.
     order: (node, history) => ({
       name: 'write',
       key: keyAt(node.plan, ((7 * history.length) % 100) % postsKnownTo(node)),

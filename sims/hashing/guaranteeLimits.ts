@@ -4,7 +4,10 @@ import { quorumSizeOf } from './protocol/layout.ts'
 import { schemeOf } from './protocol/placement/schemes.ts'
 import type { StoreSettings } from './settings.ts'
 
-/** With this many tokens per node, twice the fair share is eight standard deviations from the mean. */
+/**
+ * With this many tokens per node, a node's share of the ring would have to be eight standard deviations above the mean
+ * to reach twice its fair share.
+ */
 export const FAIR_TOKENS = 64
 
 type Unless = (settings: StoreSettings) => string | null

@@ -14,7 +14,6 @@ function viewOf(story: Story): DirectoryDisk['view'] {
   return nodeNamed(story, 'dir', 'directory').disk.view
 }
 
-/** The cache miss rate over a time range. */
 function missShare(story: Story, fromMs: number, untilMs: number): number {
   const isThen = ({ atUs }: { readonly atUs: number }) => atUs > fromMs * MS && atUs <= untilMs * MS
   const misses = story.count('miss', isThen)
@@ -22,8 +21,8 @@ function missShare(story: Story, fromMs: number, untilMs: number): number {
 }
 
 /**
- * The most loaded node's share divided by its fair share. Shares are measured by arc length on a ring, and by key count
- * for other schemes.
+ * The most loaded node's share of the data, divided by its fair share. A node's share is measured by arc length on a
+ * ring, and by key count for other schemes.
  */
 function fullest(story: Story): number {
   const now = viewOf(story)?.now

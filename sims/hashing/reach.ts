@@ -17,7 +17,6 @@ export function listEntryNodes(
   )
 }
 
-/** The number of `owners` that the coordinator of a request can reach. */
 export function countReached(view: Faults, coordinator: NodeId, owners: readonly NodeId[]): number {
   return owners.filter((id) => canTalk(view, coordinator, id)).length
 }

@@ -1,4 +1,5 @@
-// The guarantees of each isolation level. Each guarantee has a rule that can be disabled to break it.
+// The guarantees of each isolation level. Each guarantee depends on a rule, which can be disabled to break the
+// guarantee.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { LEVEL_NAMES } from './protocol/sql.ts'

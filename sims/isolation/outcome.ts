@@ -66,8 +66,8 @@ function measureLockWaitUs({ truth, nowUs }: View): number {
 }
 
 /**
- * Finds the acknowledged commits that were lost in a crash. The time of each loss is that of the crash, or of the
- * acknowledgment if it arrived later.
+ * Finds the acknowledged commits that were lost in a crash. Each loss is dated at the crash or at the commit's
+ * acknowledgment, whichever came later.
  */
 function findLostCommits({ truth, history }: View): NonNullable<Findings['lostWrites']> {
   const losses = truth.lost

@@ -8,7 +8,7 @@ import type { System } from './system.ts'
 const LEVEL: SettingControl = {
   title: 'Isolation level',
   keyFigures: ['anomalies', 'aborts'],
-  // Every level recovers from a crash in the same way.
+  // Every isolation level recovers from a crash in the same way.
   relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'database') ? 0 : 1),
   options: [
     {

@@ -17,7 +17,7 @@ export type Schema = {
   readonly keys: readonly string[]
   /** Keys for clients to insert, in order. */
   readonly spareKeys: readonly string[]
-  /** Whether the log is always drawn. Lessons about isolation hide it until the server crashes. */
+  /** Whether the write-ahead log is always drawn. Lessons about isolation hide the log until the server crashes. */
   readonly showsLog: boolean
 }
 

@@ -39,7 +39,7 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
     timeoutUs: lateAfterUs(view),
     lostWrites: incidentsAt(losses),
     duplicateWrites: incidentsAt([...kept.values()].flatMap((versions) => versions.find(isRepeat) ?? [])),
-    // Having two lock holders at once harms clients only if an update is lost, and fencing prevents that.
+    // Having two lock holders at once harms clients only if an update is lost, and fencing prevents lost updates.
     details: [
       { id: 'doubleHolders', title: 'double holders', value: overlap.count },
       {
@@ -75,8 +75,8 @@ function isRepeat({ entry }: Version, i: number, versions: readonly Version[]): 
 }
 
 /**
- * Returns the event at which a write counts as lost. This is the overwrite or crash that removed its version, or the
- * write's acknowledgement if that came later.
+ * Returns the event at which a write counts as lost. This is the overwrite or crash that removed the write's version,
+ * or the write's acknowledgement if the acknowledgement came later.
  */
 function lossOf(
   operation: Operation,

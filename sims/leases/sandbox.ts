@@ -6,7 +6,8 @@ import type { LeasesSystem } from './system.ts'
 const STORAGE: SettingControl = {
   title: 'Fencing',
   keyFigures: ['lostWrites'],
-  // Fencing stops a holder that outlives its lease, which a crashed worker does not.
+  // Fencing protects against a holder that keeps running after its lease expires. A crashed worker stops running, so
+  // fencing makes no difference.
   relevance: (action) => (action.kind === 'crash' && isAimedAt(action, 'worker') ? 0 : 2),
   options: [
     {

@@ -1,5 +1,5 @@
-// The topologies and fault plans for randomized runs. Every topology has spare capacity, so it must recover once all
-// faults are healed.
+// The topologies and fault plans for randomized runs. Every topology has spare capacity, so the system must recover
+// once all faults are healed.
 
 import { nodesFromLine } from '../../src/design/legacy/grammar1/nodes.ts'
 import type {

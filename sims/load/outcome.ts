@@ -61,8 +61,8 @@ function measuresWrites({ nodes }: View): boolean {
 }
 
 /**
- * Whether stale reads can be measured. This is false with a write-back cache, because its dirty values have no version
- * yet, so a stale read could go undetected.
+ * Whether stale reads can be measured. They cannot be with a write-back cache, because the cache's dirty values have no
+ * version yet, so a stale read could go undetected.
  */
 function measuresReads({ nodes, truth }: View): boolean {
   const caches = nodes.filter(({ process }) => process === 'cache')
@@ -131,8 +131,8 @@ function queuedRequests(nodes: readonly NodeView[]): Detail {
 }
 
 /**
- * The amount by which p99 latency exceeds its target. It is reported as a detail and not as harm to users, because the
- * target may be a default that does not suit a deliberately slow design.
+ * The amount by which p99 latency exceeds its target. The excess is reported as a detail and not as harm to users,
+ * because the target may be a default that does not suit a deliberately slow design.
  */
 function p99OverGoal({ settings }: View, p99Us: number | null): Detail {
   return {

@@ -16,16 +16,16 @@ const LIMITERS = [
   'sliding log',
 ]
 /**
- * These limiters are used only with high rate limits, because under overload they delay every request past its timeout,
- * even without faults.
+ * These limiters are used only with high rate limits, because under overload such a limiter delays every request past
+ * the request's timeout, even without faults.
  */
 const DELAYING_LIMITERS = ['leaky bucket', 'leaky bucket, 2 undelayed']
 const HIGH_LIMIT_PER_S = 30
 
 export const randomDesigns: RandomDesigns = {
   draw: (seed) => design(createRandomSource(seed, 'any design')),
-  // Recovery can take this long because an ejection ends only at the next 10 s sweep, and a circuit breaker may then
-  // still have to close.
+  // Recovery can take this long because an ejected server returns only at the next ejection sweep, which runs every 10
+  // s. A circuit breaker may then still have to close.
   settings: { recoveryUs: 16 * S },
   durationUs: 60 * S,
 }
@@ -156,7 +156,7 @@ function work(dice: RandomSource): string[] {
   ]
 }
 
-/** Generates the options that protect a caller from failures of the component. */
+/** Generates the options that protect a caller when the component that it calls fails. */
 function resilience(dice: RandomSource): string[] {
   const breaker = `breaker at 50%, breaker of ${dice.pick([4, 20])}, tries again after 1s, ${dice.integer(2, 5)} probes`
   return someOf(dice, [

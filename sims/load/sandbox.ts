@@ -62,7 +62,10 @@ const KEY_FIGURES: Readonly<Record<string, readonly string[]>> = {
   idempotencyKeys: ['duplicateWrites'],
 }
 
-/** Rates how much an option of the database bears on an action. Any action can cause a retry. */
+/**
+ * Scores how relevant a database option is to a sandbox action, from 0 to 2. Idempotency keys are always relevant,
+ * because any action can cause a retry.
+ */
 function rateOption(key: string, database: string, action: SandboxAction): number {
   if (key === 'idempotencyKeys') return 1
   const isFault = action.kind !== 'set'
@@ -72,8 +75,8 @@ function rateOption(key: string, database: string, action: SandboxAction): numbe
 }
 
 /**
- * The controls for the first replicated database. They never change the set of nodes, so that the user's faults still
- * apply.
+ * The controls for the first replicated database. The controls never add or remove nodes, so that the faults that the
+ * user injected still apply.
  */
 function listControls(line: string): readonly SettingControl[] {
   const compiled = compile(line)
@@ -86,7 +89,7 @@ function listControls(line: string): readonly SettingControl[] {
   const rewrite = (key: string, value: OptionValue): string => {
     const edited = setOption(design, name, key, value)
     if (value === current[key] || !edited.ok) return line
-    // Try replacing just the one word, which keeps the user's formatting and comments.
+    // Try replacing only the option's value in the design text, which keeps the user's formatting and comments.
     const replaced = line.replace(
       new RegExp(`([^\\w-])${current[key]}(?![\\w-])`),
       (_, before) => before + value,
@@ -150,7 +153,7 @@ export const sandbox: Sandbox<LoadSystem> = {
   ],
   comparison: {
     levels: ['backlog', 'dirtyWrites', 'queuedRequests', 'unreplicatedWrites', 'hottestShardShare'],
-    // This is the p99 of the whole run, and the comparison has its own.
+    // This metric is based on the p99 of the whole run, whereas the comparison computes a p99 for its own interval.
     ignored: ['p99OverGoalMs'],
     latenciesBetween(before, after) {
       const earlier = before.ledger.tally.latencies

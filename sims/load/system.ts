@@ -48,7 +48,7 @@ type ProtocolNotes = Record<
 type ComponentTimer =
   `${'timeout' | 'probe' | 'check' | 'sweep' | 'extend' | 'commit' | 'heartbeat'} ${string}`
 
-/** A database node's disk belongs to its hosted protocol. */
+/** The contents of a database node's disk are defined by the replication protocol that the node hosts. */
 type DatabaseNode = { disk: Versions; memory: DatabaseMemory }
 
 export interface LoadSystem {

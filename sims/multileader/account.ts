@@ -25,8 +25,8 @@ import type { System } from './system.ts'
 type View = AccountView<System>
 
 /**
- * A write counts as missed only if it is at least this old, because anti-entropy often resends writes that are still in
- * flight.
+ * A write counts as missed by a region only if the write is at least this old, because anti-entropy often resends
+ * writes that are still in flight.
  */
 const MIN_MISSED_US = 500_000
 const INDEPENDENT = 'Each region [can|could] accept writes without waiting for the others'
@@ -138,7 +138,7 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
     .filter(({ counts }) => hasSeen(counts, write))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
-  // Do not list the copies of a lost write, because a region that has seen the write may no longer hold it.
+  // Do not list the regions that hold a lost write, because a region that has seen the write may no longer hold it.
   if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
   return `${verb} while only ${listNodes(holders)} had it`

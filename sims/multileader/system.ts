@@ -74,8 +74,8 @@ export interface RegionDisk {
   /** The last update request of each client, and whether it was approved. */
   executed: Readonly<Record<kit.NodeId, { readonly id: number; readonly isOk: boolean }>>
   /**
-   * The actor id that the region uses for its own writes. It is null on the original disk, in which case the region id
-   * is used. On a replacement disk, it is empty until the region boots.
+   * The actor id that the region uses for its own writes. The field is null on the original disk, in which case the
+   * region id is used. On a replacement disk, the field is an empty string until the region boots.
    */
   actor: string | null
 }
@@ -101,7 +101,7 @@ export interface System {
     leader: { disk: RegionDisk; memory: RegionMemory }
     client: {
       disk: { writes: number }
-      /** `seen` is the region's vector clock as of its latest reply to this client. */
+      /** `seen` is the region's vector clock as of the region's latest reply to this client. */
       memory: kit.RetryingMemory<Task> & { region: kit.NodeId; isForHome: boolean; seen: Vector }
     }
   }

@@ -16,7 +16,7 @@ export type Proposal = { readonly key: string; readonly ballot: number; readonly
  */
 type Write = { type: 'Write'; n: number; key: string; value: number }
 export type Read = { type: 'Read'; n: number; key: string }
-/** `value` is the register's chosen value, or null if it is empty. */
+/** `value` is the register's chosen value, or null if the register is empty. */
 type Result = {
   type: 'Result'
   n: number
@@ -26,8 +26,8 @@ type Result = {
 }
 export type Prepare = { type: 'Prepare'; key: string; ballot: number }
 /**
- * `value` is a copy of the accepted value for a single register. It is used for display, because the trace does not
- * store arrays.
+ * If the promise is for a single register, `value` is a copy of the accepted value. The copy is used for display,
+ * because the trace does not store arrays.
  */
 export type Promised = {
   type: 'Promised'
@@ -109,7 +109,7 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   /** The id of the last operation that got a reply, or -1. */
   finished: number
   /**
-   * Determines which register the automatic workload uses, and is rounded down before use. It increases with time if
+   * The register number that the automatic workload uses, rounded down before use. This number increases with time if
    * clients compete for registers, and otherwise with each write.
    */
   position: number

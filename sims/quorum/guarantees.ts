@@ -1,6 +1,6 @@
 // The guarantees of the quorum store. Each applies to operations that were served by a full quorum of the N home
-// replicas. `unless` identifies the setting under which a guarantee does not apply, so that the UI does not show the
-// guarantee as holding.
+// replicas. `unless` identifies the setting under which a guarantee does not apply, so that the UI does not claim that
+// the guarantee holds.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'

@@ -1,6 +1,6 @@
 // Adapts leaderless replication for use as a database component in a design, with strict quorums, last-write-wins (LWW)
-// and read repair. A write first reads the key, as this system's own client does. The written value doubles as its
-// timestamp.
+// and read repair. A write first reads the key, as the standalone quorum store's client does. The written value also
+// serves as the write's timestamp.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
 import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'

@@ -1,5 +1,5 @@
-// Outcome findings specific to leaderless replication. Duplicates are not measured, because a retry carries the same
-// version.
+// Outcome findings specific to leaderless replication. Duplicate writes are not measured, because a retry carries the
+// same version as the original write.
 
 import { countWrongAnswers, type Findings, type OutcomeView } from '../../src/kit/index.ts'
 import type { Truth } from './observer/truth.ts'

@@ -144,7 +144,7 @@ function conditions(view: View): readonly Condition[] {
   ]
 }
 
-/** True if the leader's heartbeats keep resetting the election timer of every node that could replace it. */
+/** True if the leader's heartbeats keep resetting the election timer of every node that could replace the leader. */
 function blocksElections(view: View, { id, disk, paused }: ServerView, hubs: readonly NodeId[]): boolean {
   const followers = serversIn(view.nodes).filter((each) => hubs.includes(each.id))
   const follows = (each: ServerView) =>

@@ -10,7 +10,10 @@ export function whyMayNotStepDown({ checkQuorum }: RaftSettings): string | null 
   return checkQuorum === true ? null : 'CheckQuorum is off'
 }
 
-/** §5.6: the round trip of a vote must be well below both the election timeout and the width of its random range. */
+/**
+ * §5.6: the round-trip time of a vote request must be well below both the election timeout and the width of the range
+ * from which that timeout is drawn.
+ */
 export function whyMayNotElect(settings: RaftSettings): string | null {
   const { electionMinUs, electionMaxUs, latencyMaxUs, diskSyncUs } = settings
   const isTimely = Math.min(electionMinUs, electionMaxUs - electionMinUs) >= 4 * (latencyMaxUs + diskSyncUs)

@@ -14,7 +14,8 @@ const STALLS: readonly string[] = ['pause', 'slow', 'slowDisk', 'clock']
 const READS: SettingControl = {
   title: 'Reads',
   keyFigures: ['staleReads', 'p50Ms'],
-  // Reads are at stake if a client is cut off with a server, or if the leader or several servers are affected.
+  // The read mode matters if a client is partitioned together with a server, or if a fault affects the leader or
+  // several servers.
   relevance(action, all) {
     if (action.kind === 'request') return 1
     if (!isAimedAt(action, 'server')) return 0
@@ -42,7 +43,7 @@ const READS: SettingControl = {
 const ELECTIONS: SettingControl = {
   title: 'Elections',
   keyFigures: ['elected', 'candidate'],
-  // PreVote and CheckQuorum act on a server that is running but out of touch.
+  // PreVote and CheckQuorum matter when a server is running but is partitioned or stalled.
   relevance: (action) =>
     isAimedAt(action, 'server') && (disruptsNetwork(action) || STALLS.includes(action.kind)) ? 2 : 0,
   options: [

@@ -120,7 +120,10 @@ function replicaNamed({ nodes }: View, id: NodeId): NodeView<'replica'> {
   return nodesRunning(nodes, 'replica').find((node) => node.id === id)!
 }
 
-/** Explains a request to promote that the manager cannot grant; null if it may. */
+/**
+ * Explains why the failover manager cannot grant a request to promote a replica. Null if the request may still be
+ * granted.
+ */
 function describeRefusal(replica: NodeId, view: View): AccountEvent | null {
   const { id, disk, memory } = managerIn(view)
   if (memory === null || memory.wanted !== replica || isForcing({ disk, memory })) return null
@@ -193,7 +196,7 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     return `Every lease [has|had] expired, and the failover manager [is|was] ${unavailabilityReason(view, manager.id)}`
   }
   const change = manager.memory?.change
-  // Do not report a failover as stuck too early, because it first waits for the old lease to expire.
+  // Do not report a failover as stuck too early, because a failover first waits for the old primary's lease to expire.
   if (!change || group === null || view.nowUs - change.sinceUs < 1.5 * leaseUs) return null
   const isForced = isForcing({ disk: manager.disk, memory: manager.memory! })
   if (!isForced && explainBlockedFailover(view.nodes) !== null)

@@ -37,7 +37,10 @@ export function isLeaseExpired({ memory, clock }: Replica): boolean {
   return memory !== null && clock.monotonicUs >= memory.cutOffFromUs
 }
 
-/** Whether the lease has expired and the replica has handled the expiry. A paused replica has not handled it yet. */
+/**
+ * Whether the lease has expired and the replica has handled the expiry. A paused replica has not handled the expiry
+ * yet.
+ */
 export function isCutOffAt(replica: Replica): boolean {
   return replica.timers.lease === undefined && isLeaseExpired(replica)
 }

@@ -14,7 +14,7 @@ import type { ReplicationSystem } from './system.ts'
 const REPLICATION: SettingControl = {
   title: 'Replication',
   keyFigures: ['lostWrites', 'p50Ms'],
-  // A fault on the primary can lose writes, and one on a replica can hold up synchronous writes.
+  // A fault on the primary can lose writes, and a fault on a replica can delay synchronous writes.
   relevance: (action) =>
     action.isOnLeader ? 3 : action.kind === 'request' || isAimedAt(action, 'replica') ? 1 : 0,
   options: [

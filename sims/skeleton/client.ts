@@ -6,7 +6,7 @@ import type { System, Task } from './system.ts'
 
 export const client = retryingClient<System, Task>({
   format: () => ({}),
-  // Request numbers start above any that were used before a crash.
+  // Request numbers start above any request number that the client used before a crash.
   boot: (ctx) => ({ n: ctx.now(), seenVersion: 0, ackedN: 0 }),
   parseOrder: ({ name, value = 0 }) =>
     name === 'write' || name === 'read' ? { op: name, value: Number(value) } : null,

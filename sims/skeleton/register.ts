@@ -1,5 +1,5 @@
-// SKELETON: the protocol. One server stores one value, and replies once it is on disk. Clients retry with the same request
-// number, so the server remembers each client's last write and executes it only once.
+// SKELETON: the protocol. One server stores one value, and replies once the value is on disk. Clients retry with the
+// same request number, so the server remembers each client's last write and executes that write only once.
 
 import type { Ctx, NodeId, Process } from '../../src/kit/index.ts'
 import type { Disk, Message, System, Write } from './system.ts'

@@ -141,7 +141,10 @@ function nameUnfinished({ nodes }: View, node: NodeId): string {
   return names.length === 0 || names.length > MAX_NAMED ? '' : `: ${names.join(', ')}`
 }
 
-/** A suffix that names the stuck transaction whose lock `tx` timed out on. Null unless there is exactly one candidate. */
+/**
+ * A suffix that names the stuck transaction holding the lock that `tx` timed out waiting for. Null unless exactly one
+ * transaction holds locks at that site.
+ */
 function blameLockHolder(view: View, tx: string): string | null {
   const site = view.truth.past.findLast((span) => span.tx === tx && span.kind === 'waits')?.node
   const locks = view.nodes.filter(isSite).find(({ id }) => id === site)?.memory?.locks ?? {}

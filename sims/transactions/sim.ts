@@ -31,7 +31,7 @@ const actions = forClients([
     order: () => ({ name: 'transfer', from: 'a1', to: 'a2', amount: 10 }),
   },
   {
-    // Alice is credited first, so a saga has a step to compensate when Bob's bank refuses.
+    // Alice is credited first, so a saga has a step to compensate when Bob's bank refuses the debit.
     id: 'overdraw',
     title: 'Move $500 from Bob to Alice',
     order: () => ({ name: 'transfer', from: 'a2', to: 'a1', amount: 500 }),
@@ -45,7 +45,8 @@ const actions = forClients([
 ])
 
 /**
- * Extra nodes for chaos runs. They bring the number of acceptors or Raft servers to three, which tolerates one failure.
+ * Extra nodes for chaos runs. They bring the number of acceptors or Raft servers to three, so that the group tolerates
+ * one failure.
  */
 function chaosNodes({ protocol, place }: TransactionSettings): readonly ScenarioNode[] {
   if (protocol === 'paxosCommit' && place !== 'beside') return [{ id: 'k3', process: 'coordinator' }]
@@ -131,7 +132,7 @@ export const sim = defineSim<TransactionsSystem>({
       sendGapUs: [0, 0, 5_000],
       lockTimeoutUs: [60_000, 200_000],
       voteTimeoutUs: [150_000, 400_000],
-      // Includes a timeout shorter than a round trip.
+      // The values for `inquireUs` include a timeout that is shorter than a round trip.
       inquireUs: [10_000, 60_000, 300_000],
       workloadEveryUs: [15_000, 60_000, 250_000],
       workloadKeys: [2, 3, 5],

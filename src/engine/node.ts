@@ -181,3 +181,12 @@ export function simulatedDelayUs(clock: ClockState, delayUs: number): number {
   const whole = Math.max(0, Math.floor(delayUs))
   return clock.driftPpm === 0 ? whole : Math.ceil((whole * 1_000_000) / (1_000_000 + clock.driftPpm))
 }
+
+export function nodeOf(
+  world: { readonly indexOf: Readonly<Record<NodeId, number>>; readonly nodes: readonly Node[] },
+  id: NodeId,
+): Node {
+  const index = world.indexOf[id]
+  if (index === undefined) throw new Error(`unknown node: ${id}`)
+  return world.nodes[index]!
+}

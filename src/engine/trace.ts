@@ -69,7 +69,10 @@ export class Trace {
   private shapes = new Shapes()
   private values = new Scalars(this.texts)
   private noteParams = new Scalars(this.texts)
-  /** Changed arrival times by message id. Each change records its row so that `truncate` can undo it. */
+  /**
+   * Rescheduled arrival times, by message id. Each change records the row in which it was made, so that `truncate` can
+   * undo the change.
+   */
   private reschedules = new Map<number, readonly { readonly row: number; readonly dueUs: number }[]>()
 
   readonly nodeIds: readonly NodeId[]
@@ -152,8 +155,6 @@ export class Trace {
   rescheduled(id: number, dueUs: number): void {
     this.reschedules.set(id, [...(this.reschedules.get(id) ?? []), { row: this.rows - 1, dueUs }])
   }
-
-  // Methods for reading the trace.
 
   atUs(row: number): number {
     return this.rowPages.of(row).atUs[row & IN_PAGE]!
@@ -295,7 +296,7 @@ export class Trace {
     return firstWhere(this.rows, (row) => this.atUs(row) > us) - 1
   }
 
-  /** Returns an independent trace that shares the first `rows` rows copy-on-write. */
+  /** Returns an independent trace that shares this trace's first `rows` rows, using copy-on-write. */
   fork(rows: number): Trace {
     const fork = new Trace(this.nodeIds)
     fork.texts = this.texts

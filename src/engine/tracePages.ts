@@ -21,7 +21,7 @@ export const messagePage = () => ({
   fate: new Uint8Array(PAGE_ROWS),
   fault: new Int32Array(PAGE_ROWS),
   shape: new Uint16Array(PAGE_ROWS),
-  /** Offset of the message's values: WAITED, LATENCY and NTH, followed by its own fields. */
+  /** Offset of the message's values: WAITED, LATENCY and NTH, followed by the fields of the message itself. */
   fields: new Int32Array(PAGE_ROWS),
 })
 

@@ -137,7 +137,6 @@ function openBetween(world: World, from: number, to: number): LinkState {
   return link
 }
 
-/** How many messages each link has carried. */
 export function linkMessageCounts(world: World): LinkMessageCounts {
   const sent = world.sentOn.slice()
   // Both arrays are sparse, and `forEach` skips the holes.

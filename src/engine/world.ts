@@ -1,23 +1,23 @@
-// The deterministic world. It pops the next event, passes it to the node's process, and adds it to the fingerprint. It
-// is synchronous, single-threaded and protocol-independent. A run is a pure function of its specification.
+// The deterministic world. It pops the next event, passes the event to the node's process, and adds the event to the
+// fingerprint. The world is synchronous, single-threaded and protocol-independent. A run is a pure function of its
+// specification.
 
 import { assert, fail } from './assert.ts'
 import { NodeContext } from './context.ts'
 import { isDeferred, settle } from './deferred.ts'
-import type { DiceVersion } from './dice.ts'
 import { copyDiskRecord, durableLengths } from './disk.ts'
-import { farthestUs, type Located } from './distance.ts'
+import { farthestUs } from './distance.ts'
 import type { Distribution } from './distribution.ts'
 import { BOOT, DELIVER, EventQueue, LOSE, SYNCED, TIMER, WALL } from './eventQueue.ts'
 import { type FaultListener, faultOn } from './faultImpact.ts'
 import { applyIntervention } from './faults.ts'
 import { Fingerprint } from './fingerprint.ts'
 import { type ActiveFault, type FaultImpact, type Intervention, sortInterventions } from './intervention.ts'
-import type { Json, Scalar } from './json.ts'
+import type { Scalar } from './json.ts'
 import type { Conditions, LinkMessageCounts, LinkState, NetworkOptions } from './network.ts'
 import { type Flight, Node } from './node.ts'
-import type { Observer, Operation, Report, Violation } from './observer.ts'
-import type { AnyProcess, Message, NodeId, Order, Plan, Settings } from './process.ts'
+import type { Operation, Report, Violation } from './observer.ts'
+import type { Message, NodeId, Order, Settings } from './process.ts'
 import { createStreams, type Streams } from './random.ts'
 import { restoreWorld, type Snapshot, snapshotWorld } from './snapshot.ts'
 import { checkStateSize, MIN_CHECK_INTERVAL, type StateSize } from './stateSize.ts'
@@ -32,31 +32,7 @@ import {
   type Trace,
 } from './trace.ts'
 import { inFlightMessages, linkBetween, lose } from './transport.ts'
-
-export interface WorldSpec {
-  readonly seed: string
-  /** The random stream version. Defaults to the latest. */
-  readonly dice?: DiceVersion
-  readonly nodes: readonly (Located & {
-    readonly id: NodeId
-    readonly process: AnyProcess
-    readonly disk?: Json
-    readonly plan?: Plan
-  })[]
-  readonly settings: Settings
-  /** Protocol rules that are disabled from the start. */
-  readonly broken: readonly string[]
-  readonly network: (settings: Settings) => NetworkOptions
-  readonly disk: (settings: Settings) => { readonly sync: Distribution }
-  // biome-ignore lint/suspicious/noExplicitAny: an observer's state is its own
-  readonly observer: Observer<any> | null
-  readonly interventions: readonly Intervention[]
-  /** Parameter names for each note code and guarantee id, for code that reads the trace. */
-  readonly fieldNames?: Record<
-    'notes' | 'guarantees',
-    Readonly<Record<string, readonly string[] | undefined>>
-  >
-}
+import type { WorldSpec } from './worldSpec.ts'
 
 export interface WorldOptions {
   readonly trace?: Trace | null

@@ -1,5 +1,5 @@
-// The API shared by all systems. Anything that only one system needs, such as the picture type of its own figure, is
-// not exported here. That system imports it directly from the defining file, as the other layers do.
+// The API shared by all systems. Anything that only one system needs, such as the picture type for that system's
+// figure, is not exported here. The system imports such items directly from the defining file, as the other layers do.
 
 export type { Distribution } from '../engine/distribution.ts'
 export { firstWhere } from '../engine/firstWhere.ts'

@@ -3,7 +3,8 @@
 
 import { sim } from '../../sims/raft/sim.ts'
 import { Trace } from '../../src/engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld, type World } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 import { defaultSettings } from '../../src/kit/system/worldSpec.ts'
 
 export interface RaftOptions {

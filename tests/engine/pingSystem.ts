@@ -1,7 +1,8 @@
 // A tiny system for engine tests: nodes that ping their peers on a timer, count pongs, and keep a durable log.
 
 import type { Process } from '../../src/engine/process.ts'
-import { createWorld, type World, type WorldOptions, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld, type World, type WorldOptions } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 
 type Ping =
   | { readonly type: 'Ping'; readonly count: number }

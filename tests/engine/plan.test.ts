@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest'
 import type { Intervention } from '../../src/engine/intervention.ts'
 import type { Process } from '../../src/engine/process.ts'
-import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 
 interface Memory {
   told: unknown[]

@@ -4,7 +4,8 @@
 import type { Command, Intervention, Link } from '../../src/engine/intervention.ts'
 import type { Ctx, Order, Process } from '../../src/engine/process.ts'
 import { Trace } from '../../src/engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld, type World } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 
 export type Step =
   | readonly ['send' | 'sendAtOnce', string, string]

@@ -1,7 +1,8 @@
 // Runs event by event, and keeps every change of role that nodes of one process make: for holding a chart to them.
 
 import type { NodeView } from '../../src/engine/observer.ts'
-import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 
 interface Move {
   readonly from: string

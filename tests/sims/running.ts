@@ -2,7 +2,8 @@
 
 import type { Snapshot } from '../../src/engine/snapshot.ts'
 import { Trace } from '../../src/engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../src/engine/world.ts'
+import { createWorld, type World } from '../../src/engine/world.ts'
+import type { WorldSpec } from '../../src/engine/worldSpec.ts'
 import type { Change, Row, Scenario, Story } from '../../src/kit/story/scenario.ts'
 import { storyOf } from '../../src/kit/story/story.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'

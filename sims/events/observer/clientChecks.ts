@@ -71,8 +71,8 @@ function onAcknowledged(
 }
 
 /**
- * Classifies a read. A read is wrong if its value differs from a replay of the log up to the offset that it reported.
- * It is stale if it misses acknowledged events.
+ * Classifies a read. A read is wrong if its value differs from a replay of the log up to the offset in its reply. A
+ * read is stale if it misses acknowledged events.
  */
 function judgeRead(
   truth: Truth,
@@ -103,8 +103,8 @@ function judgeRead(
 }
 
 /**
- * Returns the numbers of the events on this account that the read missed, although they were acknowledged before it
- * began.
+ * Returns the numbers of the events on this account that the read missed, although they were acknowledged before the
+ * read began.
  */
 function findMissedEvents(
   truth: Truth,

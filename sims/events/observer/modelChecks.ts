@@ -33,8 +33,8 @@ export function watchModel(
 }
 
 /**
- * Checks that the state visible to readers does not go backwards. It may do so only when the model restarts from empty,
- * after a rebuild or a lost disk.
+ * Checks that the state visible to readers does not go backwards, unless the model has restarted from empty after a
+ * rebuild or a lost disk.
  */
 function watchShown(
   memo: ModelMemo,
@@ -74,7 +74,7 @@ function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }:
   memo.sawBlind = before.sawBlind || !looksAtNumber
 }
 
-// Checks that the model's balances equal the result of replaying the events that it applied.
+// Checks that the model's balances equal the result of replaying the events that the model has applied.
 
 function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadModel, report: Report): void {
   const { made, generation, balances, upTo } = model
@@ -112,8 +112,6 @@ export function checkNoneAhead({ models }: Truth, world: WorldView, length: numb
     report.violate('isFold', id, model.upTo)
   }
 }
-
-// Checks for missing and duplicate events.
 
 function checkFlaws(
   memo: ModelMemo,

@@ -9,7 +9,7 @@ import type { Ledger } from './ledger.ts'
 export interface ModelMemo {
   generation: number
   made: readonly EventRange[]
-  /** The balances that the model must have, computed by replaying the events that it applied. */
+  /** The balances that the model must have, computed by replaying the events that the model has applied. */
   expected: Balances
   offset: number
   step: string
@@ -43,8 +43,8 @@ export interface ClientMemo {
   operation: number
   finished: number
   /**
-   * `own` is the number of the last event acknowledged to this client since it booted. `floor` is the value of `own`
-   * when the current operation began.
+   * `own` is the number of the last event acknowledged to this client since the client booted. `floor` is the value of
+   * `own` when the current operation began.
    */
   own: number
   floor: number
@@ -57,8 +57,8 @@ interface BadRead extends WrongAnswer {
 export interface Truth {
   readonly ledger: Ledger
   /**
-   * `length` is the length of the log, and `balances` is the result of replaying it. `commands` maps each command, such
-   * as "c1.5", to its event number.
+   * `length` is the length of the log, and `balances` is the result of replaying the log. `commands` maps each command,
+   * such as "c1.5", to its event number.
    */
   length: number
   balances: Balances

@@ -1,6 +1,6 @@
 // The client, with one operation in flight at a time. Commands go to the writer, and reads to a read model or the
-// writer. On timeout it retries with the same request number, because it cannot tell whether the request or the reply
-// was lost.
+// writer. On timeout the client retries with the same request number, because it cannot tell whether the request or the
+// reply was lost.
 
 import type { Completion } from '../../../src/kit/client/retryingClient.ts'
 import {
@@ -22,7 +22,7 @@ export interface Task {
   readonly key: string
   /** The amount to deposit or withdraw, or 0 for a read. */
   readonly amount: number
-  /** The consistency level of a read, or null to use the setting. */
+  /** The consistency level of a read, or null to use the level from the settings. */
   readonly level: Level | null
   /** The read model to query, or null for the nearest. */
   readonly to: NodeId | null
@@ -40,7 +40,7 @@ export interface Finished {
 export interface ClientMemory extends RetryingMemory<Task> {
   /** The boot time. A restarted client counts as a new client. */
   readonly bornUs: number
-  /** Number of the latest operation. */
+  /** The request number of the latest operation. */
   n: number
   level: Level
   /** The node that the last request was sent to. */
@@ -135,7 +135,7 @@ function send({ memory }: State, { f, key, amount }: Task, ctx: ClientCtx): void
 
 /**
  * Picks the node for a retry. A read with no fixed target fails over to the next read model. With read-your-writes
- * consistency, it also tries the writer, which always has the client's writes.
+ * consistency, the read can also fail over to the writer, which always has the client's writes.
  */
 function nextServer({ server, level }: ClientMemory, { f, to }: Task, ctx: ClientCtx): NodeId {
   if (f !== 'read' || level === 'writer' || to !== null) return server

@@ -13,7 +13,7 @@ export interface Event {
   /** The client that sent the command. `request` is that client's request number. */
   readonly client: NodeId
   readonly request: number
-  /** The time of the decision, on the writer's clock. */
+  /** The time at which the writer accepted or refused the command, on the writer's clock. */
   readonly atUs: number
 }
 
@@ -36,7 +36,6 @@ export function foldEvents(events: readonly Event[], from: Balances = EMPTY_BALA
   return balances
 }
 
-/** The event at 1-based position `n`, or undefined if there is none. */
 export function eventAt(log: readonly Event[], n: number): Event | undefined {
   return log[n - 1]
 }

@@ -39,7 +39,10 @@ export interface Shown {
   readonly upTo: number
 }
 
-/** A projector's request for the next events. A long poll: the writer holds it until there are events to send. */
+/**
+ * A projector's request for the next events. This is a long poll: the writer holds the request until there are events
+ * to send.
+ */
 export interface Fetch {
   readonly type: 'Fetch'
   /** The request number. Retries reuse it. */

@@ -1,14 +1,15 @@
 // A projector: the query side. It consumes the log, applies each event to its read model, and serves reads from that
 // model. The model is derived data: it can be dropped at any time and rebuilt from the first event.
 //
-// The projector's offset records its progress. The offset and the model are two writes. If the offset reaches disk
-// first, a crash between them skips events (at most once). If the model reaches disk first, the events are applied
-// again (at least once). Exactly-once processing needs either both writes in one record, or a model that stores the
-// number of its last event and skips duplicates ("effectively once": Helland 2012; Kreps et al., KIP-98).
+// The projector's offset records its progress. The offset and the model are stored by two separate disk writes. If the
+// offset reaches disk first, a crash between the writes skips events (at most once). If the model reaches disk first,
+// the events are applied again (at least once). Exactly-once processing needs either both writes in one record, or a
+// model that stores the number of its last event and skips duplicates ("effectively once": Helland 2012; Kreps et al.,
+// KIP-98).
 //
-// It processes one batch at a time: fetch, wait for the reply, apply, sync to disk, fetch the next. A fetch that times
-// out is retried with the same number. A reply to another fetch, or one that does not start right after the offset, is
-// ignored.
+// The projector processes one batch at a time: fetch, wait for the reply, apply, sync to disk, fetch the next batch. A
+// fetch that times out is retried with the same request number. A reply is ignored if it answers a different fetch, or
+// if its events do not start right after the offset.
 
 import type { Process } from '../system.ts'
 import type { Event } from './log.ts'

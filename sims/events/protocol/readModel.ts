@@ -10,7 +10,10 @@ export interface ReadModel {
   readonly balances: Balances
   /** The number of the last applied event, or 0 for none. */
   readonly upTo: number
-  /** The applied events, in order of application. For the observer and the views only: the projector never uses it. */
+  /**
+   * The applied events, in order of application. Only the observer and the views use this field. The projector does
+   * not.
+   */
   readonly made: readonly EventRange[]
   /** The number of times the model has been rebuilt. */
   readonly generation: number
@@ -62,8 +65,8 @@ export function rangesAppliedSince(
 }
 
 /**
- * Counts the events up to `upTo` that were never applied, and the duplicate applications. Also returns the first event
- * number of each kind, or 0.
+ * Counts the events up to `upTo` that were never applied, and the duplicate applications. Also returns the numbers of
+ * the first skipped event and the first duplicated event, or 0 if there is none.
  */
 export function flawsOf(
   made: readonly EventRange[],

@@ -26,7 +26,8 @@ export function releaseReads(state: State, ctx: ProjectorCtx): void {
 }
 
 /**
- * The reply is sent only once the state it reflects is on disk, so that no reader sees data that a crash could undo.
+ * The reply is sent only once the state that it reflects is on disk, so that no reader sees data that a crash could
+ * undo.
  */
 function replyToRead({ disk }: State, { client, n, key }: ParkedRead, ctx: ProjectorCtx): void {
   const { balances, upTo } = servedModelOf(disk)

@@ -10,7 +10,7 @@ export interface ProjectorDisk {
   readonly model: ReadModel
   /** The committed offset. After a restart, the projector resumes with the next event. */
   readonly offset: number
-  /** The old model, which serves reads during a side-by-side rebuild. If null, `model` serves them. */
+  /** The old model, which serves reads during a side-by-side rebuild. If this is null, `model` serves reads. */
   readonly old: ReadModel | null
   readonly isRebuilding: boolean
   /** The event number at which to stop, or null to keep following the log. */
@@ -52,7 +52,6 @@ export function commitOf(ctx: ProjectorCtx): Commit {
   return ctx.broken.offsetFirst === true ? 'before' : ctx.settings.commit
 }
 
-/** The model that serves reads. */
 export function servedModelOf({ model, old }: ProjectorDisk): ReadModel {
   return old ?? model
 }

@@ -99,8 +99,8 @@ function onCommand(state: State, from: NodeId, m: Command, ctx: WriterCtx): void
 }
 
 /**
- * Validates a command against the write model and returns its event. With the `trustsReadModel` bug, it uses the
- * balance that the client last read.
+ * Validates a command against the write model and returns the resulting event. With the `trustsReadModel` bug, the
+ * command is validated against the balance that the client last read.
  */
 function eventOf({ disk, memory }: State, client: NodeId, m: Command, ctx: WriterCtx): Event {
   const { key, amount, n: request } = m

@@ -8,7 +8,7 @@ import { staleReads } from './tradeoffs.ts'
 
 const BURST_END_MS = 800
 
-/** The latency limit for a fast write: one round trip plus one or two disk syncs. */
+/** The latency limit for a fast write, which is one round trip plus one or two disk syncs. */
 const QUICK_US = 45 * MS
 
 /** The largest number of events that r1 still had to fetch after receiving a batch. */

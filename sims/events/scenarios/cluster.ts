@@ -81,7 +81,7 @@ export function drop(id: string, atMs: number, from: string, to: string, nth: nu
   return { id, atUs: atMs * MS, do: { kind: 'message', act: 'drop', message: { from, to, nth } } }
 }
 
-/** Syncs are slow enough for a crash to fall between two of them. */
+/** Disk syncs are slow enough that a crash can occur between two consecutive syncs. */
 export const SLOW_DISK = { ...STEADY_LATENCY, diskSyncUs: 20 * MS, applyUs: 10 * MS } as const
 
 // Helpers that query a recorded run.

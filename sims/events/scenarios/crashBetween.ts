@@ -24,7 +24,7 @@ import {
 } from './cluster.ts'
 import { balances, occurrences } from './tradeoffs.ts'
 
-/** At this time the first of the two writes is on disk, and the second is not. */
+/** At this time, only the first of the two disk writes (the offset and the model) has completed. */
 const CRASH_MS = 180
 
 /**

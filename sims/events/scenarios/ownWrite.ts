@@ -1,4 +1,5 @@
-// A write succeeds, but the client's next read does not show it. A token with the write's log offset fixes that.
+// A write succeeds, but the client's next read does not show it. The fix is a read-your-writes token that carries the
+// write's log offset.
 
 import { duration } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

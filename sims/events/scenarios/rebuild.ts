@@ -23,7 +23,6 @@ const EVENTS = 240
 const during = (story: Story) => Number(operation(story, 'c1', 1)?.result)
 const end = (story: Story) => story.first('rebuilt', by('r1'))
 
-/** Whether r1 is rebuilding at the time of this intervention. */
 function isRebuilding(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
   return row !== null && story.node('r1', row, 'projector').disk.isRebuilding

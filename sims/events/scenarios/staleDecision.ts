@@ -20,7 +20,10 @@ import {
   withdraw,
 } from './cluster.ts'
 
-/** The row at which r1 has caught up with the log, with its balance at that point. Null if it never catches up. */
+/**
+ * Returns the trace row at which r1 has caught up with the log, along with r1's balance at that point. Returns null if
+ * r1 never catches up.
+ */
 function caughtUp(story: Story): NarratedMoment | null {
   const again = story.first('follows', ({ node }) => node === 'r1')
   const isLast = ({ node, fields }: StoryNote<'applies'>) =>

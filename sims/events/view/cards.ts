@@ -25,8 +25,8 @@ type Writer = PictureView['nodes'][number] & { readonly process: 'writer' }
 interface Source {
   readonly log: readonly Event[]
   /**
-   * Events that the writer lost. Their numbers are reused, so a number in a read model may refer to either the lost
-   * event or its replacement.
+   * Events that the writer lost. Their event numbers are reused, so an event number in a read model may refer to either
+   * the lost event or its replacement.
    */
   readonly dropped: readonly { readonly event: Event }[]
   /** How many events are on the writer's disk. */

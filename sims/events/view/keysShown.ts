@@ -1,5 +1,5 @@
-// Compares each account's balance across the writer and the read models, to show which are behind and which have lost
-// or repeated an event.
+// Compares each account's balance across the writer and the read models, to show which nodes are behind and which have
+// lost or repeated an event.
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'

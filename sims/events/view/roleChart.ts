@@ -1,5 +1,5 @@
-// A projector's state machine as data. It is drawn beside the run with the current states highlighted, and the sweep
-// tests check every observed transition against it.
+// A projector's state machine as data. It is drawn as a chart beside the run, with the current states highlighted. The
+// sweep tests check every observed transition against the chart.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { isAtStop } from '../protocol/state.ts'
@@ -56,7 +56,7 @@ const TITLES: Readonly<Record<Role, string>> = {
   down: 'Down',
 }
 
-/** The stopped and down states appear only while some projector is in them. */
+/** The chart shows the stopped state and the down state only while some projector is in that state. */
 export function chartOf(projectors: readonly NodeView<'projector'>[], before: NodeView | null): ChartPicture {
   const isSeen = (role: Role) => projectors.some((node) => roleOf(node) === role)
   const roles: readonly Role[] = [

@@ -112,7 +112,7 @@ export const words = defineWords({ notes, reasons, rules, timers })
 
 const inHue = (hue: Hue) => () => ({ style: 'follows', hue }) as const
 
-/** A read model's lane has a different hue while it rebuilds, and no hue while it is stopped. */
+/** A read model's lane has a different hue while the model is rebuilding, and no hue while the model is stopped. */
 export const lane: Sim['lane'] = noteReader<EventsSystem['notes']>(words).matchNotes({
   writerStarts: inHue(1),
   starts: inHue(2),

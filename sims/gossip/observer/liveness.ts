@@ -37,7 +37,10 @@ export function checkLiveness(truth: Truth, world: World, report: Report): void 
   }
 }
 
-/** The limits never shrink, because timers that were set under earlier settings may still be running. */
+/**
+ * The time limits for detection and recovery never shrink, because timers that were set under earlier settings may
+ * still be running.
+ */
 function raiseLimits(truth: Truth, world: World, size: number): void {
   const { probing, periodUs, suspicionUs, syncEveryUs, latencyMinUs, latencyMaxUs } =
     withMaxLatency(world).settings

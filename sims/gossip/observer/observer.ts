@@ -12,7 +12,7 @@ interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodC
   entries: Record<kit.NodeId, Entry>
   changedUs: Record<kit.NodeId, number>
   orderedUs: number
-  /** Maps each accused member to the source of this member's latest accusation against it. */
+  /** Maps each accused member to the source of the latest accusation against it in this membership list. */
   sources: Record<kit.NodeId, Source>
 }
 

@@ -8,7 +8,7 @@ export const client = kit.retryingClient<System, Task>({
   boot(ctx) {
     const members = ctx.nearest('member')
     return {
-      // Request numbers start above any that were used before a crash.
+      // Start from the clock, so that request numbers exceed all those used before a crash.
       n: ctx.now(),
       registry: members[ctx.group('client').indexOf(ctx.id) % members.length]!,
       instances: [],

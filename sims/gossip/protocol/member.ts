@@ -1,8 +1,9 @@
 // The failure detector of SWIM (Das, Gupta and Motivala 2002, §3.1 and §4.3).
 //
-// In every protocol period a member pings one other member. If no ack arrives in time, it asks a few helpers to ping the target
-// too and to relay the ack, which rules out a bad link. With no ack at all by the end of the period, it suspects the target.
-// Each member is also an instance of a service, and tells clients which instances it believes to be up.
+// In every protocol period a member pings one other member. If no ack arrives in time, the member asks a few helpers to
+// ping the target too and to relay the ack, which rules out a bad link. If no ack at all has arrived by the end of the
+// period, the member suspects the target. Each member is also an instance of a service, and tells clients which
+// instances it believes to be up.
 
 import type { NodeId, Process } from '../../../src/kit/index.ts'
 import type { Ctx, MemberMemory, Message, Probe, ProbeFields, System } from '../system.ts'
@@ -24,7 +25,8 @@ export const member: Process<object, MemberMemory, Message, System> = {
     const { periodUs, syncEveryUs } = ctx.settings
     const everyone = ctx.group('member')
     const isRestart = ctx.now() > 0
-    // Members are not synchronized. A restarted member requests the current list from a peer immediately.
+    // Members' protocol periods start at random offsets. A restarted member immediately requests the current membership
+    // list from a peer.
     ctx.setTimer('period', periodUs * (0.1 + ctx.random('period offset')))
     ctx.setTimer('sync', isRestart ? 0 : syncEveryUs * (0.5 + ctx.random('sync offset') / 2))
     if (isRestart) ctx.note('restarts')

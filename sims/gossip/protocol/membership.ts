@@ -1,8 +1,9 @@
-// A member's list of all members, and how changes to it spread (Das, Gupta and Motivala 2002, §4.1 and §4.2).
+// A member's list of all members, and how changes to the list spread (Das, Gupta and Motivala 2002, §4.1 and §4.2).
 //
-// Updates have no messages of their own: they are piggybacked on probes. A higher incarnation number overrides a lower one, and
-// within an incarnation "dead" overrides "suspect", which overrides "alive". In the paper death is final. Here, as in
-// HashiCorp's memberlist, a member can refute that too, and a periodic exchange of whole lists repairs what gossip missed.
+// Updates have no messages of their own: they are piggybacked on probes. A higher incarnation number overrides a lower
+// one, and within an incarnation "dead" overrides "suspect", which overrides "alive". In the paper, a declaration of
+// death is final. Here, as in HashiCorp's memberlist, a member can also refute being declared dead, and a periodic
+// exchange of whole lists repairs what gossip missed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx, Entry, MemberMemory, Status, Sync } from '../system.ts'
@@ -66,7 +67,8 @@ function suspectedStatus(ctx: Ctx): Status {
 
 /**
  * Returns the updates to piggyback on a message, preferring those that have been sent the fewest times. If the
- * recipient is listed as suspect or dead, its own entry is always included, so that it can refute the accusation.
+ * recipient is listed as suspect or dead, the entry about the recipient is always included, so that the recipient can
+ * refute the accusation.
  */
 export function takeUpdates(
   { members, transmissions }: MemberMemory,
@@ -102,8 +104,8 @@ export function startSync(memory: MemberMemory, ctx: Ctx): void {
 }
 
 /**
- * Merges a peer's full list. The sender may itself have been partitioned away, so a member that it lists as dead is
- * only marked as suspect.
+ * Merges a peer's full membership list. The peer may itself have been partitioned away, so a member that the peer lists
+ * as dead is only marked as suspect.
  */
 export function onSync(memory: MemberMemory, from: NodeId, { type, entries }: Sync, ctx: Ctx): void {
   for (const entry of entries) {

@@ -16,7 +16,7 @@ export const LESSON = {
 /** No full sync happens during a lesson, so all membership updates spread by gossip. */
 export const TIMING = { ...kit.STEADY_LATENCY, syncEveryUs: 30_000 * kit.MS }
 
-/** Starts the first periods of n1, n2 and so on 20 ms apart, in place of their random offsets. */
+/** Starts the first protocol periods of n1, n2 and so on 20 ms apart, instead of at random offsets. */
 export function staggerPeriods(size: number, firstMs: number): kit.Intervention[] {
   return Array.from({ length: size }, (_, i) => ({
     id: `n${i + 1}-period`,

@@ -64,7 +64,10 @@ export const observer: Observer = {
   },
 }
 
-/** Tracks a node's counters. When the node crashes, they are added to `past`, so that the totals survive the crash. */
+/**
+ * Tracks a node's counters. When the node crashes, its counters are added to `past`, so that the totals survive the
+ * crash.
+ */
 function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tally> | null): void {
   const own = tallies[node]!
   for (const what of COUNTED) {
@@ -87,9 +90,10 @@ function isStore({ nodes }: Truth): boolean {
 // Views.
 
 /**
- * Records the settings that were used to plan each layout, so that the layout is checked against them rather than the
- * current settings. The two can differ because the directory applies new settings only at its next tick. It also reuses
- * an earlier plan when a partition is reassigned manually, when a rebalancing ends, and when it recovers a view.
+ * Records the settings that were used to plan each layout, so that the layout is checked against those settings rather
+ * than the current ones. The two can differ because the directory applies new settings only at its next tick. The
+ * directory also reuses an earlier plan when a partition is reassigned manually, when a rebalancing ends, and when a
+ * view is recovered.
  */
 function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'directory'>): void {
   const { view } = disk
@@ -245,8 +249,8 @@ function watchClient(
 }
 
 /**
- * Records the oldest write that a read is allowed to return. If the read goes to a salted key, that key may lack writes
- * from before it was first used.
+ * Records the oldest write that a read is allowed to return. If the read goes to a salted key, the salted key may lack
+ * writes that were made before salting began.
  */
 function setFloor(
   { acked }: Truth,
@@ -289,7 +293,7 @@ function onAcked(
   for (const each of f === 'both' ? names : [key]) report.note('truth', each, Number(value))
 }
 
-/** A read must not return anything older than the last write acknowledged before it began. */
+/** A read must not return anything older than the last write that was acknowledged before the read began. */
 function checkFresh(
   truth: Truth,
   world: WorldView,

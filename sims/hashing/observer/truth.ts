@@ -1,4 +1,5 @@
-// The observer's global state: acknowledged writes, disks lost since then, and the view announced for each epoch.
+// The observer's global state: acknowledged writes, disks lost since those writes, and the view announced for each
+// epoch.
 
 import type { EventRef, WrongOperation } from '../../../src/kit/index.ts'
 import type { Layout } from '../protocol/layout.ts'
@@ -73,8 +74,8 @@ export interface Truth {
   planned: number
   asked: Record<string, PlacementSettings & { readonly plan: string }>
   /**
-   * The last time at which the `meanwhile` setting was 'miss', or -1 if it never was. With that setting, a read of a
-   * key that is being moved returns nothing.
+   * The last time at which the `meanwhile` setting was 'miss', or -1 if it never was. In 'miss' mode, a read returns
+   * "not found" while its key is being moved.
    */
   missUs: number
   /** The latest epoch announced, and its layout. */

@@ -20,7 +20,6 @@ export interface CacheMemory {
   lastOp: number
   served: number
   servedPace: RateCounter
-  /** Reads served from memory (`hits`), and all reads (`reads`). */
   hits: number
   reads: number
   hitPace: RateCounter

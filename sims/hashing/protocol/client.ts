@@ -101,7 +101,7 @@ function onViewTimer({ memory }: State, ctx: ClientCtx): void {
   ctx.setTimer('view', ctx.settings.clientTimeoutUs)
 }
 
-/** If a reply carries a newer epoch, requests that view from the sender. */
+/** If a reply carries a newer epoch, requests the view for that epoch from the sender. */
 function compareEpoch({ memory }: State, from: NodeId, epoch: number, ctx: ClientCtx): void {
   const known = memory.view?.epoch ?? 0
   if (epoch <= known) return
@@ -256,8 +256,8 @@ function onGot(state: State, from: NodeId, m: Got, ctx: ClientCtx): void {
 }
 
 /**
- * Collects the current version of each salted key. The new version must exceed all of them, because the set of salted
- * keys can change.
+ * Collects the current version of each salted key. The new version must exceed all of these versions, because the set
+ * of salted keys can change.
  */
 function onVersion(task: Task, from: NodeId, m: Got, memory: ClientMemory, ctx: ClientCtx): void {
   task.heard[m.key] = m.version

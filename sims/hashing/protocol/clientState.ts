@@ -22,7 +22,7 @@ export interface Task {
   version: number
   /**
    * The replies received so far. For a read or write, maps each key to a version or an acknowledgement. For a query,
-   * maps each node to its count.
+   * maps each node to the number of matching posts that it reported.
    */
   heard: Record<string, number>
   /** The nodes that a query is sent to, or null until they are chosen. */
@@ -33,7 +33,10 @@ export interface Task {
   operation: number
 }
 
-/** The most recently finished operation: its id in the history, and the keys and version that it read or wrote. */
+/**
+ * The most recently finished operation: its id in the history, and the keys and version that the operation read or
+ * wrote.
+ */
 export interface Finished {
   readonly operation: number
   readonly names: readonly string[]
@@ -53,7 +56,7 @@ export interface ClientMemory {
   view: View | null
   /** Partition owners that were looked up in the directory, keyed by "p" plus the partition number. */
   located: Readonly<Record<string, NodeId>>
-  /** Number of the latest operation. */
+  /** The request number of the latest operation. */
   n: number
   task: Task | null
   queue: Task[]

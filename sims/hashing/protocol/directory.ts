@@ -1,7 +1,7 @@
-// The directory decides membership and key placement. It numbers views (cluster maps) by epoch, syncs each one to disk
-// before announcing it, and resends it until every node and client acknowledges it. While the directory is down the
-// view cannot change. Clients can still route requests, except under the directory scheme, where they need its
-// partition table.
+// The directory decides membership and key placement. It numbers views (cluster maps) by epoch, syncs each view to disk
+// before announcing it, and resends the view until every node and client has acknowledged it. While the directory is
+// down the view cannot change. Clients can still route requests, except under the directory scheme, where they need the
+// directory's partition table.
 
 import type { NodeId, NodeState, Order } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -19,8 +19,8 @@ export interface KnownNode extends Member {
 
 export interface DirectoryDisk {
   /**
-   * The nodes that the directory knows about. If the list is empty, it defaults to all storage and cache nodes, each on
-   * its own host.
+   * The nodes that the directory knows about. An empty list stands for all storage and cache nodes, each on a separate
+   * host.
    */
   readonly seats: readonly KnownNode[]
   readonly view: View | null
@@ -29,7 +29,7 @@ export interface DirectoryDisk {
 export interface DirectoryMemory {
   /** The latest epoch that each node and client has acknowledged. */
   seen: Record<NodeId, number>
-  /** For each member, the latest epoch in which it has finished receiving its keys. */
+  /** For each member, the latest epoch for which that member has finished receiving its keys. */
   ready: Record<NodeId, number>
   /** When the last message from each node arrived. */
   heardUs: Record<NodeId, number>
@@ -235,7 +235,6 @@ function onReady(state: State, from: NodeId, { epoch }: Ready, ctx: DirectoryCtx
   announce(state, { ...view, epoch: view.epoch + 1, was: null }, ctx)
 }
 
-/** Replies with the owner of a partition, looked up in the directory's partition table. */
 function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: DirectoryCtx): void {
   const owner = disk.view?.now.deal?.owners[part]
   if (disk.view === null || owner === undefined) return ctx.note('noSuchPart', part, from)

@@ -6,7 +6,6 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import { allOwners, ownersOf } from './layout.ts'
 import { type Hint, type Op, recordOf, type State, type StoreCtx } from './state.ts'
 
-/** The interval between attempts to deliver hints. */
 const TRY_EVERY_US = 250_000
 /** The maximum number of hints that a node stores. The oldest are dropped. */
 const MAX_HINTS = 200

@@ -53,7 +53,7 @@ export const NAMED_KEYS_PLAN = {
   keys: 'cherry mango kiwi clove kale banana mint wheat grape leek oat cumin'.split(' '),
   /**
    * This seed was chosen so that, with nodes A to D, the key labels do not overlap and adding a node moves the expected
-   * share of the keys.
+   * fraction of the keys.
    */
   hashSeed: 569_834,
 }
@@ -91,7 +91,7 @@ export function partitionText(key: string, by: PartitionBy, posts: number): stri
   return by === 'day' ? dayOf(key, posts) : key
 }
 
-/** The number of the first post that a "recent" query matches. */
+/** The index of the first post that a "recent" query matches. */
 export function firstRecent(posts: number): number {
   return posts - Math.max(1, Math.floor(posts / DAYS))
 }

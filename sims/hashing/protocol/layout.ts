@@ -56,7 +56,7 @@ export function keysOf({ keys, posts }: Layout): readonly string[] {
 }
 
 export interface View {
-  /** Starts at 1. A view with a higher epoch supersedes all lower ones. */
+  /** Epochs start at 1. A view with a higher epoch supersedes all views with lower epochs. */
   readonly epoch: number
   readonly now: Layout
   /** The previous layout while a rebalancing is in progress, otherwise null. */
@@ -65,7 +65,7 @@ export interface View {
   readonly origin: Layout
 }
 
-/** A prime that is at least 100 times the number of nodes. */
+/** The size of the Maglev lookup table: a prime that is at least 100 times the number of nodes. */
 const MAGLEV_ENTRIES = 2_039
 
 export function optionsOf({ tokens, parts, epsilon, salt, starts }: Layout): PlacementOptions {
@@ -165,8 +165,9 @@ export function hasOverlappingQuorums(layout: Layout): boolean {
 
 /**
  * The size of the fencing quorum: the number of a key's previous replicas that must reply to a new replica in the new
- * epoch. Any set of this size intersects every old read and write quorum, so together its members hold every
- * acknowledged write. They also reject requests from the old epoch, so no more quorums can form in that epoch.
+ * epoch. Any set of this size intersects every old read and write quorum, so together the replicas in the set hold
+ * every acknowledged write. Those replicas also reject requests from the old epoch, so no more quorums can form in the
+ * old epoch.
  */
 export function fencingQuorumOf(was: Layout): number {
   const copies = copiesIn(was)
@@ -174,8 +175,8 @@ export function fencingQuorumOf(was: Layout): number {
 }
 
 /**
- * Whether a key's existing replicas must also catch up, and not just its new ones. This is needed if the old write
- * quorum tolerated more stale replicas than the new one does.
+ * Whether a key's existing replicas must also catch up, and not just its new replicas. This is needed if the old write
+ * quorum tolerated more stale replicas than the new write quorum does.
  */
 function mustAllCatchUp(was: Layout, now: Layout): boolean {
   const lacking = (layout: Layout) => copiesIn(layout) - quorumSizeOf(layout.writes, copiesIn(layout))

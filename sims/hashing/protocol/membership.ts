@@ -7,7 +7,6 @@ import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View }
 import type { ReplicaMessage, Scan, StoreMessage } from './messages.ts'
 import { INITIAL_RECORD, type State, type StoreCtx, storeNewerRecords } from './state.ts'
 
-/** The retry interval for membership requests. */
 const MEMBERSHIP_RETRY_US = 150_000
 /**
  * The maximum number of messages that a node holds while it waits for a newer view. Further messages are dropped, and
@@ -37,7 +36,7 @@ export function onViewTimer(state: State, ctx: StoreCtx): void {
   else if (hasLeft === isMember(view.now, ctx.id)) requestMembershipChange(state, ctx)
 }
 
-/** Asks the directory to add or remove this node, and retries until the view reflects that. */
+/** Asks the directory to add or remove this node, and retries until the view reflects the change. */
 function requestMembershipChange({ disk }: State, ctx: StoreCtx): void {
   const wants = disk.hasLeft ? 'out' : 'in'
   ctx.note('wishes', wants)
@@ -141,8 +140,8 @@ function drop({ disk }: State, view: View, unclaimed: readonly string[], ctx: St
 
 /**
  * Whether a query or a node-to-node message has the same epoch as this node. A message from a later epoch is held while
- * the node requests that view. A message from an earlier epoch is rejected, and the node sends back its current view. A
- * quorum therefore never spans two epochs.
+ * the node requests the view for that epoch. A message from an earlier epoch is rejected, and the node sends back its
+ * current view. A quorum therefore never spans two epochs.
  */
 export function isOfEpoch(
   state: State,
@@ -164,7 +163,7 @@ export function isOfEpoch(
 
 /**
  * Holds a message from a later epoch until that epoch's view arrives. Requests the view from the sender, which is known
- * to have it.
+ * to have that view.
  */
 export function park({ disk, memory }: State, from: NodeId, message: StoreMessage, ctx: StoreCtx): void {
   const epoch = disk.view?.epoch ?? 0
@@ -173,7 +172,6 @@ export function park({ disk, memory }: State, from: NodeId, message: StoreMessag
   ctx.send(from, { type: 'AskView', epoch })
 }
 
-/** Sends this node's view to `to`, if it is newer than `epoch`. */
 export function sendViewIfNewer({ disk }: State, to: NodeId, epoch: number, ctx: StoreCtx): void {
   if (disk.view === null || disk.view.epoch <= epoch) return
   ctx.send(to, { type: 'View', epoch: disk.view.epoch, view: disk.view })

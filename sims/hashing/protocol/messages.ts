@@ -197,7 +197,7 @@ export interface Load {
   readonly key: string
 }
 
-/** A write-through from a cache. The client's request number makes it idempotent. */
+/** A write-through from a cache. The client's request number makes the write idempotent. */
 export interface Save {
   readonly type: 'Save'
   readonly op: number

@@ -1,5 +1,5 @@
-// Two-key writes. The client writes the keys in sequence, without locks. If they are on different nodes, the first
-// write can succeed and the second fail. Making them atomic would need a transaction.
+// Two-key writes. The client writes the keys in sequence, without locks. If the keys are on different nodes, the first
+// write can succeed and the second fail. Making the two writes atomic would need a transaction.
 
 import type { Operation } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
@@ -11,7 +11,7 @@ export function listPartialWrites(
   history: readonly Operation[],
 ): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
-  // An acknowledged two-key write was applied to both keys, even if one of them has since been overwritten.
+  // An acknowledged two-key write was applied to both keys, even if one of the keys has since been overwritten.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'
   return history.filter((operation) => {
     if (!isGivenUp(operation)) return false

@@ -8,7 +8,7 @@ import type { Member } from './placement/placement.ts'
 import { schemeOf } from './placement/schemes.ts'
 
 interface PlanInputs {
-  /** With explicit shards, `plan.copies` is the shard size and overrides the setting. */
+  /** With explicit shards, `plan.copies` is the shard size and overrides the `copies` setting. */
   readonly plan?: Plan
   readonly settings: StoreSettings
   readonly broken: Readonly<Record<string, boolean>>

@@ -17,7 +17,6 @@ export function incrementRate(pace: RateCounter, nowUs: number): RateCounter {
   return { quarter, count: 1, before: previousQuarterCount(pace, nowUs) }
 }
 
-/** The number of events in the previous quarter second. */
 export function previousQuarterCount(pace: RateCounter, nowUs: number): number {
   const behind = quarterOf(nowUs) - pace.quarter
   if (behind === 0) return pace.before

@@ -1,8 +1,9 @@
 // Client requests. A replica of the key acts as the coordinator: it contacts the other replicas, and replies to the
-// client once it has a quorum. Any other node forwards the request to the key's primary according to its own view.
+// client once it has a quorum. Any other node looks up the key's primary in its own view, and forwards the request
+// there.
 //
-// During rebalancing, a request needs a quorum of both the old and the new replicas, so that it overlaps with requests
-// under either layout.
+// During rebalancing, a request needs a quorum of both the old and the new replicas, so that its quorums intersect
+// those of requests under either layout.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { allOwners, isOwner, type Layout, ownersOf, quorumSizeOf, type View } from './layout.ts'
@@ -91,13 +92,13 @@ function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx)
   if (owners.includes(ctx.id)) serveLocalReplica(state, op, ctx)
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
-  // All pending operations share one timer, so set it only if this is the only pending operation.
+  // All pending operations share one timer, so set the timer only if this is the only pending operation.
   if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US + 2 * ctx.farthestUs)
 }
 
 /** The replicas to contact, from both the old and the new layout. */
 function askedOwners(view: View, key: string, type: 'Get' | 'Put', ctx: StoreCtx): readonly NodeId[] {
-  // With this rule disabled, writes during rebalancing do not reach the new owners.
+  // With the `forgetsDuringMove` bug, writes during rebalancing do not reach the new owners.
   const isForgetful = ctx.broken.forgetsDuringMove === true && view.was !== null && type === 'Put'
   return isForgetful ? ownersOf(view.was!, key) : allOwners(view, key)
 }

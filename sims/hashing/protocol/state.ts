@@ -40,8 +40,8 @@ export interface Op {
   /** For a read, the newest record seen so far. For a write, the record being written. */
   best: Rec | null
   /**
-   * Each replica's reply: its record, or null if it has none. For a write, an entry means that the replica has
-   * acknowledged.
+   * Each replica's reply: the replica's record for the key, or null if it has no record. For a write, an entry means
+   * that the replica has acknowledged.
    */
   heard: Record<NodeId, Rec | null>
   isAnswered: boolean

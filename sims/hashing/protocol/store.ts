@@ -41,7 +41,10 @@ import { answerWaiting, onReadReply, onRequest, onStored, restartOps } from './r
 import { countServed, type Disk, freshMemory, type Memory, type State, type StoreCtx } from './state.ts'
 import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant } from './transfer.ts'
 
-/** Marks a blank replacement disk. Only an original disk gets the initial data, even if its node crashed first. */
+/**
+ * Marks a blank replacement disk, which never gets the initial data. An original disk does get the initial data, even
+ * if its node crashed before loading it.
+ */
 const REPLACED = -1
 
 export const store: Process<Disk, Memory> = {

@@ -34,7 +34,7 @@ import {
  * off exponentially.
  */
 const PULL_RETRY_US = 200_000
-/** The timeout doubles on each retry, up to this factor. */
+/** The retry timeout doubles on each retry, up to this multiple of its initial value. */
 const MAX_BACKOFF_FACTOR = 16
 
 /** Starts pulling the keys that this node owns in a new view. */
@@ -54,7 +54,7 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
 
 /**
  * Sets the retry timer. The timeout includes the transfer time, because requesting a batch again while it is still in
- * flight would only delay it.
+ * flight would only delay the transfer.
  */
 function setPullTimer({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings

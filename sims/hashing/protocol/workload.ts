@@ -1,4 +1,4 @@
-// Picks keys for the automatic workload, either uniformly or with a share of operations going to hot keys. Every
+// Picks keys for the automatic workload, either uniformly or with a fraction of the operations going to hot keys. Every
 // operation makes the same number of random draws, regardless of the traffic pattern.
 
 import type { ClientCtx } from './clientState.ts'

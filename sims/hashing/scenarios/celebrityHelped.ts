@@ -6,7 +6,10 @@ import { guaranteesHold, MS, percent } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, momentWithValues, set, topology } from './cluster.ts'
 
-/** The first mitigation starts at `BEGIN_MS` and each lasts `EACH_MS`. A new setting can take 200 ms to take effect. */
+/**
+ * The first mitigation starts at `BEGIN_MS`, and each mitigation lasts `EACH_MS`. A new setting can take 200 ms to take
+ * effect.
+ */
 const BEGIN_MS = 400
 const EACH_MS = 500
 const at = (remedy: number) => BEGIN_MS + remedy * EACH_MS

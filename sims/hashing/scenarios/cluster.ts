@@ -27,7 +27,6 @@ export interface Cluster {
   readonly weights?: Readonly<Record<string, number>>
 }
 
-/** Storage nodes, the directory and clients. */
 export function topology(cluster: Cluster): ScenarioNode[] {
   return [
     ...dataNodes(cluster, 'store'),
@@ -36,7 +35,6 @@ export function topology(cluster: Cluster): ScenarioNode[] {
   ]
 }
 
-/** Caches, the directory, the database behind them, and clients. */
 export function cacheTopology(cluster: Cluster): ScenarioNode[] {
   const database = { id: 'db', process: 'database' }
   return [

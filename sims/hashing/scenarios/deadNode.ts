@@ -1,5 +1,5 @@
-// A node fails and is removed. With one token per node, its successor takes over all its keys. With 100 tokens, they
-// spread over the other nodes.
+// A node fails and is removed. With one token per node, the failed node's successor takes over all of its keys. With
+// 100 tokens per node, the keys spread over all the other nodes.
 
 import { crash, guaranteesHold, MS, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
@@ -27,7 +27,9 @@ function isPlain(story: Story): boolean {
   return scheme === 'ring' && tokens === 1 && copies === 3
 }
 
-/** Builds a scenario in which `node`, one of six nodes, crashes. The captions depend on how many keys it owned. */
+/**
+ * Builds a scenario in which `node`, one of six nodes, crashes. The captions depend on how many keys that node owned.
+ */
 function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'question'> {
   return {
     sim: 'hashing',

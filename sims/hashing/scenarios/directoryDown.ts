@@ -1,5 +1,5 @@
-// A directory can place any key anywhere, but clients must look up its location. While the directory is down, new
-// lookups fail. With computed placement, clients do not notice the outage.
+// A directory can place any key anywhere, but clients must look up each key's location. While the directory is down,
+// new lookups fail. With computed placement, clients do not notice the outage.
 
 import { count, crash, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -6,7 +6,7 @@ import { join, latencies, mean, momentWithValues, topology } from './cluster.ts'
 
 const JOIN_MS = 400
 
-/** The mean latency during rebalancing divided by the mean latency before it. */
+/** The mean latency during rebalancing divided by the mean latency before rebalancing. */
 function latencyRatio(story: Story): number {
   const begins = (story.first('announces')?.atUs ?? 0) / MS
   const ends = Math.max(

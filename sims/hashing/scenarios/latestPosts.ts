@@ -1,5 +1,5 @@
-// A query for the latest posts. Hashing spreads them over all nodes, so the query must visit every shard. Range
-// sharding keeps them together.
+// A query for the latest posts. Hashing spreads the posts over all nodes, so the query must visit every shard. Range
+// sharding keeps the posts together.
 
 import { guaranteesHold, MS } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,5 @@
-// Hinted handoff: while a node is down, coordinators store the writes it misses and deliver them when it returns.
+// Hinted handoff: while a node is down, coordinators store the writes that it misses, and deliver those writes when the
+// node returns.
 
 import type { Row } from '../../../src/kit/index.ts'
 import { count, crash, duration, guaranteesHold, MS, nodeNamed, restart } from '../../../src/kit/index.ts'

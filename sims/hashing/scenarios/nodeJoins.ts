@@ -1,5 +1,5 @@
-// A sixth node joins while clients read and write. The keys in its arcs move to it in small batches. No other key
-// moves, and no read is stale meanwhile.
+// A sixth node joins while clients read and write. The keys in the new node's arcs move to it in small batches. No
+// other key moves, and no read is stale meanwhile.
 
 import { guaranteesHold, MS, nodeNamed } from '../../../src/kit/index.ts'
 import { movesOfLayouts, placementOf } from '../protocol/layout.ts'
@@ -10,7 +10,7 @@ import { keysMoved, MOD_N, RING, routingEntries } from './tradeoffs.ts'
 const OPENS_MS = 280
 const JOIN_MS = 300
 
-/** Whether keys move, and all of them move to n6. */
+/** Whether at least one key moves, and every moved key goes to n6. */
 function isOnlyToN6(story: Story): boolean {
   const { origin, now } = viewOf(story)
   const { flows } = movesOfLayouts(origin, now)

@@ -1,5 +1,5 @@
-// A read of a key that is being moved. The new owner can fetch it from the old owner, wait for it, or wrongly report it
-// as missing.
+// A read of a key that is being moved. The new owner can fetch the key from the old owner, wait for the key to arrive,
+// or wrongly report the key as missing.
 
 import { count, guaranteesHold, isWaiting, MS, type Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -8,7 +8,6 @@ import { join, latencies, topology } from './cluster.ts'
 const JOIN_MS = 300
 const NEW: ReadonlySet<string> = new Set(['n4', 'n5'])
 
-/** Whether the client is still waiting for a reply at `row`. */
 function isAsking({ history }: Story, client: unknown, row: Row): boolean {
   return history.some((one) => one.client === client && isWaiting(one, row))
 }

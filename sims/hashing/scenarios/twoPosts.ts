@@ -1,6 +1,6 @@
-// Two posts by the same user should be updated together. If they are on different nodes, one write can succeed while
-// the other fails. If they are on the same node, both writes succeed or both fail, as long as that node stays up or
-// stays down.
+// Two posts by the same user should be updated together. If the posts are on different nodes, one write can succeed
+// while the other fails. If the posts are on the same node, both writes succeed or both fail, as long as that node
+// stays up or stays down.
 
 import type { Intervention } from '../../../src/kit/index.ts'
 import { count, crash, guaranteesHold, MS } from '../../../src/kit/index.ts'
@@ -15,7 +15,7 @@ const CLIENTS = 4
 
 /**
  * One two-key write per user, to that user's first two posts. The writes are spread over the clients, and each client
- * runs its share sequentially.
+ * runs its writes sequentially.
  */
 const pairs = Array.from(
   { length: PAIRS },

@@ -24,7 +24,6 @@ function skewRatiosOf(story: Story): readonly [number, number] {
   return [Math.round(10 * fullest(story)) / 10, Math.round(100 * keys) / 100]
 }
 
-/** Whether the layout is a hash ring with one token per node. */
 function isPlain(story: Story): boolean {
   const { scheme, tokens } = viewOf(story).now
   return scheme === 'ring' && tokens === 1

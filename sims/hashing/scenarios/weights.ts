@@ -1,5 +1,5 @@
-// One of five machines is much slower but owns as many keys as the others. Lowering its weight moves keys off it, and
-// no other keys move.
+// One of five machines is much slower but owns as many keys as the others. Lowering the slow machine's weight moves
+// keys off that machine, and no other keys move.
 
 import { duration, guaranteesHold, MS, percent, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
@@ -25,7 +25,7 @@ function shareOfN1(story: Story): { readonly before: number; readonly after: num
   return { before: shareOf(origin, 'n1'), after: shareOf(now, 'n1') }
 }
 
-/** Whether keys move, and all of them move off n1. */
+/** Whether at least one key moves, and every moved key comes from n1. */
 function isOnlyFromN1(story: Story): boolean {
   const { origin, now } = viewOf(story)
   const { flows } = movesOfLayouts(origin, now)

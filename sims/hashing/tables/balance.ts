@@ -9,8 +9,8 @@ import { DEFAULT_OPTIONS, type Member, type Scheme } from '../protocol/placement
 import { placeOnRing, type Ring, ringShares } from '../protocol/placement/ring.ts'
 
 /**
- * The expected ratio of the largest ring share to the mean share, for each number of tokens per node. With one token it
- * is 1 + 1/2 + … + 1/10.
+ * The expected ratio of the largest ring share to the mean share, for each number of tokens per node. With one token
+ * per node, the ratio is 1 + 1/2 + … + 1/10.
  */
 const FULLEST = { 1: 2.929, 10: 1.53, 100: 1.16 } as const
 const POINTS = [1, 10, 100] as const

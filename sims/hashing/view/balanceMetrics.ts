@@ -84,8 +84,8 @@ const RANDOM_SCHEMES: ReadonlySet<Layout['scheme']> = new Set([
 
 /**
  * The expected coefficient of variation (stddev/mean) of key counts. Its square is the sum of two terms: (n-1)/(nv+1)
- * from the Beta(v, (n-1)v) distribution of ring shares, and (n-1)/K from sampling K keys. Returns null if shares are
- * assigned rather than random, or are uneven by design.
+ * from the Beta(v, (n-1)v) distribution of ring shares, and (n-1)/K from sampling K keys. Returns null if the scheme
+ * does not place keys at random, or if the distribution is uneven by design.
  */
 function expectedSpread(
   { scheme, members, tokens, partitionBy }: Pick<Layout, 'scheme' | 'members' | 'tokens' | 'partitionBy'>,
@@ -109,7 +109,7 @@ export function transferMetrics({ nodes, truth }: PictureView, change: Change): 
   ]
 }
 
-/** Reports how many of all the replicas were placed on a node that did not hold the key before. */
+/** Reports how many replicas, out of the total, were placed on a node that did not hold the key before. */
 function copiesMoved({ before, now }: Change): readonly Metric[] {
   if (before === null || Math.max(before.copies, now.copies) === 1) return []
   const keys = keysOf(now)

@@ -43,7 +43,6 @@ export const placing: PlacementSimulator = (view, ask) => {
   return answer(scheme, options, before.placement, after.placement, keys)
 }
 
-/** Rounds down, and clamps to the range from 1 to `most`. */
 function clampCount(asked: number, most: number): number {
   return Math.max(1, Math.min(most, Math.floor(asked)))
 }
@@ -134,7 +133,7 @@ function keysOfRun(layout: Layout): ManyKeys {
 
 // Results.
 
-/** A matrix of key counts: rows are the owners before the change, and columns the owners after it. */
+/** A matrix of key counts: rows are the owners before the change, and columns are the owners after the change. */
 function flowsOf(before: Placement, after: Placement, { count, text, hashes }: ManyKeys, scheme: Scheme) {
   const width = after.members.length
   const flows = new Uint32Array(before.members.length * width)
@@ -250,7 +249,10 @@ function idsOf(before: readonly Member[], after: readonly Member[]): readonly st
   return [...new Set([...longer, ...before, ...after].map(({ id }) => id))]
 }
 
-/** The largest fraction of the departed nodes' keys that any single node takes over. Null if they held none. */
+/**
+ * The largest fraction of the departed nodes' keys that any single node takes over. Null if the departed nodes held no
+ * keys.
+ */
 function maxTakeoverShareOf(
   { moves, membersBefore, keysBefore }: Moved,
   stays: readonly boolean[],

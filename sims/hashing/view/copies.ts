@@ -1,5 +1,5 @@
-// Compares a storage node's disk with its cluster map, to find which keys it holds, its role for each key, and which
-// keys are missing.
+// Compares a storage node's disk with the node's cluster map, to find which keys the node holds, its role for each key,
+// and which keys are missing.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { keysOf, type Layout, ownersOf, type View } from '../protocol/layout.ts'
@@ -47,7 +47,7 @@ export function verdictsOf({ nodes, truth }: PictureView): Verdicts {
     mapForWiped: truth.wipes > 0 ? latestMap(nodes) : null,
     acked: truth.acked,
     // The initial keys are not on any disk until they are loaded, which must not count as a loss. So a key counts as
-    // lost only if a write to it was acknowledged or the observer has recorded a key loss.
+    // lost only if a write to that key was acknowledged, or if the observer has already recorded the loss of some key.
     isLost: (key) =>
       (truth.firstKeyLoss !== null || Object.hasOwn(truth.acked, key)) &&
       disks.length > 0 &&
@@ -89,7 +89,7 @@ function describeHeld(id: NodeId, key: string, rec: Rec, { now, was }: View, { a
 function describeAbsent(id: NodeId, key: string, { was }: View, verdicts: Verdicts): Copy {
   if (verdicts.isLost(key)) return { key, state: 'lost' }
   if (was === null || ownersOf(was, key).includes(id)) return { key, state: 'missing' }
-  // If the key had several previous owners, any of them may send it, so `from` is omitted.
+  // If the key had several previous owners, any of those owners may send the key, so `from` is omitted.
   const [from, ...others] = ownersOf(was, key)
   return { key, state: 'incoming', ...(others.length === 0 && { from: from! }) }
 }

@@ -1,4 +1,5 @@
-// Draws the "See as one node" view: a node's own card, based only on its own state and not on what the observer knows.
+// Draws the "See as one node" view: one node's card, based only on that node's state and not on what the observer
+// knows.
 
 import { hueOf, type KnownNode, PLAIN_NODE } from '../../../src/kit/index.ts'
 import type { Knowing, OwnPast } from '../system.ts'

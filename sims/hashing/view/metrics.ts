@@ -21,7 +21,9 @@ import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './b
 import { viewIn } from './picture.ts'
 import { previousLayoutOf } from './ringPicture.ts'
 
-/** The window for latency metrics. It is short, so that a spike is visible while it lasts. */
+/**
+ * The time window for latency metrics. The window is short, so that a latency spike is visible while the spike lasts.
+ */
 const LATENCY_WINDOW_US = 500_000
 const LATENCY_WINDOW_LABEL = 'last 500 ms'
 
@@ -112,7 +114,7 @@ function latencies(view: PictureView): readonly Metric[] {
   ]
 }
 
-/** Reply statistics for the matching operations that ended within the window or are still pending. */
+/** Reply statistics for the matching operations that ended within the latency window or are still pending. */
 function recentAnswers(
   { history, nowUs }: PictureView,
   isMeant: (operation: Operation) => boolean,

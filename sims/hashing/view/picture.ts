@@ -36,7 +36,6 @@ export function picture(view: PictureView) {
   return { nodes: drawNodes(view), table: view.isBrief ? null : tableOf(view), charts: [] }
 }
 
-/** The cluster map on the directory's disk. */
 export function viewIn({ nodes }: PictureView): View | null {
   const directory = nodes.find((node) => node.process === 'directory')
   return directory?.disk?.view ?? null

@@ -1,5 +1,5 @@
-// Computes the ring picture from the layouts before and after the latest change. It shows arc ownership, moved keys,
-// and how each of the other schemes would handle the same keys and the same change.
+// Computes the ring picture from the layouts before and after the latest change. The picture shows arc ownership, moved
+// keys, and how each of the other schemes would handle the same keys and the same change.
 
 import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/pictures/ringPicture.ts'
 import { evenStarts } from '../protocol/keys.ts'
@@ -41,7 +41,7 @@ export type RingLayoutParts = Pick<
   | 'schemes'
 > & { readonly keys: readonly Omit<RingPicture['keys'][number], 'held'>[] }
 
-// Layouts are immutable, so the result is memoized for each pair.
+// Layouts are immutable, so the result is memoized for each pair of layouts.
 const LAYOUT_PARTS_CACHE = new WeakMap<
   Layout,
   { readonly before: Layout | null; readonly laid: RingLayoutParts }

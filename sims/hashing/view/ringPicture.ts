@@ -64,8 +64,8 @@ function locateKeys(
 
 /**
  * Returns the layout before the latest change. A cache tier's map does not include the previous layout, so the
- * observer's record is used instead. If the observer has not seen this map yet, its current layout is the one before
- * the change.
+ * observer's record is used instead. If the observer has not seen this map yet, the layout that the observer considers
+ * current is the one before the change.
  */
 export function previousLayoutOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was

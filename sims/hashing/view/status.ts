@@ -16,7 +16,7 @@ export interface Surroundings {
   /** The number of messages that have arrived and are waiting to be handled. */
   readonly queued: number
   readonly verdicts: Verdicts
-  /** The time until the node retries its request for keys, or its report to the directory. */
+  /** The time until the node resends its request for keys or its Ready report to the directory. */
   readonly retryInUs: number
   /** Whether the directory is still waiting for this node's Ready report. */
   readonly isAwaited: boolean
@@ -133,14 +133,17 @@ export function describeClientStatus(memory: ClientMemory, latestEpoch: number):
   return task !== null && isReadingVersion(task) ? `then writes ${task.key}=${String(task.value)}` : null
 }
 
-/** A write first reads the key's version. Until then the client's caption says "read", like its arrows. */
+/**
+ * A write starts by reading the key's version. During that step the client's caption says "read", to match the labels
+ * on its message arrows.
+ */
 export function isReadingVersion({ f, step }: NonNullable<ClientMemory['task']>): boolean {
   return f === 'write' && step === 'get'
 }
 
 /**
  * Names the node that a delayed request is waiting for. Returns null for other requests, because the message arrows
- * already show their target.
+ * already show where those requests are going.
  */
 function describeTarget(memory: ClientMemory): string | null {
   const { task } = memory

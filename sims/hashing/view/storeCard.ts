@@ -65,8 +65,8 @@ function drawKeys(
   held: number,
   { keyLines, hue }: StoreContext,
 ): Pick<DrawnNode, 'headline' | 'parts'> {
-  // Omit the total while the node is also handing off keys, because it would exceed the number that the node will ever
-  // own.
+  // Omit the total key count while the node is also handing off keys, because the total would exceed the number of keys
+  // that the node will ever own.
   const isShort = held < copies.length && !isGivingUpKeys(id, disk)
   const onDisk = counterPart('on disk', isShort ? `${held} of ${copies.length}` : held)
   if (keyLines === 0) {
@@ -99,7 +99,7 @@ function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latest
 }
 
 /**
- * Returns a member's role label, which shows the attribute with the most influence on which keys it gets: its shard,
+ * Returns a member's role label. The label shows the attribute that most affects which keys the member gets: its shard,
  * weight, failure domain or ring share.
  */
 function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string {
@@ -111,7 +111,7 @@ function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string
   // the bare zone name, so the word "zone" is added here.
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
-  // Omit the ring share if the node's map is outdated, because the shares on all cards would not add up to 100%.
+  // Omit the ring share if the node's map is outdated, because the percentages on all cards would not add up to 100%.
   return isRing(placement) && !isOutdated
     ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring`
     : 'shard'

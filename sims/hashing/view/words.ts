@@ -190,7 +190,7 @@ export const words = defineWords({ notes, reasons, rules, timers })
 
 const solid = (): ReturnType<Sim['lane']> => ({ style: 'follows', hue: null })
 
-/** A node's lane is dashed while it receives keys. */
+/** A node's lane is dashed while the node is receiving keys. */
 export const lane: Sim['lane'] = noteReader<HashingSystem['notes']>(words).matchNotes({
   ready: solid,
   adopts: solid,

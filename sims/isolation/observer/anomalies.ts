@@ -20,7 +20,7 @@ export type Write = readonly [key: string, value: number | null, event: number]
 export interface CommittedTransaction {
   readonly xid: number
   readonly level: Level
-  /** The trace row of the commit. Each read and write records its own row too. */
+  /** The trace row of the commit. Each read and write also records its own trace row. */
   readonly event: number
   /** The number of writing transactions committed so far, including this one. */
   readonly position: number
@@ -35,7 +35,7 @@ export interface CommittedTransaction {
 
 export interface Anomaly {
   readonly kind: AnomalyKind
-  /** The other transactions on the cycle, starting with one whose write was missed. */
+  /** The other transactions on the cycle. The first is a transaction whose write the committing transaction missed. */
   readonly others: readonly CommittedTransaction[]
   /** For a lost update, the key of the overwritten row. */
   readonly key?: string

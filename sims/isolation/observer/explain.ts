@@ -86,12 +86,15 @@ function findWrite({ writes }: CommittedTransaction, key: string): Write | undef
   return writes.find((write) => write[0] === key)
 }
 
-/** The key of the first write that `later` read or overwrote. */
+/** The key of the first write by `earlier` that `later` read or overwrote. */
 function findDependency(earlier: CommittedTransaction, later: CommittedTransaction): string {
   return earlier.writes.find((write) => buildsOn(later, { ...earlier, writes: [write] }))![0]
 }
 
-/** The first read that missed a write, and the key of that write. */
+/**
+ * Finds the first transaction's earliest read that missed a write by the second transaction. Returns the read and the
+ * key of the missed write.
+ */
 function findMissed(
   { reads }: CommittedTransaction,
   { position, writes }: CommittedTransaction,

@@ -1,5 +1,5 @@
-// Checks the database against an independent model: a plain copy of the table after each commit. It uses the statements
-// and results that the store reports, but not the store's snapshots or locks.
+// Checks the database against an independent model: a plain copy of the table after each commit. The model uses the
+// statements and results that the store reports, but not the store's snapshots or locks.
 
 import {
   type EventRef,
@@ -49,7 +49,7 @@ interface ObservedTransaction {
   /** The transaction's net changes, or null until it has written. */
   writes: Write[] | null
   hasReusedKey: boolean
-  /** Set if this transaction overwrote another transaction's update without having read it. */
+  /** Set if this transaction overwrote another transaction's update without having read that update. */
   overwritten: { readonly xid: number; readonly key: string } | null
   /** The COMMIT request, once the transaction has a commit record. */
   commit: { readonly operation: number; readonly isSynchronous: boolean } | null
@@ -303,8 +303,8 @@ function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, rep
 }
 
 /**
- * Records an anomaly. An anomaly harms clients at any isolation level. It counts as a violation only if even the
- * weakest isolation level among the transactions in the cycle forbids it.
+ * Records an anomaly. An anomaly harms clients at any isolation level, but counts as a violation only if it is
+ * forbidden by even the weakest isolation level among the transactions in the cycle.
  */
 function onAnomaly(
   truth: Truth,

@@ -39,7 +39,6 @@ export interface ClientMemory {
   queue: Task[]
   query: Query | null
   retransmissions: number
-  /** The number of times that the current transaction has been retried. */
   retries: number
 }
 
@@ -93,7 +92,7 @@ function advance(memory: ClientMemory, ctx: ClientCtx): void {
   }
 }
 
-/** Reconstructs the statement from the history operation that `advance` recorded for it. */
+/** Reconstructs a statement from the history entry that `advance` recorded for that statement. */
 export function statementOf({ f, key, value }: Operation): Statement {
   if (f === 'select') return { verb: f, key, lastKey: String(value), value: 0 }
   return statement(f as Verb, key, Number(value))

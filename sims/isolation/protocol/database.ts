@@ -24,7 +24,7 @@ const RECORDS_PER_CHECKPOINT = 32
 interface Session {
   readonly client: NodeId
   request: number
-  /** Null until the request has finished. */
+  /** The result of the session's latest request, or null until that request has finished. */
   result: Result | null
   heardUs: number
 }
@@ -156,7 +156,7 @@ function commit(memory: DatabaseMemory, transaction: Transaction, ctx: DatabaseC
   memory.isWalWriterArmed = true
 }
 
-/** Group commit: one fsync covers every commit that arrived during the previous one. */
+/** Group commit: one fsync covers every commit that arrived during the previous fsync. */
 function flush(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseCtx): void {
   memory.isFlushDue = false
   if (ctx.isSynced) return
@@ -226,7 +226,9 @@ function logSelect(xid: number, range: Range, rows: readonly Row[], ctx: Databas
   else ctx.note('searched', xid, nameRange(range), formatRows(rows))
 }
 
-/** Sends a statement's result. Does nothing if the request has been answered, or the client has sent a newer one. */
+/**
+ * Sends a statement's result. Does nothing if the request has been answered, or the client has sent a newer request.
+ */
 function reply(
   { sessions, bootUs }: DatabaseMemory,
   { xid, session: to, request }: Pick<Effect, 'xid' | 'session' | 'request'>,

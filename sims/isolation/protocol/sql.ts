@@ -30,7 +30,7 @@ export const ERRORS = {
 
 export type SqlError = keyof typeof ERRORS
 
-/** The result of a statement, as recorded in the history. A write returns the row that it wrote or deleted. */
+/** The result of a statement, as recorded in the history. A write returns the row that was written or deleted. */
 export type Reply = {
   readonly xid: number
   readonly rows: readonly Row[]

@@ -16,10 +16,10 @@ const run = (verb: Verb, key: string, value = 0): Task => ({ statement: statemen
 const increment = (key: string): Task => ({ statement: statement('set', key, 1), logic: 'addToRead' })
 
 const PROGRAMS: readonly ((keys: Keys) => readonly Task[])[] = [
-  // A read-modify-write cycle (lost update), and the same with SELECT FOR UPDATE.
+  // A read-modify-write cycle (prone to lost updates), and the same cycle with SELECT FOR UPDATE.
   ({ first }) => [run('select', first), increment(first)],
   ({ first }) => [run('lock', first), increment(first)],
-  // A transfer (deadlock), and a report (read skew).
+  // A transfer (prone to deadlock), and a report (prone to read skew).
   ({ first, second }) => [run('add', first, -10), run('add', second, 10)],
   ({ first, second }) => [run('select', first), run('select', second)],
   // Booking a slot if none is booked (prone to write skew), and cancelling the booking.

@@ -1,4 +1,5 @@
-// The database crashes with one transaction committed and one open. Neither has reached the data file.
+// The database crashes with one transaction committed and one open. Neither transaction's changes have reached the data
+// file.
 
 import { clientRows, crash, duration, guaranteesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,5 @@
-// Two read-modify-write cycles on one row. The row lock orders the writes, but not the reads before them.
+// Two read-modify-write cycles on one row. The row lock serializes the two writes, but not the reads that precede the
+// writes.
 
 import { count, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'

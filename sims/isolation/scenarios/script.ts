@@ -51,7 +51,7 @@ export function takeTurns(...turns: readonly (readonly [Client, ...Order[]])[]):
   )
 }
 
-/** Finds the trace row of a step, or null if the run diverged from the script. */
+/** Finds the trace row of a step in the lesson's script, or null if the run diverged from the script. */
 export type Finder = (story: Story) => number | null
 
 /**
@@ -86,7 +86,7 @@ export function after(previous: Finder, client: Client, nth: number, expected: s
 
 export const start: Finder = (story) => story.at(0)
 
-/** The later of two steps that can happen in either order. */
+/** Finds the later of two script steps that can happen in either order. */
 export function both(first: Finder, second: Finder): Finder {
   return (story) => {
     const [a, b] = [first(story), second(story)]

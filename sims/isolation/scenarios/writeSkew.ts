@@ -1,5 +1,5 @@
-// Two clients check that a room is free and book it. They insert different rows, so only a range lock can detect the
-// conflict.
+// Two clients each check that a room is free and then book it. The clients insert different rows, so only a range lock
+// can detect the conflict.
 
 import { count, guaranteesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'

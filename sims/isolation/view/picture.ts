@@ -31,7 +31,7 @@ import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 const MAX_STATEMENTS = 24
 /**
  * The maximum number of dead row versions to show. These are versions that no transaction can see, and under automatic
- * traffic they accumulate while an old snapshot is open. Manual mode shows all of them.
+ * traffic they accumulate while an old snapshot is open. Manual mode shows all dead versions.
  */
 const MAX_UNSEEN_VERSIONS = 3
 const MAX_LOG_RECORDS = 8
@@ -83,8 +83,8 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
 }
 
 /**
- * Lists the latest statements in the order they were sent, except that a commit is listed at the point where it took
- * effect. Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
+ * Lists the latest statements in the order they were sent, except that a commit is listed at the point where the commit
+ * took effect. Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
  */
 function listStatements({ history, truth: { applied } }: PictureView): Operation[] {
   const sent = history.slice(-MAX_STATEMENTS)

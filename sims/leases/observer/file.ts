@@ -10,8 +10,8 @@ export function watchFile(truth: Truth, world: WorldView, node: NodeView<'storag
   const { log } = disk
   if (log.length < truth.toldVersion) {
     report.violate('noLostWrite', node.id, log.length, truth.toldVersion)
-    // Cap the count at the previous log length, because the last version acknowledged to a worker may already have been
-    // removed by an earlier disk loss.
+    // Cap the acknowledged version at the previous log length, because an earlier disk loss may already have removed
+    // that version.
     truth.lostByDisk += Math.max(0, Math.min(truth.toldVersion, truth.written) - log.length)
     truth.toldVersion = log.length
   }

@@ -1,5 +1,5 @@
-// Records every version of the file along with its parent version, including versions that have since been lost from
-// disk.
+// Records every version of the file along with the version that it was computed from, including versions that have
+// since been lost from disk.
 
 import type { EventRef, NodeView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -41,7 +41,7 @@ function recordVersions(ledger: Ledger, world: WorldView, { log }: StorageDisk):
   if (log.length < ledger.length) truncations.push({ row, atUs, length: log.length })
   for (let at = ledger.length; at < log.length; at++) {
     const entry = log[at]!
-    // Positions are reused after a disk loss, so the value has to match too.
+    // Log positions are reused after a disk loss, so the parent is matched by value as well as by position.
     const parent = versions.findLastIndex(
       (each) => each.position === entry.base && each.entry.value === entry.value - 1,
     )

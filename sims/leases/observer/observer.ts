@@ -1,4 +1,4 @@
-// Checks the guarantees after every event, looking only at the node that handled it.
+// Checks the guarantees after every event, looking only at the node that handled the event.
 
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { jobName, watchFile } from './file.ts'

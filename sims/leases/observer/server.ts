@@ -1,5 +1,5 @@
 // Checks the lock server's actions. The observer keeps its own list of valid leases, built from those actions and the
-// server's clock, and checks each new grant or renewal against it.
+// server's clock, and checks each new grant or renewal against that list.
 
 import type { LockDisk, ServerAction } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -75,8 +75,8 @@ function onGrant(
   if (truth.idle.sinceUs >= 0) truth.idle.us += world.nowUs - truth.idle.sinceUs
   truth.idle.sinceUs = -1
   recordGrant(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })
-  // With a slow disk, the lease may expire before the grant is sent. It stays expired even if the clock has since been
-  // set back.
+  // With a slow disk, the lease may expire before the grant is sent. The lease stays expired even if the clock has
+  // since been set back.
   if (said.untilUs <= said.atUs || token <= truth.expiredToken) return
   truth.inForce.push({ worker, token, untilUs: said.untilUs })
   openSpan(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
@@ -112,7 +112,7 @@ function checkSingleLease({ inForce }: Truth, { worker, token, atUs }: ServerAct
 
 /**
  * Ends the lease with this token. If a different worker released the lock, the holder's lease stays valid, because the
- * holder was never told.
+ * holder was never told of the release.
  */
 function onEnd(truth: Truth, world: WorldView, { what, token }: ServerAction): void {
   if (what === 'ranOut') truth.expiredToken = token

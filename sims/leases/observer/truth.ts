@@ -1,5 +1,5 @@
 // The observer's global state: which leases are valid, which workers believe they hold the lock, for how long two
-// workers believed so at once, and the resulting damage.
+// workers both believed that they held it, and the resulting damage.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/storage.ts'
@@ -25,7 +25,10 @@ export interface Grant {
   refused: number
   /** How the lease ended at the lock server: released or expired. Null if it has not ended. */
   end: 'letGo' | 'ranOut' | null
-  /** Whether the holder released the lease while it was valid. The Release message may still be in flight, or lost. */
+  /**
+   * Whether the holder released the lease before the lease expired. The Release message may still be in flight, or
+   * lost.
+   */
   isLetGo: boolean
 }
 
@@ -83,19 +86,18 @@ export interface Truth {
    * waiting for a disk sync.
    */
   expiredToken: number
-  /** When the lock was last granted. */
   grantedUs: number
   grants: Grant[]
   open: Span[]
   past: Span[]
   /**
    * Periods in which several workers believed that they held the lock: the number of periods, their total duration, and
-   * the start of the current one (-1 for none).
+   * the start of the current period (-1 for none).
    */
   overlap: { count: number; us: number; sinceUs: number }
   /**
    * Periods in which the lock was unusable because its holder had crashed: the number of crashes, the total duration,
-   * and the start of the current one (-1 for none).
+   * and the start of the current period (-1 for none).
    */
   idle: { deaths: number; us: number; sinceUs: number }
   /** The durations of the latest completed waits for the lock. */
@@ -110,7 +112,7 @@ export interface Truth {
   } | null
   /** The number of overwritten writes, whether or not their jobs were acknowledged. */
   lost: number
-  /** The latest write that overwrote newer writes. `count` is the number that it overwrote. */
+  /** The latest write that overwrote newer writes. `count` is the number of writes that were overwritten. */
   lastOverwrite: (Pick<Entry, 'worker' | 'token' | 'value'> & { readonly count: number }) | null
   /** The number of acknowledged writes that were lost from the storage's disk. */
   lostByDisk: number
@@ -153,7 +155,6 @@ export function recordGrant(truth: Truth, grant: Pick<Grant, 'worker' | 'token' 
   if (truth.grants.length > MAX_GRANTS) truth.grants.shift()
 }
 
-/** Returns the most recent grant of this token. */
 export function grantOf(truth: Truth, token: number): Grant | undefined {
   return truth.grants.findLast((grant) => grant.token === token)
 }

@@ -1,5 +1,5 @@
-// Tracks which workers believe they hold the lock, since when, and whether two of them believe so at once. A worker
-// believes it holds the lock until it notices that its lease has expired, and a paused worker cannot notice.
+// Tracks which workers believe they hold the lock, since when, and whether two workers believe so at once. A worker
+// believes it holds the lock until it notices that its lease has expired, and a paused worker cannot notice the expiry.
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -63,7 +63,7 @@ function recordRelease(truth: Truth, token: number, memory: WorkerMemory | null)
   grant.isLetGo = isInForce && (memory.phase === 'idle' || memory.refusal?.token === token)
 }
 
-/** Checks that the worker's estimate of its lease's expiry is not later than the lock server's. */
+/** Checks that the lease does not expire later according to the worker than according to the lock server. */
 export function checkLeaseExpiry(
   truth: Truth,
   node: string,

@@ -45,7 +45,6 @@ function workerFor(ctx: Ctx<ClientDisk>): NodeId {
   return assignWorker(ctx.group('client'), ctx.nearest('worker'), ctx.id)
 }
 
-/** Assigns clients to workers round robin. */
 function assignWorker(clients: readonly NodeId[], workers: readonly NodeId[], client: NodeId): NodeId {
   return workers[clients.indexOf(client) % workers.length]!
 }

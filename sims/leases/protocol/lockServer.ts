@@ -1,14 +1,14 @@
 // The lock server: grants a single lock for a limited time, with an increasing token. Read this file first.
 //
-// A lease is a lock that expires (Gray and Cheriton 1989). The holder may act until it expires, and if the holder
-// crashes, the others only have to wait. The server measures the lease on its own clock, which the holder cannot read,
-// so two workers can briefly both believe that they hold the lock. The server cannot prevent that. But it can number
-// its grants (Burrows 2006: sequencers; Kleppmann 2016: fencing tokens), so that the protected resource can reject an
-// older holder.
+// A lease is a lock that expires (Gray and Cheriton 1989). The holder may act until the lease expires, and if the
+// holder crashes, the other workers only have to wait. The server measures the lease on its own clock, which the holder
+// cannot read, so two workers can briefly both believe that they hold the lock. The server cannot prevent that. But it
+// can number its grants (Burrows 2006: sequencers; Kleppmann 2016: fencing tokens), so that the protected resource can
+// reject an older holder.
 //
-// The server stores only the newest token and its TTL on disk, and syncs both before it replies. A crash loses the
-// leases, so after a restart the server waits one TTL, in case a lease is still valid. A lease that expires without
-// being released can be followed by a period in which the lock is not granted (Chubby's lock-delay).
+// The server stores only the newest token and the newest lease's TTL on disk, and syncs both before it replies. A crash
+// loses the leases, so after a restart the server waits one TTL, in case a lease is still valid. A lease that expires
+// without being released can be followed by a period in which the lock is not granted (Chubby's lock-delay).
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { clockUs } from '../settings.ts'
@@ -18,7 +18,7 @@ import type { Ask, Release, Renew } from './messages.ts'
 export interface LockDisk {
   /** The newest token granted. */
   readonly token: number
-  /** The TTL of the newest lease. All earlier leases had ended when it was granted. */
+  /** The TTL of the newest lease. All earlier leases had ended by the time the newest lease was granted. */
   readonly ttlUs: number
 }
 
@@ -190,7 +190,9 @@ function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: Lock
   ctx.send(worker, { type: 'Granted', n, token, ttlUs, atUs })
 }
 
-/** A renewal uses the lease's original TTL, because that is how long the server would wait after a restart. */
+/**
+ * A renewal uses the lease's original TTL, because the original TTL is how long the server would wait after a restart.
+ */
 function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: LockCtx): void {
   const { memory } = state
   const lease = memory.lease ?? restoreLease(state, from, token, ctx)

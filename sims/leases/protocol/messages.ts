@@ -1,5 +1,6 @@
 // The messages between clients, workers, the lock server and the storage. Replies echo the timestamp of the worker's
-// request, so that the worker can time its lease from when it sent the request rather than from when the reply arrived.
+// request, so that the worker can measure its lease from when the request was sent rather than from when the reply
+// arrived.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
@@ -77,7 +78,7 @@ export interface Value {
   readonly version: number
 }
 
-/** The `k`th write of a job. It replaces the whole file with a value computed from version `base`. */
+/** The `k`th write of a job. The write replaces the whole file with a value computed from version `base`. */
 export interface Write {
   readonly type: 'Write'
   readonly token: number

@@ -1,8 +1,9 @@
-// The storage holds one file containing a number, and every write replaces the whole file. It knows nothing about the
-// lock. It only remembers the newest token it has seen and rejects requests with an older one.
+// The storage holds one file containing a number, and every write replaces the whole file. The storage knows nothing
+// about the lock. It only remembers the newest token it has seen, and rejects requests with an older token.
 //
-// Reads are fenced as well as writes. A reader is about to write a value based on its read, which would overwrite any
-// write that an older holder makes in between. So the token of a read is persisted before the reply is sent.
+// Reads are fenced as well as writes. A worker that reads the file is about to write a value based on that read, which
+// would overwrite any write that an older holder makes in between. So the token of a read is persisted before the reply
+// is sent.
 //
 // Each write has an idempotency key: the client, the job number and the write's index in the job. A write is applied
 // only once, regardless of worker and token, so retries and delayed duplicates are harmless.

@@ -1,12 +1,14 @@
-// A worker runs one job at a time, under the lock. It requests the lock until it is granted and reads the file. Then it
-// works, checks its lease and writes, repeating until the job is done. Finally it releases the lock.
+// A worker runs one job at a time, under the lock. It requests the lock until the lock is granted, and then reads the
+// file. Then it works, checks its lease and writes, repeating until the job is done. Finally it releases the lock.
 //
-// The worker times its lease on its own clock, from when it sent the request. So its lease never outlasts the lock
-// server's unless one of the two clocks is wrong. But anything can delay it between the lease check and the write
-// (garbage collection, a page fault, a message delayed in the network), and it cannot detect that delay.
+// The worker measures its lease on its own clock, from when it sent the request. So the lease never lasts longer for
+// the worker than for the lock server, unless one of the two clocks is wrong. But anything can cause a delay between
+// the lease check and the write (garbage collection, a page fault, a message delayed in the network), and the worker
+// cannot detect that delay.
 //
-// When it learns that it has lost the lock, it requests the lock again and finishes the job. Writes have idempotency
-// keys, so none is applied twice. It also releases its token after a failure, as a `finally` block would.
+// When the worker learns that it has lost the lock, it requests the lock again and finishes the job. Writes have
+// idempotency keys, so no write is applied twice. The worker also releases its token after a failure, as a `finally`
+// block would.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { clockUs } from '../settings.ts'
@@ -149,7 +151,9 @@ function onHeld({ memory }: State, m: Held, ctx: WorkerCtx): void {
   else ctx.note('isToldHeld', m.by)
 }
 
-/** A grant that is no longer needed is released at once, so that other workers need not wait for it to expire. */
+/**
+ * A grant that is no longer needed is released at once, so that other workers need not wait for the lease to expire.
+ */
 function onGranted({ memory }: State, m: Granted, ctx: WorkerCtx): void {
   if (memory.held?.token === m.token) return extendLease(memory, memory.held, m, ctx)
   if (memory.phase !== 'asks' || m.n !== memory.n) {
@@ -232,7 +236,10 @@ function work(memory: WorkerMemory, ctx: WorkerCtx): void {
   ctx.setTimer('work', ctx.settings.workUs)
 }
 
-/** Checks the lease and schedules the write. These are separate events, so a pause can fall between them. */
+/**
+ * Checks the lease and schedules the write. The check and the write are separate events, so a pause can fall between
+ * them.
+ */
 function checkLease(state: State, ctx: WorkerCtx): void {
   const { memory } = state
   const { checksClock, gapUs } = ctx.settings

@@ -22,7 +22,7 @@ import {
 } from './cluster.ts'
 import { doubleHolders, increments, occurrences, wastedWork } from './tradeoffs.ts'
 
-/** This time falls between w1's lease check and its write, for every seed. */
+/** For every seed, this point in time falls between w1's lease check and its write. */
 const AFTER_CHECK_MS = 163
 const BEFORE_CHECK_MS = 130
 const RESUME_MS = 900

@@ -55,14 +55,13 @@ export function finalFileValue(story: Story): number {
   return fileValueOf(nodeNamed(story, 'file', 'storage').disk)
 }
 
-/** True if the worker believes that it holds the lock just after the given row. */
 export function believesItHoldsLock(story: Story, worker: string, row: Row): boolean {
   return story.node(worker, row, 'worker').memory?.held != null
 }
 
 /**
- * Returns the moment at which a fault hits a worker, along with the worker's token. Returns null if the worker does not
- * believe it holds the lock at that time.
+ * Returns the moment at which a fault hits a worker, along with the worker's token. Returns null if, at that moment,
+ * the worker does not believe that it holds the lock.
  */
 export function faultOnHolder(story: Story, intervention: string, worker: string): NarratedMoment | null {
   const row = story.intervention(intervention)

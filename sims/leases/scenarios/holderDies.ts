@@ -1,5 +1,5 @@
 // Lesson: the holder crashes, and the other workers wait until its lease expires. A shorter TTL shortens the wait, but
-// mistakes slow holders for dead ones.
+// causes slow holders to be mistaken for dead ones.
 
 import { by, count, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'

@@ -1,5 +1,6 @@
-// Two lessons in which the holder pauses for longer than its lease and then resumes unaware: one with storage that
-// accepts every write, and one with storage that checks fencing tokens. Based on Kleppmann 2016.
+// Two lessons in which the holder pauses for longer than its lease, and then resumes without knowing that the lease has
+// expired. In one lesson the storage accepts every write, and in the other the storage checks fencing tokens. Based on
+// Kleppmann 2016.
 
 import { withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'

@@ -1,5 +1,5 @@
-// Lesson: a restarted lock server has forgotten the holder. It stays safe by keeping the last token on disk and waiting
-// out the old lease.
+// Lesson: a restarted lock server has forgotten the holder. The server preserves safety by keeping the last token on
+// disk and waiting for the old lease to expire.
 
 import type { Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

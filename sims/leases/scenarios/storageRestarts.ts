@@ -17,7 +17,6 @@ import {
 import { fencedWrites, increments } from './tradeoffs.ts'
 
 const RESUME_MS = 900
-/** The token of the first lease in this lesson. */
 const FIRST_TOKEN = 33
 
 const refused = (story: Story) => story.first('refusesToken')

@@ -1,4 +1,5 @@
-// The cards of the lock server, the workers and the storage. Each shows the lease as that node sees it, on its own clock.
+// The cards of the lock server, the workers and the storage. Each card shows the lease as that node sees it, on the
+// node's own clock.
 
 import {
   assignHues,
@@ -33,7 +34,7 @@ const WRITES_SHOWN = 2
 /** A card can show an overwritten write only if it is among this many of the most recent writes. */
 const WRITES_SEARCHED = 10
 
-/** Where two tokens on the cards would share a hue, the newer one keeps it. */
+/** If two tokens on the cards would get the same hue, the newer token keeps that hue. */
 export function assignTokenHues(nodes: readonly PictureView['nodes'][number][]): Scene['hueFor'] {
   const tokens = nodes.flatMap((node) => {
     if (node.process === 'lock') return node.memory?.lease?.token ?? []
@@ -180,7 +181,8 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
 }
 
 /**
- * The latest accepted writes, newest first. After a recent lost update, the last line shows one of the writes involved.
+ * The latest accepted writes, newest first. After a recent lost update, the last line shows either the overwritten
+ * write or the write that overwrote it.
  */
 function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>, { hueFor }: Scene): NodePart {
   const latest = log.slice(-WRITES_SEARCHED)

@@ -1,4 +1,5 @@
-// The token table: for each token, the worker it was granted to, that worker's view of it, and the writes made with it.
+// The token table. For each token it shows the worker that was granted the token, that worker's view of the lease, and
+// the writes made with the token.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Grant, Truth } from '../observer/truth.ts'

@@ -22,8 +22,8 @@ const SLIGHT_GROWTH = 0.005
 const MIN_GROWTH_ITEMS = 10
 const SATURATED = 0.98
 /**
- * The ranking score of an optional dependency is multiplied by this factor. Optional dependencies can make a caller
- * time out, but a busy required dependency is the more likely cause.
+ * The ranking score of an optional dependency is multiplied by this factor. An optional dependency can make a caller
+ * time out, but a busy required dependency is the more likely cause of a timeout.
  */
 const OPTIONAL_WEIGHT = 0.6
 
@@ -69,8 +69,9 @@ export function rankComponents(
 }
 
 /**
- * Returns the ranking function. For errors, the suspects are the components that users wait for. For a backlog, they
- * are the components that drain it. All other components rank last.
+ * Returns the function that ranks bottleneck candidates. If requests are failing, the candidates are the components
+ * that users wait for. If a backlog is growing, the candidates are the components that drain the backlog. All other
+ * components rank last.
  */
 function weigherFor(nodes: readonly NodeView[], { errorRate, backlog }: Symptoms): (usage: Usage) => number {
   const isFailing = errorRate > MAX_ERROR_RATE

@@ -42,7 +42,10 @@ export interface Measurement {
   readonly occupancy: readonly Occupancy[]
 }
 
-/** The number of samples per window. It is prime, so that sampling does not synchronize with evenly spaced requests. */
+/**
+ * The number of samples per window. The number is prime, so that sampling does not synchronize with evenly spaced
+ * requests.
+ */
 const SAMPLES = 2003
 
 export function measureWindow(run: LoadRun, windowUs: number): Measurement {
@@ -116,8 +119,8 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
 }
 
 /**
- * Measures a consumer's utilization. A worker is idle for one round trip between jobs, but that time does not count as
- * spare capacity if jobs are waiting.
+ * Measures a consumer's utilization. A worker is idle for one round trip between jobs, but this idle time does not
+ * count as spare capacity if jobs are waiting.
  */
 function consumerSlotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   const { box, workers: size, threads } = boxPlan(node)

@@ -20,8 +20,8 @@ export interface Usage extends Pick<ComponentLoad, 'box' | 'resource' | 'utiliza
 /** A rejection rate above this uses a significant part of the 1% error budget. */
 const REJECTING_SHARE = 0.004
 /**
- * Slots such as threads and connections also fill up when a downstream component is saturated. Their pressure is capped
- * so that saturated workers rank higher.
+ * Slots such as threads and connections also fill up when a downstream component is saturated. The pressure score of
+ * slots is capped so that saturated workers rank higher.
  */
 const MAX_SLOT_PRESSURE = 0.93
 
@@ -41,8 +41,8 @@ function workerUsage(measured: Measurement, node: number, arrivals: number, busy
   const { box, workers, threads } = boxPlan(measured.nodes[node]!)
   if (!(workers > 0)) return { box, resource: 'queue', utilization: 0, pressure: 0 }
   const utilization = busyWorkers / workers
-  // `refused` also counts rejections by thread limits and rate limiters, here or downstream. It indicates queue
-  // overflow only if no such limits apply.
+  // `refused` also counts rejections by thread limits and rate limiters, at this component or downstream. So `refused`
+  // indicates queue overflow only if no such limits apply.
   const isOverflow = threads === 0 && !reachesLimiter(measured, box)
   const refusedShare = isOverflow ? measured.admissions[node]!.refused / arrivals : 0
   return { box, resource: 'workers', utilization, pressure: pressureOf(utilization, refusedShare) }

@@ -1,4 +1,4 @@
-// The graded challenges by scenario id. Each is loaded on demand, and so is the grader.
+// The graded challenges by scenario id. Each challenge is loaded on demand, and so is the grader.
 
 import type { Grader } from '../../../src/design/index.ts'
 import type { Scenario } from '../../../src/kit/index.ts'

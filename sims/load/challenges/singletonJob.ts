@@ -1,4 +1,4 @@
-// The singleton job: one active runner, a standby that takes over, and a former leader whose write arrives late.
+// The singleton job: one active server, a standby that takes over, and a former leader whose write arrives late.
 
 import type { Challenge } from '../grade/challenge.ts'
 

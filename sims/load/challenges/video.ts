@@ -1,4 +1,4 @@
-// Video streaming: caches near the viewers, and an origin that cannot take their traffic when one of them fails.
+// Video streaming: caches near the viewers, and an origin that cannot handle the traffic if one of those caches fails.
 
 import type { Challenge } from '../grade/challenge.ts'
 

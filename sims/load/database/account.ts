@@ -1,4 +1,5 @@
-// "What happened" text for replicated databases: why a shard stays available after a fault, or what it is waiting for.
+// "What happened" text for replicated databases: why a shard stays available after a fault, or what the shard is
+// waiting for.
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
 import {

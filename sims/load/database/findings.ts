@@ -40,8 +40,9 @@ export function databaseDetails(view: View): readonly Detail[] {
 }
 
 /**
- * The busiest shard's share of all requests to a sharded database, whether or not it is replicated. If there are
- * several sharded databases, the most uneven one is used. Returns null if there are none.
+ * The busiest shard's fraction of all requests to a sharded database, whether or not the database is replicated. If
+ * there are several sharded databases, the one with the most uneven load is used. Returns null if there is no sharded
+ * database.
  */
 function findHottestShare({ nodes, truth }: View): number | null {
   const databases = new Map<string, Map<number, number>>()

@@ -1,5 +1,5 @@
-// Translates requests into replication protocol operations once a worker has processed them, and translates the
-// protocol's replies into responses.
+// Translates each request into replication protocol operations once a worker has processed the request, and translates
+// the protocol's replies into responses.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { NodeState } from '../../../src/kit/index.ts'
@@ -70,7 +70,7 @@ function submit({ memory, state, scope }: Host, operation: Operation): void {
 
 /**
  * Checks the request's fencing token. The highest token is stored as an ordinary key and is logged before the write
- * itself, so the write cannot survive a failover unless the token does too.
+ * itself, so the write cannot survive a failover unless the token survives too.
  */
 function checkFence(host: Host, job: Job): boolean {
   const fence = job.about!.tags?.fence
@@ -97,7 +97,8 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
     : `${from}@${callEpoch}/${about!.connection}`
   const serial = hasKey ? 1 : c
   const executed = log.session(state.memory, session)?.sequenceNum ?? -1
-  // This is a duplicate that the network delayed. The protocol would ignore it without a reply.
+  // This request is a duplicate that the network delayed. Fail it here, because the protocol would ignore it without a
+  // reply.
   if (executed > serial) return fail(host, at, 'expired')
   if (hasKey && executed === serial) ctx.note('knownKey', n)
   const index = log.entriesOn(state.disk).length + 1
@@ -107,8 +108,8 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
 }
 
 /**
- * Submits a quorum write. The version comes from a hybrid logical clock in milliseconds. It is greater than the version
- * that it replaces, and unique to this coordinator.
+ * Submits a quorum write. The new version comes from a hybrid logical clock in milliseconds. The new version is greater
+ * than the version being replaced, and is unique to this coordinator.
  */
 function writeToQuorum(host: Host, { job, key }: Operation, found: number): void {
   const { memory, scope, ctx } = host

@@ -15,8 +15,8 @@ export interface ShardStatus {
   readonly plan: ShardPlan
   readonly members: readonly Server[]
   /**
-   * The server with the highest term among those that are up and believe they are the leader. It may be paused or
-   * partitioned.
+   * The server with the highest term among those that are up and believe they are the leader. That server may be paused
+   * or partitioned.
    */
   readonly leader: Server | null
 }
@@ -61,8 +61,8 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
 }
 
 /**
- * The part of the failover manager's state that the views read. It is declared here because this system's types do not
- * include a hosted protocol's state.
+ * The part of the failover manager's state that the views read. The type is declared here because this system's types
+ * do not include a hosted protocol's state.
  */
 interface ManagerState {
   readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }
@@ -72,8 +72,8 @@ interface ManagerState {
 }
 
 /**
- * The state of the shard's failover manager, or null if it has none. `inSync` lists the primary first, and is null
- * until the manager has a configuration.
+ * The state of the shard's failover manager, or null if the shard has no manager. `inSync` lists the primary first, and
+ * is null until the manager has a configuration.
  */
 export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
   const node = nodes.find(({ id }) => id === manager) as Server | undefined
@@ -101,7 +101,7 @@ export function modeTitle({ protocol, settings }: ShardPlan): string {
   return settings.acks === 'none' ? 'async' : settings.acks === 'one' ? 'semi-sync' : 'sync'
 }
 
-/** How many of a shard's servers must be up for it to serve reads and writes. */
+/** How many of a shard's servers must be up for the shard to serve reads and writes. */
 export function countNeeded({ protocol, members, settings }: ShardPlan): number {
   if (protocol === 'raft') return majoritySize(members.length)
   if (protocol === 'quorum') return Math.max(Number(settings.r), Number(settings.w))

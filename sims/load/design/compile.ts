@@ -91,8 +91,8 @@ export function designNodes(text: string): readonly ScenarioNode[] {
 }
 
 /**
- * Defers `designNodes` until a scenario's topology is first read. Compiling even one design is slow the first time,
- * because of the parser's regular expressions, so none is compiled while the system loads.
+ * Defers `designNodes` until a scenario's topology is first read. The first compilation of any design is slow because
+ * of the parser's regular expressions, so no design is compiled while the system loads.
  */
 export function lazyDesignNodes(text: string): () => readonly ScenarioNode[] {
   return once(() => designNodes(text))

@@ -123,7 +123,9 @@ const BY_KIND: Partial<Record<Kind, Options>> = {
 }
 export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
 const CHECK_US = S
-/** The default TTL for a cache with a stated hit rate. It is long enough that expiry does not lower that rate. */
+/**
+ * The default TTL for a cache with a stated hit rate. The TTL is long enough that expiry does not lower the hit rate.
+ */
 const LONG_TTL_US = 3_600 * S
 /**
  * Health checks for an inline cache. They detect a failure fast enough that requests in flight can still reach the
@@ -195,7 +197,7 @@ function workloadDefaults(users: Component, { wires }: Wired): Options {
     ...(needsKeys && { keys: IMPLIED_WORKLOAD.keys }),
     // For compatibility, "100 keys" in front of a cache means a read-only workload.
     ...(needsKeys && (needsWrites || !('keys' in options)) && { writes: impliedWrites(reached) }),
-    // Every run of a singleton job is a write.
+    // Every execution of a singleton job is a write.
     ...(reached.some(isElected) && { writes: 1 }),
   }
 }
@@ -267,8 +269,8 @@ export function routingDefaults(wire: Wire, design: Design): Options {
   const isShards = role !== 'balanced' && (kind === 'store' || kind === 'log')
   if (isShards || !(isSpread || (count > 1 && (isRouterKind(from.kind) || isRouterKind(kind)))))
     return routing
-  // With an explicit health check interval and a single plain target, omit the panic threshold so that the design
-  // behaves as it did in grammar 1.
+  // If the health check interval is explicit and the call has a single target in one region, omit the panic threshold
+  // so that the design behaves as it did in grammar 1.
   const isExplicit = 'healthCheckUs' in from.options && !isSpread
   return {
     ...routing,
@@ -301,7 +303,7 @@ export function callOptionsInEffect(wire: Wire, connection: Connection, design: 
   }
 }
 
-/** Targets without a weight split the remaining share equally. */
+/** Targets without a weight split the remaining traffic equally. */
 function remainingShare(connections: readonly Connection[]): number {
   const shares = connections.flatMap(({ options }) => ('share' in options ? [Number(options.share)] : []))
   return Number(

@@ -1,4 +1,4 @@
-// Back-of-the-envelope estimates of the request rate at each component and the latency of each call. They are
+// Back-of-the-envelope estimates of the request rate at each component and the latency of each call. The estimates are
 // optimistic, so that a warning based on them is never a false alarm.
 
 import {
@@ -34,7 +34,10 @@ function scale(demand: Demand, reads: number, writes: number = reads): Demand {
   return { ...demand, reads: demand.reads * reads, writes: demand.writes * writes }
 }
 
-/** The request shares of the most popular keys, under the same Zipf distribution that the workload uses. */
+/**
+ * The fraction of requests that goes to each of the most popular keys, under the same Zipf distribution that the
+ * workload uses.
+ */
 function keyShares(keys: number): number[] {
   const weights = Array.from({ length: Math.min(keys, MAX_SUMMED_KEYS) }, (_, i) => 1 / (i + 1))
   const sum = weights.reduce((all, weight) => all + weight, 0)
@@ -62,7 +65,8 @@ export class Estimates {
   }
 
   /**
-   * A shard's capacity as a multiple of one server's. Replicas add only read capacity, and only if they serve reads.
+   * A shard's capacity as a multiple of one server's capacity. Replicas add only read capacity, and only if they serve
+   * reads.
    */
   serversPerUnit(component: Component): number {
     const { replication } = databaseOf(component)

@@ -79,8 +79,8 @@ function hostNode(component: Component, index: number, isManager: boolean, plan:
 }
 
 /**
- * With quorum replication, N nodes do work for each request. Only the coordinator's work is simulated, so each node is
- * given 1/N of its capacity to compensate.
+ * With quorum replication, N nodes do work for each request. Only the coordinator's work is simulated, so each node's
+ * capacity is divided by N to compensate.
  */
 function shareWorkers(plan: Plan, { settings: { n = 1 } }: ShardPlan): Plan {
   const share = Number(plan.workers) / Number(n)

@@ -1,4 +1,4 @@
-// The description of a problem that keeps a design from running.
+// The description of a problem that prevents a design from running.
 
 import { type Design, formatThousands } from '../../../src/design/index.ts'
 

@@ -117,8 +117,8 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
     })
 
 /**
- * Timeouts are ignored if they affect less than this fraction of requests, because they are then negligible compared
- * with other errors.
+ * No warning is given if less than this fraction of requests would time out, because such timeouts are negligible
+ * compared with other errors.
  */
 const MIN_TAIL = 0.001
 

@@ -17,10 +17,14 @@ import type { CallPlan } from '../../../src/design/plan.ts'
 export interface Wire extends Pick<CallPlan, 'cache' | 'unlessHit' | 'onlyIfDown'> {
   readonly from: Component
   /**
-   * The target component. A balancer can have several targets, and picks one server from all of their servers combined.
+   * The target components. A balancer can have several targets, and picks one server from the combined servers of all
+   * its targets.
    */
   readonly targets: readonly Component[]
-  /** One connection per target, supplying the call options. A fallback uses its cache's connection to the origin. */
+  /**
+   * One connection per target, supplying the call options. A fallback call uses the connection from the bypassed cache
+   * to the origin.
+   */
   readonly connections: readonly Connection[]
   readonly role: ConnectionRole
   readonly step: number
@@ -61,7 +65,9 @@ export function downstreamOf(
   return [...reached]
 }
 
-/** False for the calls to a rate limit counter or a lease. */
+/**
+ * Whether a wire carries user requests. False for calls that only update a shared rate limit counter or a leader lease.
+ */
 export function carriesRequests({ connections: [call] }: Wire): boolean {
   return !call!.options.sharedLimit && !call!.options.leaseOnly
 }
@@ -90,7 +96,7 @@ function callsOf({ connections }: Design, name: string): Connection[] {
 
 /**
  * Finds the origin of a lookaside cache. This is the first database called after the lookup or, if there is none, the
- * last database called before it. If the caller uses no database, the origin is a service.
+ * last database called before the lookup. If the caller uses no database, the origin is a service.
  */
 function findOrigin(lookup: Connection, design: Design): Connection | undefined {
   const kindOf = (name: string) => findComponent(design, name)!.kind
@@ -105,7 +111,7 @@ function findOrigin(lookup: Connection, design: Design): Connection | undefined 
   return candidates.find(({ to }) => kindOf(to) === 'store') ?? candidates.find(isBackend)
 }
 
-/** True if the cache's options require it to call the origin itself. */
+/** True if the cache's options require the cache, rather than its caller, to call the origin. */
 export function needsInline({ options }: Component): boolean {
   return (
     (options.writePolicy ?? 'aside') !== 'aside' ||
@@ -128,7 +134,8 @@ function wireComponent(from: Component, design: Design): Wire[] {
   const wires = callsOf(design, from.name).map((call) => toWire(from, call, role, design))
   if (role === 'consume') return wires
   if (isRouterKind(from.kind)) return addFallbacks(pool(wires, design), design)
-  // If users call several balancers in parallel, each request goes to just one of them, as with DNS load balancing.
+  // If users call several balancers in parallel, each request goes to just one of the balancers, as with DNS load
+  // balancing.
   const isFronted =
     from.kind === 'users' && wires.every(({ targets, step }) => step === 0 && targets[0]!.kind === 'balancer')
   return addFallbacks(isFronted ? pool(wires, design) : addLookups(wires, design), design)

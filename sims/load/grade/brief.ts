@@ -37,7 +37,10 @@ export function describeLimit(limit: Limit): Figure {
   return { value, text: parts.filter(Boolean).join(' ') }
 }
 
-/** Formats a measured value. If the value misses its limit, enough digits are shown to tell the two apart. */
+/**
+ * Formats a measured value. If the value misses its limit, the text is precise enough to tell the value and the limit
+ * apart.
+ */
 export function formatMeasured(limit: Limit, value: number): string {
   const { format } = METRICS[limit.metric]
   const [bound, isMissed] = 'max' in limit ? [limit.max, value > limit.max] : [limit.min, value < limit.min]

@@ -25,7 +25,7 @@ export interface Challenge {
   }
   readonly requirements: readonly Requirement[]
   readonly budget: number
-  /** A request that takes longer counts as an error. Default: 2 s. */
+  /** The deadline in seconds. A request that takes longer counts as an error. The default is 2 s. */
   readonly deadlineS?: number
   readonly hints: readonly string[]
   readonly notSimulated: readonly string[]
@@ -37,7 +37,7 @@ export interface Challenge {
   readonly mistakes: readonly (Mistake & { readonly metric?: Metric })[]
 }
 
-/** A component that the challenge provides. It is recognized by its name and has its own capacity. */
+/** A component that the challenge provides. It is matched by name, and the challenge sets its capacity. */
 export interface Given {
   /** For example "thumbs:service (2 workers, 200ms)". */
   readonly declaration: string
@@ -64,15 +64,16 @@ interface Requests {
 }
 
 /**
- * Every matching request must pass through these components in order, unless a cache along the route serves it first.
+ * Every matching request must pass through these components in order, unless a cache along the route serves the request
+ * first.
  */
 export interface Route extends Requests {
   readonly through: readonly Selector[]
   /** Allows a queue on the route, so that the user does not wait for the components after the queue. */
   readonly mayQueue?: true
-  /** Allows a write-back cache on the route, although it holds writes only in memory. */
+  /** Allows a write-back cache on the route, although such a cache holds writes only in memory. */
   readonly mayBuffer?: true
-  /** Allows optional calls on the route. Combine it with a limit on `degraded`. */
+  /** Allows optional calls on the route. Use this flag together with a limit on the `degraded` metric. */
   readonly mayFail?: true
 }
 
@@ -87,12 +88,15 @@ export interface Requirement {
   readonly limits: readonly Limit[]
 }
 
-/** A drill begins after the warm-up. Its times are measured from the end of the warm-up, in multiples of 0.5 s. */
+/**
+ * A drill begins after the warm-up. All times in a drill are offsets from the end of the warm-up, in multiples of 0.5
+ * s.
+ */
 export interface Drill {
   readonly text: string
   /**
-   * The length of the warm-up: 2 s by default, or 0 for a cold start. For a design with an event log, 6 s are added so
-   * that its consumer groups can form.
+   * The duration of the warm-up: 2 s by default, or 0 for a cold start. For a design with an event log, 6 s are added
+   * so that the log's consumer groups can form.
    */
   readonly warmupS?: number
   readonly seconds: number
@@ -109,14 +113,14 @@ type FaultEffect =
   /** One request that creates `jobs` jobs in each queue that it reaches. */
   | { readonly kind: 'fanOut'; readonly jobs: number; readonly users: string }
   /**
-   * Takes down one region per run, including its zones. Components that have no region go down too, except for
+   * Takes down one region per run, including the region's zones. Components that have no region go down too, except for
    * balancers.
    */
   | { readonly kind: 'region' }
   | (ServerFault & {
       /**
        * Each matching component is targeted in a separate run. The fault hits the component's leader, or its busiest
-       * server if it has no leader. With `isWhole`, the fault hits all of its servers.
+       * server if there is no leader. With `isWhole`, the fault hits all of the component's servers.
        */
       readonly target: Selector
       readonly isWhole?: true
@@ -124,8 +128,8 @@ type FaultEffect =
 
 export type ServerFault =
   /**
-   * `destroy` is a crash that also loses the disk. If it is a drill's first fault, it is delayed until just after the
-   * server has acknowledged a write.
+   * `destroy` is a crash that also loses the disk. If `destroy` is a drill's first fault, the crash is delayed until
+   * just after the server has acknowledged a write.
    */
   | { readonly kind: 'crash' | 'destroy' | 'pause' | 'isolate' }
   /** The server keeps running, but its outgoing messages are held until the fault ends. */
@@ -155,13 +159,13 @@ export type Metric =
 export type Limit = Requests & {
   readonly metric: Metric
   /**
-   * The time allowed for recovery. Measurement starts this many seconds into the drill, except for counts, which always
-   * cover the whole run.
+   * The time allowed for recovery. Measurement starts this many seconds into the drill, except for metrics that are
+   * counts (such as lost writes), which always cover the whole run.
    */
   readonly afterS?: number
   /**
    * The component to measure. Used for `requestRate`, `activeServers`, `degraded`, and orphaned and outdated writes. If
-   * it is omitted, `degraded` covers all components that the challenge provides.
+   * this field is omitted, `degraded` covers all components that the challenge provides.
    */
   readonly component?: string
 } & ({ readonly max: number } | { readonly min: number })

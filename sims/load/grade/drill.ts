@@ -13,7 +13,7 @@ import { Run } from './run.ts'
 export const SAMPLES_PER_S = 2
 export const DEFAULT_DEADLINE_S = 2
 const DEFAULT_WARMUP_S = 2
-/** Extra warm-up time for a design with a log. A consumer group takes 4 s to form, and then has to catch up. */
+/** Extra warm-up time for a design with an event log. A consumer group takes 4 s to form, and then has to catch up. */
 const LOG_STARTUP_S = 6
 /** The time allowed for a write to commit, which is enough for a disk sync. */
 const COMMIT_US = 20_000
@@ -59,8 +59,8 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
 }
 
 /**
- * Advances the run until a write is acknowledged to a user. If possible, it stops at a moment when some write has not
- * been replicated yet.
+ * Advances the run until a write is acknowledged to a user. If possible, the run is stopped at a moment when some write
+ * has not been replicated yet.
  */
 function awaitWrite(run: Run, database: string | undefined, world: World): void {
   const shards = listShards(run.nodes).filter(({ box }) => box === database)

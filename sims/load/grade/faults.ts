@@ -25,8 +25,8 @@ export interface InjectedFault {
 }
 
 /**
- * The number of components or regions that the fault can target. Each gets its own run, so that a resilient target
- * cannot hide a fragile one.
+ * The number of components or regions that the fault can target. Each target is tested in a separate run, so that a
+ * resilient target cannot hide a fragile one.
  */
 export function countTargets(graded: GradedDesign, fault: Fault): number {
   if (fault.kind === 'region') return Math.max(1, regionsOf(graded.design).length)
@@ -114,7 +114,7 @@ function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, comp
 
 /**
  * Picks the server to target. This is the leader of the busiest shard or, with `followsWrite`, the leader of the most
- * recently written shard. If there is no leader, it is the busiest or the most recently written server.
+ * recently written shard. If there is no leader, the busiest or the most recently written server is picked.
  */
 function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
   const { nodes, truth, coordinator } = run

@@ -98,7 +98,7 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
 
 /**
  * Lists the runs for a requirement. Each fault target gets at least one run. The drill is skipped if the design has
- * nothing for its faults to target.
+ * nothing that the drill's faults could target.
  */
 function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement
@@ -132,7 +132,7 @@ function runTrial(
   }
 }
 
-/** The amount by which the measurement misses the limit. It is positive only if the limit is missed. */
+/** The amount by which the measurement misses the limit. The result is positive only if the limit is missed. */
 function excessOf(limit: Limit, { value }: Measurement): number {
   return value === null ? Number.MAX_VALUE : 'max' in limit ? value - limit.max : limit.min - value
 }

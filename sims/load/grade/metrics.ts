@@ -90,14 +90,13 @@ function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }:
   }
 }
 
-/** The matching requests that started within the span. */
 function selectRequests({ run, from, to }: Span, { users, only }: Pick<Limit, 'users' | 'only'>): Request[] {
   return run.requests.filter(
     (request) =>
       request.startUs >= from.atUs &&
       request.startUs < to.atUs &&
       request.users === (users ?? request.users) &&
-      // If a request was rejected immediately, its type is unknown, so it counts as both a read and a write.
+      // If a request was rejected immediately, its type is unknown, so the request counts as both a read and a write.
       (only === undefined || request.isWrite === (only === 'writes') || request.endUs === request.startUs),
   )
 }

@@ -5,12 +5,10 @@ import type { Wired } from '../design/defaults.ts'
 import { carriesRequests, downstreamOf, wiresTo } from '../design/wiring.ts'
 import type { Challenge, Given, Role, Selector } from './challenge.ts'
 
-/** A design together with the challenge that it is graded against. */
 export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
-/** Parses design text from a challenge definition. Throws if the text is invalid. */
 export function parseChallengeDesign(text: string) {
   const parsed = parseDesign(text)
   if (!parsed.ok) throw new Error(`assertion failed: ${text}: ${parsed.error}`)

@@ -31,7 +31,7 @@ interface Walk {
   readonly graded: GradedDesign
   readonly operation: Operation
   readonly allowed: readonly Obstacle[]
-  /** If set, a component only needs to receive the requests for its own keys. */
+  /** If set, each component only needs to receive the requests for the keys that are routed to it. */
   readonly isPerKey?: true
 }
 
@@ -84,8 +84,8 @@ function findMissing(graded: GradedDesign, through: readonly Selector[]): string
 type Test = (component: Component) => boolean
 
 function reaches(walk: Walk, start: Component, tests: readonly Test[]): boolean {
-  // Results are memoized by component and by the number of tests passed so far. A queue can be part of a cycle, so
-  // revisiting a component that is still being visited returns false.
+  // Results are memoized by component and by the number of `tests` passed so far along the path. A queue can be part of
+  // a cycle, so revisiting a component that is still being visited returns false.
   const known = new Map<string, boolean>()
   const visit = (component: Component, passed: number): boolean => {
     const key = `${component.name} ${passed}`

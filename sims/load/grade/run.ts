@@ -1,4 +1,4 @@
-// A run that is being graded: it logs every request, and samples the servers twice a second.
+// A run that is being graded. The class logs every request, and samples the servers twice a second.
 
 import { createDrillId } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
@@ -124,7 +124,8 @@ export class Run {
     const { total, latest } = memory.receipts
     for (const receipt of latest.slice(group.seen - total)) {
       if (receipt.kind === 'started') {
-        // The job is already gone if an open breaker rejected the request.
+        // The request's entry in `memory.jobs` has already been removed if an open circuit breaker rejected the
+        // request.
         const job = memory.jobs.list[receipt.slot] ?? null
         const isWrite = job?.about?.writes === true
         const request: Request = {

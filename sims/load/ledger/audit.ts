@@ -22,7 +22,10 @@ export interface Write {
   isDuplicated: boolean
 }
 
-/** A path through the design. Retries of the same delivery share a route, but each job of a fan-out has its own. */
+/**
+ * A path through the design. Retries of the same delivery share a route, but each job of a fan-out has a separate
+ * route.
+ */
 interface Route {
   readonly copies: Map<Write, Copy[]>
   readonly next: Map<string, Route>
@@ -112,7 +115,7 @@ export class Audit {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(requestKey(fact)).acknowledged = entry
     else if (fact.kind === 'stored') this.store(entry, fact)
-    // If the store skips a job as a duplicate but has no copy of it, the job is lost.
+    // If the store skips a job as a duplicate but has no copy of the job's write, the job is lost.
     else if (fact.kind === 'deduplicated') this.skip(entry, fact)
     else if (fact.kind === 'enqueued') this.enqueue(entry, fact)
     else if (fact.kind === 'processed') this.finishJob(entry, fact)
@@ -252,7 +255,10 @@ export class Audit {
     for (const copy of copies) if (this.destroyed.delete(copy)) copy.destroyed = null
   }
 
-  /** Creates one copy for each write that the delivery carries. A flush carries all buffered writes to its key. */
+  /**
+   * Creates one copy for each write that the delivery carries. A cache flush carries all buffered writes to the flushed
+   * key.
+   */
   private accept(entry: LedgerEntry, fact: Delivery, part = 0): readonly Copy[] {
     const { box } = boxPlan(this.design.nodes[entry.node]!)
     const hop = `${this.design.pool(callerOf(this.design.sender(fact.from).plan, box))}>${box}#${part}`
@@ -283,7 +289,10 @@ export class Audit {
       .map(({ copy }) => copy)
   }
 
-  /** A flush overwrites its key with the cached value, so repeating it is harmless. */
+  /**
+   * Records a duplicate if the write has more surviving copies than the design intends. Cache flushes are ignored: a
+   * flush overwrites its key with the cached value, so repeating a flush is harmless.
+   */
   private countDuplicates([copy]: readonly Copy[], fact: Delivery): void {
     const { n, from } = fact
     if (n === 0 || copy === undefined || copy.write.isDuplicated) return
@@ -291,12 +300,15 @@ export class Audit {
     if (survivors.length <= this.design.sender(from).paths) return
     copy.write.isDuplicated = true
     const { row, atUs } = copy.accepted
-    // Only the first incident keeps its explanation.
+    // An explanation is stored only for the first duplicate.
     const explanation = this.duplicates.first === null ? this.explain(survivors[0]!, copy, fact) : null
     recordIncident(this.duplicates, { row, nowUs: atUs }, explanation)
   }
 
-  /** Follows both copies back to the queue that redelivered one job, or to the component that got the request twice. */
+  /**
+   * Explains a duplicate by tracing both copies back to the queue that redelivered a job, or to the component that
+   * received the request twice.
+   */
   private explain(first: Copy, second: Copy, fact: Delivery): string {
     if (first.source !== null && second.source !== null)
       return first.source === second.source ? REDELIVERED : this.explain(first.source, second.source, fact)

@@ -4,7 +4,9 @@ import { type BoxPlan, boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import { isDatabase } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
 
-/** Every node that a request can reach from this one. Rate limit counters and leases hold no user data and are left out. */
+/**
+ * Every node that a request can reach from `start`. Rate limit counters and leases hold no user data and are left out.
+ */
 export function downstreamOf(start: NodeView, nodes: readonly NodeView[]): readonly NodeView[] {
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const reached = new Set([start])
@@ -14,7 +16,10 @@ export function downstreamOf(start: NodeView, nodes: readonly NodeView[]): reado
   return [...reached].slice(1)
 }
 
-/** The shards of the store behind a cache. Empty if there are several stores, whose versions cannot be compared. */
+/**
+ * The shards of the store behind a cache. Empty if there are several stores, because versions from different stores
+ * cannot be compared.
+ */
 export function backingStores(cache: NodeView, nodes: readonly NodeView[]): readonly NodeView[] {
   const { box, origins = [], isUnversioned } = cachePlan(cache)
   if (isUnversioned || nodes.some((node) => boxPlan(node).calls[box]?.cache?.keyspace !== undefined))
@@ -26,7 +31,7 @@ export function backingStores(cache: NodeView, nodes: readonly NodeView[]): read
 }
 
 /**
- * Returns the component that counts as the caller of `callee`. A fallback call is attributed to the cache that it
+ * Returns the component that counts as the caller of `callee`. A fallback call is attributed to the cache that the call
  * bypasses. That way, a write that arrives both through the cache and directly counts as a duplicate.
  */
 export function callerOf({ box, calls }: BoxPlan, callee: string): string {

@@ -1,4 +1,5 @@
-// Explains a duplicate write by the retries, hedges and fallbacks that callers recorded for its request.
+// Explains a duplicate write in terms of the retries, hedged requests and fallbacks that callers recorded for the same
+// request.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Resend, ResendCause } from '../parts/resends.ts'
@@ -26,7 +27,8 @@ export function explainDuplicate(
 ): string {
   const { box } = boxPlan(receiver)
   const onPath = resends.filter((resend) => leadsTo(resend, box, nodes))
-  // After an error or a redirect the first attempt usually had no effect, so these are named only as a last resort.
+  // After an error or a redirect the first attempt usually had no effect, so resends with those causes are blamed only
+  // as a last resort.
   const uncertain = onPath.filter(({ cause }) => cause !== 'error' && cause !== 'redirect')
   const causes = (uncertain.length > 0 ? uncertain : onPath).map(
     ({ caller, callee, cause }) => `${caller.id} ${ACTIONS[cause](callee)}`,

@@ -1,6 +1,6 @@
 // Storage for ledger entries. All entries of a request go into one partition, however late they arrive, so each
-// partition can be audited independently. An idle partition is packed into text, at about a tenth of the size. Nothing
-// is dropped, because a lost disk or a delayed duplicate can still affect the oldest write.
+// partition can be audited independently. An idle partition is packed into text, which takes about a tenth of the
+// memory. Nothing is dropped, because a lost disk or a delayed duplicate can still affect the oldest write.
 
 import type { EventRef } from '../../../src/kit/index.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'

@@ -35,8 +35,8 @@ import {
 } from './traffic.ts'
 
 /**
- * A read that did not return the newest version. It counts as stale only if that version was acknowledged before the
- * read began.
+ * A read that did not return the newest version. The read counts as stale only if the newest version was acknowledged
+ * before the read began.
  */
 interface OutdatedRead {
   readonly node: number
@@ -65,7 +65,7 @@ export interface Ledger {
   readonly homes: readonly number[]
   /** For each cache or replica, the backing stores that assign its version numbers. */
   readonly backingStores: readonly (readonly number[])[]
-  /** The record of each replicated shard, at the index of its first server. */
+  /** The record of each replicated shard, stored at the node index of the shard's first server. */
   readonly shards: readonly (ShardRecord | null)[]
 }
 

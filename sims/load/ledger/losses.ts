@@ -65,7 +65,7 @@ export function dirtyCopies(audits: readonly Audit[]): readonly Copy[] {
 
 export interface Losses {
   readonly incidents: Incidents
-  /** The number of lost writes for each node that had accepted them, keyed by node index. */
+  /** The number of lost writes, keyed by the index of the node that had accepted the writes. */
   readonly byNode: Readonly<Record<number, number>>
 }
 

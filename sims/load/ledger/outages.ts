@@ -1,5 +1,5 @@
-// Tracks the longest outage, using the same definition as the kit's outcome. It is computed incrementally rather than
-// from a history.
+// Tracks the longest outage, using the same definition as the kit's outcome. The duration is computed incrementally
+// rather than from the history of requests.
 
 /** The time between two consecutive successful replies. */
 interface Gap {

@@ -22,7 +22,10 @@ interface Progress {
 }
 
 interface Summary {
-  /** Null if the partition has open jobs, whose status depends on the current state of their queue. */
+  /**
+   * The lost writes. Null if the partition has open jobs, because the status of those jobs depends on the current state
+   * of their queue.
+   */
   readonly lost: Losses | null
   readonly audit: Audit
   readonly newest: readonly ReadonlyMap<number, Visible | null>[]
@@ -62,7 +65,7 @@ function applyShared(progress: Progress, { shared, isPartitioned }: Entries, end
   }
 }
 
-/** The summary of a packed partition, or null if it has unpacked entries or unflushed writes. */
+/** The summary of a packed partition, or null if the partition has unpacked entries or unflushed writes. */
 function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summary | null {
   const { archive, recent } = partition
   if (archive === null || recent.length > 0) return null

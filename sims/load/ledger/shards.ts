@@ -1,5 +1,5 @@
 // Observes the shards of replicated databases: when a write takes effect, which server is the leader, and what survives
-// a crash or failover. It reads the servers' logs and disks instead of trusting acknowledgments.
+// a crash or failover. The observer reads the servers' logs and disks instead of trusting acknowledgments.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
@@ -46,7 +46,6 @@ export function freshShard(): ShardRecord {
   }
 }
 
-/** Updates the record after an event on one of the shard's servers. */
 export function watchShard(
   record: ShardRecord,
   world: WorldView,
@@ -87,7 +86,7 @@ export function watchShard(
 
 /**
  * The status of a proposed write. An entry applied by a deposed primary counts as applied only if the new primary also
- * has it.
+ * has that entry.
  */
 function statusInLog(
   log: Log,

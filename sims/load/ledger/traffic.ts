@@ -26,8 +26,8 @@ export interface Tally {
   /** The pending requests, indexed by node and then by the request's slot in that node. */
   readonly pending: (Pending | null)[][]
   /**
-   * The number of requests whose load generator node crashed. They are reported as pending, but no client is waiting
-   * for them.
+   * The number of requests whose load generator node crashed. These requests are reported as pending, but no client is
+   * waiting for them.
    */
   abandoned: number
   readonly abandonedOverdue: EventRef[]
@@ -63,7 +63,7 @@ export function startRequest(
   tally.pending[node]![slot] = { row, atUs: nowUs, dueUs: nowUs + clientTimeoutUs(nodes[node]!.plan) }
 }
 
-/** Records the end of a request, and returns the event at which it started. */
+/** Records the end of a request, and returns the event at which the request started. */
 export function endRequest(
   tally: Tally,
   world: WorldView,

@@ -1,5 +1,5 @@
-// Checks the cache freshness guarantee. A cache may serve an old value until its TTL expires, but not after it has
-// learned of the write. The observer records when each version was written by watching the stores.
+// Checks the cache freshness guarantee. A cache may serve an old value until the value's TTL expires, but not after the
+// cache has learned of a newer write. The observer records when each version was written by watching the stores.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -14,8 +14,8 @@ export interface Freshness {
   /** The number of writes (for a store) or hits (for a cache) that have been checked. */
   readonly seen: Record<NodeId, number>
   /**
-   * For each cache, the stores behind it. Empty if their versions cannot be compared, for example because they belong
-   * to different components.
+   * For each cache, the stores behind it. Empty if the stores' versions cannot be compared, for example because the
+   * stores belong to different components.
    */
   readonly sources: Record<NodeId, readonly NodeId[]>
 }
@@ -56,7 +56,10 @@ function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'stor
   times[latest.version - 1] = nowUs
 }
 
-/** Discards the writes that were lost in a crash before they reached the disk. None of them had been acknowledged. */
+/**
+ * Discards the writes that were lost in a crash before they reached the disk. None of those writes had been
+ * acknowledged.
+ */
 function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeView): void {
   delete seen[id]
   if (process !== 'store') return
@@ -64,7 +67,10 @@ function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeVie
     times.length = Math.min(times.length, disk[name] ?? 0)
 }
 
-/** Checks the value that the cache has just served. Returns its details if it was stale, and null otherwise. */
+/**
+ * Checks the value that the cache has just served. If the value was stale, returns its key and version and the newer
+ * version. Otherwise returns null.
+ */
 function findStaleHit(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!

@@ -18,7 +18,7 @@ export interface ObservedJobs {
   readonly queues: Record<string, { safe: number; done: number }>
   /** For each log, the number of records synced to its disk and each group's committed offsets. */
   readonly logs: Record<string, { safe: number; groups: LogDisk['groups'] }>
-  /** For each store, the number of jobs applied since it started, and bitmasks of all applied jobs. */
+  /** For each store, the number of jobs applied since the store started, and bitmasks of all applied jobs. */
   readonly stores: Record<string, { effects: number; marks: Record<string, number> }>
 }
 
@@ -53,8 +53,8 @@ function afterQueue(seen: ObservedJobs, world: WorldView, node: NodeView<'queue'
 }
 
 /**
- * Checks a log after an event. A record below a group's committed offset is never delivered to that group again, so it
- * counts as deleted.
+ * Checks an event log node after each simulation event. A record below a consumer group's committed offset is never
+ * delivered to that group again, so the record counts as deleted.
  */
 function afterLog(seen: ObservedJobs, world: WorldView, node: NodeView<'log'>, report: Report): void {
   const { disk, memory } = node
@@ -126,7 +126,7 @@ function queuesOf({ nodes }: WorldView): readonly string[] {
   return queuesIn({ group })
 }
 
-/** The number of the user's request that created the job. */
+/** The request number of the user request that created the job. */
 function requestOf(world: WorldView, job: number): number {
   const queues = queuesOf(world)
   const id = queueOf(queues, job)

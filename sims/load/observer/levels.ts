@@ -11,7 +11,7 @@ import type { Limits } from '../parts/limits.ts'
 export interface Level {
   /** The node that admitted the latest request. The limiter is reset if this node crashes. */
   node: NodeId
-  /** Null after a crash. A change of algorithm also resets the limiter. */
+  /** The rate limiting algorithm, or null after a crash. A change of algorithm also resets the limiter. */
   kind: LimiterKind | null
   level: number
   /** The time of the last update, on the limiter's own clock. */
@@ -24,7 +24,10 @@ export interface Excess {
   readonly burst: number
 }
 
-/** The algorithms that are checked. Window algorithms give a weaker guarantee. */
+/**
+ * The rate limiting algorithms that are checked. Window-based algorithms are not checked, because they give a weaker
+ * guarantee.
+ */
 const CHECKED_ALGORITHMS: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
 
 /**
@@ -39,7 +42,8 @@ export function raiseLevel(
   if (latest === null) return null
   const { limit, burst } = latest
   const { kind } = limiters[whose]!
-  // The leaky bucket uses a millisecond clock, as nginx does, so it is checked against that clock.
+  // The leaky bucket algorithm uses a millisecond clock, as in nginx, so the check also rounds times down to
+  // milliseconds.
   const atUs = kind === 'leaky' ? latest.atUs - (latest.atUs % MS) : latest.atUs
   if (levels[whose]?.kind !== kind) levels[whose] = { node, kind, level: 0, atUs }
   if (!CHECKED_ALGORITHMS.has(latest.limiter)) return null

@@ -35,7 +35,7 @@ export interface Truth {
    * totals, these survive a crash.
    */
   readonly requests: number[]
-  /** For each node, the total busy time of its workers. It also survives a crash. */
+  /** For each node, the total busy time of its workers. This total also survives a crash. */
   readonly busyUs: number[]
   readonly recovery: Record<string, Recovery>
   readonly seen: Record<string, ObservedServer>

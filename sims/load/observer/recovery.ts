@@ -6,14 +6,17 @@ import { S } from '../../../src/kit/util/time.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
 
-/** A snapshot of the users' running totals. */
+/** A snapshot of the load generator's running totals. */
 interface Count {
   readonly atUs: number
   readonly wanted: number
   readonly inTime: number
 }
 
-/** A measurement in progress. It holds the totals and the system's configuration from when the measurement began. */
+/**
+ * A success rate measurement in progress. It holds the load generator's totals and the system's configuration from when
+ * the measurement began.
+ */
 interface OpenMeasurement {
   readonly from: Count
   readonly system: string
@@ -37,8 +40,8 @@ export interface Recovery {
   /** The measurement since the last change, or null while a fault is active. */
   faultless: OpenMeasurement | null
   /**
-   * A more recent baseline, measured between a change and the next fault, provided that the system was healthy then. It
-   * is needed because the system may have been scaled up since `before` was measured.
+   * A more recent baseline, measured between a change and the next fault, provided that the system was healthy in that
+   * period. This baseline is needed because the system may have been scaled up since `before` was measured.
    */
   lately: Baseline | null
   stage: 'calm' | 'disturbed' | 'measured'

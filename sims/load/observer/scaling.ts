@@ -3,7 +3,7 @@
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
-/** The autoscaler's current server count, and the time of its last scale-up, or -1 if there was none. */
+/** The autoscaler's current server count, and the time of its last scale-up (-1 if it has never scaled up). */
 export interface ObservedScaler {
   servers: number
   upUs: number

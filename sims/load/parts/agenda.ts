@@ -6,7 +6,7 @@ interface Due {
 }
 
 export interface Entry extends Due {
-  /** The index of the item that the entry refers to. */
+  /** The index or number of the item, such as a job or a call, that this entry schedules work for. */
   readonly of: number
   /** The kind of entry, for components that have several kinds. */
   readonly what: number

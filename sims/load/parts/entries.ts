@@ -19,7 +19,6 @@ export interface Entries {
   floors: number[]
 }
 
-/** The reason for a cache miss. */
 export type MissReason = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {

@@ -1,11 +1,11 @@
 // Epochs distinguish old ids from reused ones: call numbers start over after a crash, and job ids are reused after a
-// queue loses jobs from its disk. An epoch is the node's boot time. Epochs travel in `$meta`, which the fingerprint
-// excludes.
+// queue loses jobs from its disk. An epoch is the node's boot time. Messages carry epochs in `$meta`, which is excluded
+// from the run's fingerprint (the hash of its events).
 
 interface Epochs {
   /** The caller's epoch. The response echoes it. */
   readonly call: number
-  /** The queue's epoch when it accepted the job. It is part of the job's idempotency key. */
+  /** The queue's epoch when it accepted the job. This epoch is part of the job's idempotency key. */
   readonly job: number
 }
 

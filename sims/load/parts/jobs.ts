@@ -9,17 +9,20 @@ import { type FoundVersion, metadataOf } from './requestMetadata.ts'
 export interface Job {
   readonly n: number
   readonly size: number
-  /** The caller to reply to, or null if the request originated here. `c` is the caller's call number. */
+  /** The caller to reply to, or null if the request originated on this node. `c` is the caller's call number. */
   readonly from: NodeId | null
   readonly c: number
   readonly callEpoch: number
   readonly try: number
-  /** The time at which the request was created here or arrived. */
+  /** The time at which this node created or received the request. */
   readonly atUs: number
   /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
   readonly about: RequestMetadata | null
-  /** The current step of calls. `open` is the number of calls in that step that have not finished. */
+  /**
+   * A job makes its downstream calls in sequential steps. `step` is the current step, and `open` is the number of its
+   * calls that have not finished.
+   */
   step: number
   open: number
   why: FailureReason
@@ -68,7 +71,6 @@ export function newJob({ n, size, about, atUs }: Pick<Job, 'n' | 'size' | 'about
   return createJob(n, size, about, null, 0, 0, 1, atUs, 0)
 }
 
-/** Creates a job for an incoming request. */
 export function jobOf(ask: Ask, from: NodeId, nowUs: number): Job {
   const dueUs = ask.leftUs === 0 ? 0 : nowUs + ask.leftUs
   return createJob(ask.n, ask.size, metadataOf(ask), from, ask.c, callEpoch(ask), ask.try, nowUs, dueUs)

@@ -1,5 +1,5 @@
-// The server side of leader discovery: it tells callers whether it is the leader, and redirects their requests if it is
-// not.
+// The server side of leader discovery. A server tells callers whether it is the leader, and redirects their requests if
+// it is not.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { LoadCtx } from '../protocol/call/callState.ts'

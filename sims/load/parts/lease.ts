@@ -12,7 +12,7 @@ export interface Lease extends Leadership {
    */
   seen: number
   seenUs: number
-  /** The highest value that this server has seen or proposed. */
+  /** The highest lease value that this server has seen or proposed. */
   highest: number
   proposed: number
   proposedUs: number
@@ -28,7 +28,7 @@ const STAGGER_US = 100_000
 
 export function startLease({ election }: BoxPlan, ctx: LoadCtx): Lease {
   ctx.setTimer('renew', election!.members.indexOf(ctx.id) * STAGGER_US)
-  // A server that restarts reads the lease first, so that it never proposes a value twice.
+  // A server that restarts reads the lease first, so that it never proposes the same lease value twice.
   const seen = ctx.now() === 0 ? 0 : -1
   return {
     ...noLeadership(),

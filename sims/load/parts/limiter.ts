@@ -23,7 +23,7 @@ export interface Limiter {
    * current window's count.
    */
   value: number
-  /** The time or window that `value` refers to, or -1 before the first request. */
+  /** The time or window index at which `value` was last updated, or -1 before the first request. */
   atUs: number
   /** The previous window's count. */
   before: number
@@ -58,7 +58,7 @@ function bucket(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): D
   return 0
 }
 
-/** GCRA stores only the theoretical arrival time. A rejection leaves it unchanged. */
+/** GCRA stores only the theoretical arrival time, which does not change when a request is rejected. */
 function gcra(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): Decision {
   const everyUs = S / limit
   const nextUs = Math.max(limiter.value, nowUs) + everyUs
@@ -100,7 +100,7 @@ function fixed(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision 
   return 0
 }
 
-/** The previous window's count is weighted by how much that window overlaps the sliding one. */
+/** The previous fixed window's count is weighted by the fraction of that window that overlaps the sliding window. */
 function sliding(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision {
   const { quota, windowUs } = windowOf(limit)
   const window = Math.floor(nowUs / windowUs)

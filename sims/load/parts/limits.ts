@@ -72,7 +72,6 @@ export function limitKeyOf(
   return byUser ? `${about?.user ?? from} at ${who}` : who
 }
 
-/** The fields that a gateway sends to its shared counter. */
 export function buildSharedLimitRequest(
   plan: BoxPlan,
   about: RequestMetadata | null,

@@ -7,7 +7,6 @@ import type { QueueMessage } from '../protocol/queue/messages.ts'
 import type { ScalerMessage } from '../protocol/scaler/messages.ts'
 import type { Stamped } from './epochs.ts'
 
-/** Why a request was not served. */
 export type FailureReason =
   /** No error: the request was served. */
   | ''
@@ -38,14 +37,16 @@ export type FailureReason =
 
 /** Request tags, which are passed on unchanged from call to call. */
 interface Tags {
-  /** Distinguishes the jobs that one request creates. Unlike a job id, it stays the same if the request is retried. */
+  /**
+   * Distinguishes the jobs that one request creates. Unlike a job id, this tag stays the same if the request is
+   * retried.
+   */
   readonly lineage?: number
   readonly fence?: { readonly name: string; readonly token: number }
   /** A compare-and-set operation. The response carries the value that is stored after the operation. */
   readonly swap?: { readonly name: string; readonly expected: number; readonly next: number }
 }
 
-/** Optional request metadata. */
 export interface RequestMetadata extends Stamped {
   /** Keys are numbered by popularity, starting at 1. */
   readonly key?: number
@@ -63,15 +64,15 @@ export interface RequestMetadata extends Stamped {
   readonly job?: number
   readonly tags?: Tags
   /**
-   * In a request to a replicated database, the id of the caller's connection. Together with the call number `c`, it
-   * identifies a resent write.
+   * In a request to a replicated database, the id of the caller's connection. The connection id and the call number `c`
+   * together identify a resent write.
    */
   readonly connection?: number
 }
 
 export interface Ask extends RequestMetadata {
   readonly type: 'Ask'
-  /** The number of the user's request. It is the same in every component and every attempt. */
+  /** The request number, assigned by the load generator. It is the same in every component and every attempt. */
   readonly n: number
   /** The call number, which matches the reply to the call. */
   readonly c: number
@@ -101,7 +102,7 @@ export interface Answer extends Stamped {
   readonly missedUs?: number
 }
 
-/** A health check. It waits in the queue like a request. */
+/** A health check. It waits in the server's request queue like an ordinary request. */
 export interface Check {
   readonly type: 'Check'
   readonly round: number
@@ -112,7 +113,10 @@ export interface Alive {
   readonly round: number
 }
 
-/** Asks a server whether it is the leader of its group. Unlike a health check, a probe does not wait in the queue. */
+/**
+ * Asks a server whether it is the leader of its group. Unlike a health check, a probe does not wait in the request
+ * queue.
+ */
 interface Probe {
   readonly type: 'Probe'
 }
@@ -130,7 +134,10 @@ export interface Invalidate {
   readonly version: number
 }
 
-/** A caller has read the origin after a miss, and stores the result in its lookaside cache. */
+/**
+ * Sent by a caller to store a value in its lookaside cache, after the caller has missed the cache and read the value
+ * from the origin.
+ */
 export interface Fill {
   readonly type: 'Fill'
   readonly key: number

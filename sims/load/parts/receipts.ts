@@ -9,7 +9,7 @@ import type { Ctx } from '../system.ts'
  * size together are unique.
  */
 export interface RequestId {
-  /** The request number. It is 0 for the flush of a write-back cache, in which case `size` holds the key. */
+  /** The request number. When a write-back cache flushes a key, `n` is 0 and `size` holds the key. */
   readonly n: number
   readonly size: number
 }
@@ -31,8 +31,8 @@ export type UserReceipt =
 
 export type DataReceipt =
   /**
-   * `version` is 0 if a job in an unreplicated store does not write a key. `epoch` is the job's epoch or, in a
-   * replicated log, the term of the log entry.
+   * `version` is 0 if an unreplicated store applied a job that does not write a key. `epoch` is the job's epoch or, in
+   * a replicated log, the term of the log entry.
    */
   | (Delivery & {
       readonly kind: 'stored'

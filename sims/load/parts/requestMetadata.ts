@@ -15,8 +15,8 @@ export interface FoundVersion {
 }
 
 /**
- * Draws a random key and user for the next request. Each draw uses its own random stream, so that it does not affect
- * the others.
+ * Draws a random key and user for the next request. Each attribute is drawn from a separate random stream, so that
+ * drawing one does not affect the others.
  */
 export function drawRequestMetadata(
   { box, keys, writes: share, users }: UsersPlan,
@@ -84,7 +84,6 @@ export function replyTo(ask: Ask, why: FailureReason): Answer {
   return stamp({ type: 'Answer', n: ask.n, c: ask.c, why }, callEpoch(ask))
 }
 
-/** A completed request. */
 interface Served {
   readonly n: number
   readonly c: number

@@ -5,7 +5,10 @@ import type { Job } from './jobs.ts'
 import { addReceipt, type Receipts, type RequestId } from './receipts.ts'
 import { isWrite } from './requestMetadata.ts'
 
-/** `timeout` and `error` are retries. A `fallback` bypasses an inline cache, and a `redirect` follows a new leader. */
+/**
+ * `timeout` and `error` mean that the request was retried. `fallback` means that it bypassed an inline cache, and
+ * `redirect` that it was sent to a new leader.
+ */
 export type ResendCause = 'timeout' | 'error' | 'hedge' | 'fallback' | 'redirect'
 
 export interface Resend extends RequestId {
@@ -15,7 +18,10 @@ export interface Resend extends RequestId {
   readonly isWrite: boolean
 }
 
-/** Cache flushes and queue jobs are skipped, because the audit explains their duplicates by redelivery. */
+/**
+ * Records a resend. Cache flushes and queue jobs are skipped, because the audit attributes their duplicate writes to
+ * redelivery.
+ */
 export function recordResend(
   resends: Receipts<Resend>,
   { n, size, about }: Job,

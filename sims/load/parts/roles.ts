@@ -1,4 +1,4 @@
-// Groups of processes that share their state types.
+// Predicates that classify a node as a queue, a server, a database and so on, and narrow its state type accordingly.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { DatabaseName, NodeView, ServerName } from '../system.ts'
@@ -11,7 +11,7 @@ export function isServer<Node extends NodeView>(node: Node): node is Node & Node
   return node.process !== 'users' && node.process !== 'scaler' && !isQueue(node)
 }
 
-/** A node of a replicated database, which may be its failover manager. */
+/** True if the node belongs to a replicated database. The database's failover manager also counts. */
 export function isReplicated<Node extends NodeView>(node: Node): node is Node & NodeView<DatabaseName> {
   return boxPlan(node).shard !== undefined
 }

@@ -55,7 +55,6 @@ export function release(workers: Workers, worker: number, count: number, nowUs: 
 
 const names: Timer[] = []
 
-/** The name of a worker's timer. */
 export function timerOf(worker: number): Timer {
   names[worker] ??= `work ${worker + 1}`
   return names[worker]

@@ -15,7 +15,7 @@ interface Ended {
   readonly n: number
   readonly endedUs: number
   readonly why: FailureReason
-  /** The request's start time, or null until it has been read from the request's first message. */
+  /** The request's start time, or null until that time has been looked up from the request's first message. */
   wantedUs: number | null
 }
 
@@ -64,7 +64,7 @@ function endsSince({ trace, row: last, view }: RequestQueryContext, first: numbe
     if (isLate || trace.kind(row) !== 'deliver' || trace.label(row) !== 'Answer') continue
     const n = trace.numberIn(trace.message(row), 'n')
     const key = keyOf(users, n)
-    // A request with several calls ends with the last reply.
+    // A request that makes several calls ends when the last reply arrives.
     if (!isOpen.has(key) && ended.get(key)?.endedUs !== endedUs)
       ended.set(key, { users, n, endedUs, why: '', wantedUs: null })
   }
@@ -88,7 +88,7 @@ function findBeginnings({ trace, row, view }: RequestQueryContext, ended: Readon
   }
 }
 
-/** The request with this number, or the latest request if `number` is null. */
+/** The request with the given request number, or the latest request if `number` is null. */
 export function requestOf(look: RequestQueryContext, number: number | null): Request | null {
   const { trace, row, view } = look
   for (let id = trace.firstSentFrom(row + 1) - 1; id >= 0; id--) {

@@ -1,5 +1,5 @@
-// Reconstructs the path of each request from the messages that carry its number: which node called which, how long the
-// request was queued, and when it was processed.
+// Reconstructs the path of each request from the messages that carry its request number: which node called which, how
+// long the request was queued, and when it was processed.
 
 import type { Message, NodeId, Trace } from '../../../src/kit/index.ts'
 import type { RequestQueryContext, TimeInterval } from '../../../src/kit/pictures/requestPicture.ts'
@@ -111,8 +111,8 @@ function isAnswerTo(
 }
 
 /**
- * Finds the hop that caused this one, which is the latest attempt that the sender is still handling. Attempt numbers
- * propagate downstream, so an attempt with the same number is preferred.
+ * Finds the hop that caused the given hop, which is the latest incoming attempt that the sender is still handling.
+ * Attempt numbers propagate downstream, so a hop with the same attempt number is preferred.
  */
 function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | null {
   if (from === users) return null

@@ -68,8 +68,6 @@ function choose(
   }
 }
 
-// Builds the display data for a single request.
-
 function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): RequestPicture {
   const tries = hops.filter(({ from }) => from === users)
   return {

@@ -1,5 +1,5 @@
-// Breaks down a request's latency, attributing every moment to exactly one cause. Among parallel calls, only the one
-// that ends last is counted, because it is on the critical path.
+// Breaks down a request's latency, attributing every moment to exactly one cause. Among parallel calls, only the call
+// that ends last is counted, because that call is on the critical path.
 
 import type { Hop, Request } from './hops.ts'
 

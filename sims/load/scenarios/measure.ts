@@ -20,8 +20,8 @@ export interface RequestStats {
 }
 
 /**
- * Measures the requests that ended in an interval. Returns null if there were none, the users were down, or the run is
- * too short.
+ * Measures the requests that ended in an interval. Returns null if no request ended, the load generator was down, or
+ * the run ends before the interval does.
  */
 export function requestStatsOf(story: Story, fromS: number, toS: number): RequestStats | null {
   const [from, to] = snapshotsAt(story, fromS, toS, (row) => nodeAt(story, 'users', row, 'users').memory)
@@ -39,7 +39,7 @@ export interface ServerStats {
   readonly came: number
   readonly served: number
   readonly refused: number
-  /** The utilization of its workers, from 0 to 1. */
+  /** The utilization of the server's workers, from 0 to 1. */
   readonly busy: number
   /** The queue length at the end of the interval. */
   readonly waiting: number
@@ -70,8 +70,8 @@ function snapshotsAt<Memory>(
 const nodeCache = new WeakMap<Story, Map<string, NodeView>>()
 
 /**
- * A node's state after the given row. Results are cached, because most are requested several times and each lookup
- * costs a replay.
+ * A node's state after the given trace row. Results are cached, because most states are requested several times and
+ * each lookup costs a replay.
  */
 export function nodeAt<P extends ProcessName = ProcessName>(
   story: Story,
@@ -93,7 +93,6 @@ export function serverAt(story: Story, id: string, row: Row): ServiceMemory | nu
   return isServer(node) ? node.memory : null
 }
 
-/** True if the success rate in the interval is at least `least`. */
 export function mostSucceed(story: Story, fromS: number, toS: number, least = 0.9): boolean {
   const found = requestStatsOf(story, fromS, toS)
   return found !== null && found.share >= least
@@ -106,7 +105,6 @@ export function fewSucceed(story: Story, fromS: number, toS: number, most = 0.05
 
 // Story moments.
 
-/** A moment with the parameters of its caption, or null if the row or the parameters are missing. */
 export function captionMoment(
   row: Row | null,
   node: string,

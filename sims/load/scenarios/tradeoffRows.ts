@@ -1,5 +1,5 @@
-// Rows for the trade-off table at the end of a lesson. Most of them measure only the period in which the two runs
-// differ.
+// Rows for the trade-off table at the end of a lesson. Most rows measure only the period in which the lesson's original
+// run and its variant differ.
 
 import { count, duration, share, type TradeoffRow } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'

@@ -57,7 +57,7 @@ function twoChoices(load: number): number {
   return sum
 }
 
-/** With round robin, even a server that fails fast gets only its equal share. */
+/** With round robin, a server that fails fast gets no more traffic than any other server. */
 function roundRobinRow(): TableRow {
   const faulty: TimedCommand = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
   const world = bench('users(70/s) -> lb(by turns) -> api*10(1 worker, 100ms)', '1', [faulty])
@@ -67,7 +67,7 @@ function roundRobinRow(): TableRow {
     label: 'round robin, 1 of 10 fails fast: its share',
     measured: (100 * memoryOf<ServiceMemory>(world, 'api3').came) / came,
     published: 10,
-    // The last round may be incomplete.
+    // The tolerance is one request, because the last round-robin cycle may be incomplete.
     allowed: 100 / came,
     unit: '%',
   }

@@ -33,7 +33,7 @@ export const caches: Table = {
   },
 }
 
-/** Each key's share of all requests. */
+/** For each key, the fraction of all requests that ask for that key. */
 function shares(): readonly number[] {
   const weights = Array.from({ length: KEYS }, (_, i) => 1 / (i + 1))
   const sum = weights.reduce((total, weight) => total + weight, 0)
@@ -45,7 +45,10 @@ function seenWithin(t: number): number {
   return shares().reduce((sum, p) => sum + p * (1 - exp(-p * t)), 0)
 }
 
-/** The LRU hit rate by Che's approximation: the cache holds the keys requested within its characteristic time. */
+/**
+ * The LRU hit rate by Che's approximation, which assumes that the cache holds exactly the keys requested within a fixed
+ * window, called the characteristic time.
+ */
 function lruHits(size: number): number {
   let [low, high] = [0, 100 * KEYS]
   for (let i = 0; i < 60; i++) {
@@ -111,7 +114,7 @@ function stampedeRow(
   allowed: number,
   expiries: number,
 ): TableRow {
-  // Early refresh begins about four seconds before expiry, so it needs a longer TTL.
+  // Early refresh begins about four seconds before expiry, so the early refresh case needs a longer TTL.
   const ttlS = option.includes('early') ? 8 : 2
   const text = `users(200/s, 1 key, 5s timeout) -> cache(${ttlS}s${option}, 5s timeout) -> db(always the same, 500ms, 1000 workers)`
   const beta = option.includes('early') ? BETA : 0

@@ -80,8 +80,8 @@ export function erlangC(workers: number, load: number): number {
 function slowest(workers: number, load: number, share: number): number {
   const rate = workers * (1 - load)
   const exceeds = (t: number) =>
-    // Service time and wait are both exponential. If their rates are equal, the distribution of their sum has a
-    // different form.
+    // Service time and queueing delay are both exponential. If their rates are equal, the distribution of their sum
+    // needs a different formula.
     rate === 1
       ? exp(-t) * (1 + erlangC(workers, load) * t)
       : exp(-t) + (erlangC(workers, load) / (1 - rate)) * (exp(-rate * t) - exp(-t))
@@ -122,7 +122,7 @@ function* boundRows(places: number, count: number): Generator<TableRow> {
   }
   yield {
     label: `${label}: mean of accepted requests`,
-    // Rejected requests take no time, so they are filtered out.
+    // Rejected requests have zero latency, so they are filtered out.
     ...batchEstimate(times, (batch) => mean(batch.filter((us) => us > 0)) / WORK_US),
     published: number / (OVERLOAD * (1 - full)),
     unit: '',

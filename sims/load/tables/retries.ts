@@ -33,7 +33,6 @@ function fault(name: string, atS: number, node: string, plan: Plan): TimedComman
 }
 
 const users = (world: World) => memoryOf<UsersMemory>(world, 'users')
-/** The number of requests that a server has received. */
 const requestsReceived = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
 
 // Random errors.
@@ -102,8 +101,8 @@ function outage(line: string): World {
 }
 
 /**
- * Measures the recovery time without retries. The expected time is (backlog - requests served within the 1 s timeout) /
- * spare capacity + 1 s.
+ * Measures the recovery time without retries. The expected recovery time is (backlog - requests served within the 1 s
+ * timeout) / spare capacity + 1 s.
  */
 function backlogRow(): TableRow {
   const world = outage('users(280/s, evenly) -> db(1 worker, 300/s, always the same, 10000 places)')

@@ -5,7 +5,8 @@ import type { UsersMemory } from '../protocol/components/users.ts'
 import { memoryOf } from './bench.ts'
 
 /**
- * The latencies of the first `count` requests, in the order in which they ended. `seen` is called after every event.
+ * The latencies of the first `count` requests, in the order in which the requests ended. `seen` is called after every
+ * event.
  */
 export function timesOf(world: World, count: number, seen: () => void = () => {}): readonly number[] {
   const times: number[] = []

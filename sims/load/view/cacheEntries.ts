@@ -20,11 +20,14 @@ export interface ShownEntry {
 }
 
 /**
- * Only this many of the lowest-numbered keys are examined, which bounds the cost of drawing a frame. Keys follow Zipf's
- * law, so these are the hottest.
+ * Only this many of the lowest-numbered keys are examined, which bounds the cost of drawing a frame. Key popularity
+ * follows Zipf's law, so the lowest-numbered keys are the hottest.
  */
 const HOT_KEYS = 24
-/** A small cache may hold none of the hot keys, so the list is padded to this length with recently used keys. */
+/**
+ * A small cache may hold none of the hot keys, so the list of displayed keys is padded to this length with recently
+ * used keys.
+ */
 const RECENT_KEYS = 3
 
 /** Formats a version as "v12", or as "v2.12" for entry 12 of a replicated log in term 2. */
@@ -33,8 +36,8 @@ export function formatVersion(version: number): string {
 }
 
 /**
- * Returns the key's version on a server. Returns 0 if the server has no value, or if it is down and keeps its values
- * only in memory.
+ * Returns the key's version on a server. Returns 0 if the server has no value for the key, or if the server is down and
+ * keeps its values only in memory.
  */
 export function versionOn(server: Server, key: number): number {
   const protocol = PROTOCOLS[boxPlan(server).shard!.protocol]

@@ -181,7 +181,9 @@ function drawQueue({ disk, memory }: PictureNode<'queue'>): Card {
   }
 }
 
-/** One row for each partition and consumer group, the largest uncommitted backlog first. */
+/**
+ * Draws one row for each pair of partition and consumer group. The row with the most uncommitted records comes first.
+ */
 function drawPartitions(node: PictureNode<'log'>): NodePart {
   const { partitions, calls } = queuePlan(node)
   const groups = Object.keys(calls)

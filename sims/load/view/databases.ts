@@ -60,8 +60,8 @@ function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaP
 }
 
 /**
- * Replication lag below these thresholds is normal in a healthy group. It is not shown, because the label would
- * flicker.
+ * Replication lag below these thresholds is normal in a healthy group. Such lag is not shown, because the lag label
+ * would flicker.
  */
 const MIN_LAG_US = 10_000
 const MIN_LAG_ENTRIES = 16

@@ -1,5 +1,5 @@
-// The gauges of all nodes, as one row of numbers. Totals only grow, so the difference of two rows gives the activity
-// between them. A crash resets a node's totals.
+// Encodes the gauges of all nodes as one row of numbers per sample. Running totals only grow, so subtracting two rows
+// gives the activity between the two samples. A crash resets a node's totals.
 
 import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
@@ -62,7 +62,7 @@ function addScaler(row: number[], { memory, plan }: NodeView<'scaler'>, nodes: r
   row.push(scaler?.servers ?? 0, serving)
 }
 
-/** Adds the numbers of jobs enqueued, completed and waiting. */
+/** Appends the numbers of jobs enqueued, completed and waiting to the gauge row. */
 function addQueue(row: number[], { disk, memory }: NodeView<'queue'>): void {
   const { jobs, done } = disk
   const queue = memory

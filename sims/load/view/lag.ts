@@ -1,5 +1,5 @@
 // Consumer lag: the number of records that a group has not processed. Offsets are committed only every few seconds, so
-// the consumers' own positions are used as well.
+// the consumers' in-memory offsets are used as well.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { committedOffsetOf } from '../protocol/components/log.ts'

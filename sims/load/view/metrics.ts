@@ -1,4 +1,4 @@
-// Metrics for the load system. Rates and latencies cover the last second, and the rest cover the run so far.
+// Metrics for the load system. Rates and latencies cover the last second, and all other metrics cover the run so far.
 
 import { count, duration, harm, type Incidents, type Metric, share } from '../../../src/kit/index.ts'
 import { longestWait } from '../../../src/kit/metrics/responses.ts'
@@ -13,8 +13,8 @@ export function metrics(view: PictureView): readonly Metric[] {
 }
 
 /**
- * Computes the metrics for the last second from the gauges. They replace the generic metrics, which would be based on a
- * history that holds only a sample of requests.
+ * Computes the metrics for the last second from the gauges. These metrics replace the generic ones, which would be
+ * based on a history that holds only a sample of requests.
  */
 function recentMetrics(view: PictureView): readonly Metric[] {
   const now = gauges(view.nodes, view.nowUs)

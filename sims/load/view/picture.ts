@@ -68,8 +68,8 @@ export function picture(view: PictureView) {
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // A card without a role shows the first line of `says` instead of the role, so the detail text uses the second
-    // line.
+    // If the role is the same as the node's id, the card omits the role and shows the first line of `says` instead. The
+    // detail text then uses the second line.
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
@@ -226,7 +226,10 @@ function triesOf({ queue: { items, head } }: ServiceMemory): readonly number[] {
     .map((waiting) => (waiting?.ask.type === 'Ask' ? waiting.ask.try : 1))
 }
 
-/** True if the component has a single token bucket to draw. Per-user limits would need many. */
+/**
+ * True if the component has a single token bucket to draw. A per-user limit has one bucket per user, so it is not
+ * drawn.
+ */
 function hasBucket({ limit, limiter, byUser }: BoxPlan): boolean {
   return limit > 0 && limiter === 'bucket' && !byUser
 }
@@ -234,7 +237,8 @@ function hasBucket({ limit, limiter, byUser }: BoxPlan): boolean {
 function bucketOf({ limits }: ServiceMemory, plan: BoxPlan): BoxPicture['bucket'] {
   const { limit, limiter: kind, burst: own, byUser } = plan
   const all = Object.values(limits.limiters)
-  // Draw a bucket only if there is exactly one. A shared counter's bucket exists only after its first request.
+  // Draw a token bucket only if the server has exactly one. A shared rate limit counter creates its bucket only when
+  // the first request arrives.
   if (
     all.length > 1 ||
     byUser ||

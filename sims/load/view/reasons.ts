@@ -25,7 +25,7 @@ const HARM_SHOWN_US = 10_000_000
 export const MIN_FAILING_SHARE = 0.05
 
 /**
- * Assigns each node the first explanation that applies to it. If several servers have the same explanation, it is shown
+ * Assigns each node the first explanation that applies to it. An explanation that applies to several servers is shown
  * only once.
  */
 export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<NodeId, string> {
@@ -190,7 +190,7 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
     ...recent.flatMap(([one, many, { count, first, events, explanation }]) => {
       const atUs = events?.at(-1)?.atUs
       if (atUs === undefined || nowUs - atUs >= HARM_SHOWN_US) return []
-      // The explanation is that of the first incident.
+      // `explanation` describes only the first incident, so the title says "the first" if there were several.
       const title = count === 1 ? one : `${count} ${many}, the first`
       return [[ids, `${title} at ${formatSeconds(first!.atUs)}. ${explanation}`] as const]
     }),

@@ -19,7 +19,6 @@ export function powerText({ power = 'on' }: ServiceMemory): string | null {
   return power === 'on' ? null : power
 }
 
-/** True if the server is off or still starting, and so serves no requests. */
 export function isOff({ power = 'on' }: ServiceMemory): boolean {
   return power === 'off' || power === 'starting'
 }

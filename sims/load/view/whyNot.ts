@@ -27,7 +27,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
       ...(node.process === 'cache' ? whyMissed(node) : []),
     ]
   })
-  // Remove duplicates, because every caller of an ejected server raises the same question.
+  // Remove duplicate questions, because the same question is generated for every caller of an ejected server.
   const distinct = others.filter(({ ask }, i) => others.findIndex((other) => other.ask === ask) === i)
   return [...scaled.flatMap((node) => whyScaled(view, node)), ...distinct]
 }

@@ -13,7 +13,7 @@ const UNCOORDINATED = 'A region approved a withdrawal from a balance that was mi
 
 /**
  * Checks for resurrected items. An item is resurrected if it is in the cart even though every add of that item was
- * observed by a remove. It is counted only once, for as long as any region still shows it.
+ * observed by a remove. A resurrected item is not counted again while any region still shows it.
  */
 export function checkCart({ truth, world, report }: Scope, region: RegionRecord, data: Data): void {
   const shown = itemsOf(data[CART]?.value ?? null)
@@ -32,7 +32,7 @@ export function checkCart({ truth, world, report }: Scope, region: RegionRecord,
 
 /**
  * Subtracts a withdrawal from the true balance once the withdrawal is acknowledged or replicated. Until then, a crash
- * could undo it without anyone noticing.
+ * could undo the withdrawal without anyone noticing.
  */
 export function debit({ truth, world, report }: Scope, write: Write): void {
   if (truth.isDebited[write.id]) return

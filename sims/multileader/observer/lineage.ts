@@ -1,6 +1,6 @@
-// Finds lost writes by reference counting. A write has one reference from each region whose current value derives from
-// it, and one from each write that was computed from it and is itself still referenced. An acknowledged write with no
-// references is lost.
+// Finds lost writes by reference counting. A write W has one reference from each region whose current value derives
+// from W, and one from each later write that was computed from W and is itself still referenced. An acknowledged write
+// with no references is lost.
 
 import { ALL_COPIES_LOST, recordIncident } from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'

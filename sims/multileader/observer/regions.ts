@@ -39,7 +39,10 @@ export function observeRegion(scope: Scope, { id, disk, memory }: RegionView): v
   if (isNewRound) checkCatchUp(scope, region)
 }
 
-/** Rebuilds the region's record after a crash has shortened its log, or after the resolution strategy has changed. */
+/**
+ * Rebuilds the observer's record of a region after a crash has shortened the region's log, or after the resolution
+ * strategy has changed.
+ */
 function rebuild(scope: Scope, region: RegionRecord, log: readonly Write[], resolution: Resolution): void {
   const data = replay(log, resolution, scope.world.broken ?? {})
   Object.assign(region, { resolution, logLength: 0, counts: {}, lamport: 0, adds: [] })
@@ -133,8 +136,8 @@ function trackSyncTime({ truth, world }: Scope): void {
 }
 
 /**
- * Checks eventual delivery. The time limit allows up to two disk syncs and one network hop for the digest, and the same
- * for its reply.
+ * Checks eventual delivery. The time limit allows two disk syncs and one network hop for the anti-entropy digest, and
+ * the same again for the reply to the digest.
  */
 function checkCatchUp({ truth, world, report }: Scope, region: RegionRecord): void {
   const { target } = region

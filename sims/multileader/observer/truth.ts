@@ -1,4 +1,5 @@
-// The observer's state. It follows each region's log, and keeps its own counts rather than trusting the region's clocks.
+// The observer's state. The observer follows each region's log, and counts the writes itself rather than trusting the
+// region's logical clocks.
 
 import type * as kit from '../../../src/kit/index.ts'
 import { noIncidents } from '../../../src/kit/index.ts'

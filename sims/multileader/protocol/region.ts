@@ -92,8 +92,8 @@ function onRequest(state: State, from: NodeId, request: Request, ctx: RegionCtx)
 }
 
 /**
- * Executes a request at most once. Declined requests are recorded too, because otherwise a late duplicate could succeed
- * after the client was told that the request was declined.
+ * Executes a request at most once. Declined requests are also recorded as executed, because otherwise a late duplicate
+ * could succeed after the client was told that the request was declined.
  */
 function executeOnce(state: State, request: Request, ctx: RegionCtx): void {
   const { id, client, op, key, arg } = request
@@ -135,7 +135,7 @@ function onWrites({ memory }: State, from: NodeId, { type, writes }: Replicate, 
       const before = cellOf(memory.data, write.key)
       apply(memory, write, ctx)
       count++
-      // A repair can contain thousands of writes, so emit a note only for the last one.
+      // An anti-entropy repair can contain thousands of writes, so emit a note only for the last write.
       if (ctx.isRecorded && write === writes.at(-1)) noteResolution(before, write, memory, ctx)
     } else {
       ctx.note('gap', from)
@@ -172,7 +172,10 @@ function sendDigest({ vector }: RegionMemory, peers: readonly NodeId[], ctx: Reg
   for (const peer of peers) ctx.send(peer, digest)
 }
 
-/** The log is in a causal order, so the receiver can apply the reply from first to last. */
+/**
+ * Replies to an anti-entropy digest with the writes that the sender lacks. The log is in causal order, so the sender
+ * can apply those writes from first to last.
+ */
 function onDigest({ disk: { log }, memory }: State, from: NodeId, vector: Vector, ctx: RegionCtx): void {
   const count = countMissing(vector, memory.vector)
   const missing: Write[] = []

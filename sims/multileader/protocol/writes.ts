@@ -25,13 +25,15 @@ export interface Write extends Task {
   readonly id: number
   /** The region that accepted the write. A region that loses its disk restarts as a new actor, such as "EU@1200". */
   readonly actor: string
-  /** The write's sequence number within its actor, starting at 1. */
+  /** The write's sequence number among its actor's writes, starting at 1. */
   readonly seq: number
   readonly wallUs: number
   readonly lamport: number
   /** The actor's vector clock, including this write. */
   readonly vector: Vector
-  /** The whole value that the actor computed. CRDTs ignore it and apply the operation instead. */
+  /**
+   * The key's complete new value, as computed by the actor. CRDTs ignore this value and apply the operation instead.
+   */
   readonly value: Value
 }
 

@@ -1,4 +1,4 @@
-// A counter CRDT never loses an update, but it cannot enforce a lower bound. Enforcing one requires coordination.
+// A counter CRDT never loses an update, but it cannot enforce a lower bound. Enforcing a bound requires coordination.
 
 import {
   clientRows,

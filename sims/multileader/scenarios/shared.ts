@@ -48,7 +48,7 @@ export function partition(atMs: number): kit.Intervention {
   })
 }
 
-/** Restricts the steps to runs that use this conflict resolution strategy and violate no guarantee. */
+/** Restricts the lesson steps to runs that use this conflict resolution strategy and violate no guarantee. */
 export function onlyWithResolution(resolution: Resolution, beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({
     ...beat,
@@ -109,7 +109,6 @@ export function ifRegionsHold<Moment extends kit.NarratedMoment>(
   return moment !== null && shows('EU', eu) && shows('US', us) ? moment : null
 }
 
-/** The later of two moments, if both happened. */
 export function laterMoment<Moment extends kit.NarratedMoment>(
   a: Moment | null,
   b: Moment | null,

@@ -81,8 +81,9 @@ function listWrites({ disk, memory }: Region, key: string): Write[] {
 }
 
 /**
- * Under last write wins, regions list writes by timestamp and not by arrival, so that a late old write does not hide
- * the write that beat it. The write that was discarded last comes first, because the status line names it.
+ * Under last-write-wins (LWW), a region's card lists writes by timestamp and not by arrival, so that an old write that
+ * arrives late does not hide the newer write that won. The most recently discarded write comes first, because the
+ * status line mentions it.
  */
 function rankLosers(writes: readonly Write[], memory: RegionMemory): readonly Write[] {
   if (!isLastWriteWins(memory.resolution)) return writes
@@ -153,7 +154,7 @@ function regionsLacking(write: Write, { observed }: Cluster): kit.NodeId[] {
 
 function describeStatus(node: Region, cluster: Cluster): string | null {
   if (cluster.observed === null) return describeMerge(node, cluster)
-  // Regions do not track what their peers have, so the comparison comes from the observer.
+  // Regions do not track which writes their peers have, so the observer's state is used to compare regions.
   const { regions } = cluster.observed.truth
   const self = regions.find(({ id }) => id === node.id)!
   const gap = (origin: RegionRecord, peer: RegionRecord) =>

@@ -1,5 +1,6 @@
 // Checks the guarantees after every event. A value counts as chosen once a majority has durably accepted it in the same
-// ballot, even if no proposer finds out. It also counts as chosen once a proposer believes that it is.
+// ballot, even if no proposer finds out. A value also counts as chosen once any proposer believes that the value is
+// chosen.
 
 import * as kit from '../../../src/kit/index.ts'
 import { ALL_KEYS, type LogRecord, type ProposerMemory, type System } from '../system.ts'
@@ -15,7 +16,7 @@ interface Register {
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
   acknowledged: number[]
-  /** The trace row at which a client first received the register's value, or null if none has. */
+  /** The trace row at which a client first received the register's value, or null if no client has received it. */
   revealedRow: number | null
 }
 
@@ -42,7 +43,6 @@ export interface Truth {
    */
   written: Record<kit.NodeId, LogRecord[]>
   forgotten: Record<kit.NodeId, LogRecord[]>
-  /** The latest ballot of each proposer. */
   ballots: Record<kit.NodeId, number>
   /**
    * The registers with recent trouble, newest first. Trouble means that a proposal was preempted, was resent, or had to

@@ -35,8 +35,8 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
     else if (message.type === 'Query') onQuery(memory, from, message, ctx)
   },
   onTimer() {},
-  // This handler is empty, but it must exist so that the observer runs after a sync. A value is chosen when it becomes
-  // durable, and the engine calls the observer only after a handler has run.
+  // This handler is empty, but it must exist so that the observer runs after a sync. A value is chosen when its
+  // acceptance becomes durable, and the engine calls the observer only after a handler has run.
   onSynced() {},
 }
 
@@ -97,7 +97,9 @@ function persist(memory: AcceptorMemory, record: LogRecord, ctx: AcceptorCtx): v
   if (ctx.broken.skipsFsync !== true) ctx.sync()
 }
 
-/** Applies a log record to the in-memory state. Accepting a ballot also promises it. */
+/**
+ * Applies a log record to the in-memory state. Accepting a proposal also counts as a promise for the proposal's ballot.
+ */
 function index(memory: AcceptorMemory, { key, ballot, value }: LogRecord): void {
   memory.promised[key] = Math.max(memory.promised[key] ?? 0, ballot)
   memory.highestPromised = Math.max(memory.highestPromised, ballot)

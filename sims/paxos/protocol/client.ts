@@ -45,7 +45,7 @@ export const client = kit.retryingClient<System, Task>({
 
 /**
  * Generates an operation on a shared register. All clients move to a new register once per think time, so they often
- * compete for the same one.
+ * compete for the same register.
  */
 function drawSharedTask(memory: ClientMemory, ctx: Ctx<object>): Task {
   const { workloadEveryUs } = ctx.settings
@@ -77,7 +77,10 @@ function proposerAfter(id: kit.NodeId, proposers: readonly kit.NodeId[]): kit.No
   return proposers[(proposers.indexOf(id) + 1) % proposers.length]!
 }
 
-/** If another value was chosen instead of the one written, the reply still counts as a success and not as an error. */
+/**
+ * If a different value was chosen than the one that the client wrote, the reply still counts as a success and not as an
+ * error.
+ */
 export const isAnswer: kit.IsAnswer = ({ outcome, result }) => outcome === 'ok' || result !== null
 
 const checkKey: kit.FieldCheck = (key = 'x') =>

@@ -1,11 +1,12 @@
 // The proposer of single-decree Paxos (Lamport 2001, "Paxos Made Simple"), which is also the learner for its clients.
-// Phase 1: the proposer picks a ballot that no other proposer uses, and asks the acceptors to promise it.
-// Phase 2: with promises from a majority, it proposes the reported value with the highest ballot, or else its own.
-// Any two majorities share an acceptor, so once a value is chosen, every later ballot proposes that value. Progress is
-// not guaranteed: two proposers can preempt each other forever.
+// Phase 1: the proposer picks a ballot that no other proposer uses, and asks the acceptors to promise that ballot.
+// Phase 2: with promises from a majority, it proposes the reported value with the highest ballot, or its own value if
+// none was reported. Any two majorities share an acceptor, so once a value is chosen, every later ballot proposes that
+// value. Progress is not guaranteed: two proposers can preempt each other forever.
 //
-// With a stable leader (§3), one proposer runs phase 1 once for all registers and then needs only phase 2. The others
-// forward their writes to the owner of the highest ballot they know, and take over if it does not reply.
+// With a stable leader (§3), one proposer runs phase 1 once for all registers and then needs only phase 2. The other
+// proposers forward their writes to the owner of the highest ballot they know, and take over if that leader does not
+// reply.
 
 import { majoritySize, type NodeId, proposalToAdopt } from '../../../src/kit/index.ts'
 import {
@@ -66,7 +67,7 @@ export function quorumSize(acceptorCount: number, broken: ProposerCtx['broken'])
   return Math.max(1, majoritySize(acceptorCount) - (broken.quorumTooSmall === true ? 1 : 0))
 }
 
-/** The leader is the proposer that owns the highest ballot seen so far. Initially it is the first proposer. */
+/** The leader is the proposer that owns the highest ballot seen so far. Initially the first proposer is the leader. */
 export function leaderOf({ highestSeen }: ProposerMemory, proposers: readonly NodeId[]): NodeId {
   return proposers[Math.max(0, highestSeen - 1) % proposers.length]!
 }
@@ -261,7 +262,7 @@ function onRead(memory: ProposerMemory, client: NodeId, { n, key }: Read, ctx: P
 
 /**
  * Handles an acceptor's reply to a read. An accepted value is not necessarily chosen, so the proposer runs a ballot
- * with that value before it replies.
+ * with that value before replying to the client.
  */
 function onReport(
   memory: ProposerMemory,
@@ -300,8 +301,8 @@ function reply(to: NodeId, key: string, value: number | null, waiter: Waiter, ct
 }
 
 /**
- * Records the reply and returns its attempt. Returns null for a duplicate, or for a reply to an earlier ballot or
- * phase.
+ * Records an acceptor's reply and returns the attempt that the reply belongs to. Returns null for a duplicate, or for a
+ * reply to an earlier ballot or phase.
  */
 function countReply(
   { attempts }: ProposerMemory,

@@ -13,7 +13,7 @@ const bobPrepares = (story: Story) =>
   story.count('retries') > 0 ? null : findNote(story, 'prepares', { node: 'p2', ballot: 2 })
 const adopts = (story: Story) => findNote(story, 'adopts', { node: 'p2', value: 1 })
 
-/** Returns the moment of this fault if Alice's write was acknowledged before it, and null otherwise. */
+/** Returns the moment of this fault if Alice's write was acknowledged before the fault, and null otherwise. */
 function faultAfterAliceAck(story: Story, fault: string): kit.NarratedMoment | null {
   const moment = interventionAt(story, fault)
   return moment && (aliceAcknowledged(story)?.row ?? Infinity) < moment.row ? moment : null

@@ -1,6 +1,6 @@
 // Duelling proposers: two proposers that retry immediately keep preempting each other until one crashes. The variant
-// runs the same writes and the same crash with a stable leader, so the table shows both the benefit of a leader and the
-// cost of its failover.
+// runs the same writes and the same crash with a stable leader, so the trade-off table shows both the benefit of a
+// leader and the cost of a failover.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -20,7 +20,7 @@ function inDuel<Moment extends kit.NarratedMoment>(story: Story, moment: Moment 
 
 /**
  * Finds the moment at which the last of the acceptors rejects this ballot's Accept, having already promised the next
- * ballot. Returns null if that does not happen.
+ * ballot. Returns null unless all acceptors reject it.
  */
 function ballotPreemptedAt(story: Story, ballot: number): kit.NarratedMoment | null {
   const rejections = ['a1', 'a2', 'a3'].map((node) =>

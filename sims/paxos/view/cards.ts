@@ -50,8 +50,8 @@ function readLog(log: readonly LogRecord[]): AcceptorMemory {
 }
 
 /**
- * An acceptor does not know which value is chosen, so values are marked as chosen only if the observer's `truth` is
- * passed.
+ * An acceptor does not know which value is chosen, so its card marks a value as chosen only if the observer's `truth`
+ * argument is given.
  */
 export function acceptorCard(
   { disk: { log }, memory, syncedLengths }: Node<'acceptor'>,
@@ -92,8 +92,8 @@ export function acceptorCard(
 }
 
 /**
- * Formats the promise for the headline. The register's key is omitted if it does not fit; the status line still shows
- * it.
+ * Formats the promise for the card's headline. The register's key is omitted if the text would not fit; the status line
+ * still shows the key.
  */
 function formatPromise(key: string, promised: number): string | null {
   if (promised === 0) return null
@@ -102,8 +102,8 @@ function formatPromise(key: string, promised: number): string | null {
 }
 
 /**
- * Describes an acceptor's promises, which are per register. The previous register's promise is mentioned too if it is
- * higher than the one in the headline.
+ * Describes an acceptor's promises, which are per register. The previous register's promise is mentioned too if its
+ * ballot is higher than the ballot in the card's headline.
  */
 function describePromises(
   state: AcceptorMemory,

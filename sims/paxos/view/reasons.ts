@@ -60,8 +60,8 @@ function explainOwnFault(id: kit.NodeId, view: PictureView): string | null {
 }
 
 /**
- * Lists the proposer's other attempts, because its card shows only one attempt while the message arrows show all of
- * them.
+ * Lists the proposer's other attempts, because the proposer's card shows only one attempt while the message arrows show
+ * all attempts.
  */
 function explainParallel(
   id: kit.NodeId,

@@ -1,6 +1,6 @@
-// Checks each client result against the writes that were acknowledged before the request began. It determines how stale
-// the result is, whether it is older than an earlier result, and which guarantee is violated. Guarantees apply only to
-// operations that were actually served by full quorums, regardless of the settings.
+// Checks each client result against the writes that were acknowledged before the request began. The checks determine
+// how stale the result is, whether it is older than an earlier result, and which guarantee is violated. Guarantees
+// apply only to operations that were actually served by full quorums, regardless of the settings.
 
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
@@ -98,8 +98,8 @@ function createWriteRecord(
 }
 
 /**
- * The minimum number of replicas that a consistency level requires, or 0 if it allows a sloppy quorum. Deliberately
- * independent of the store's code, so that a store that misinterprets a level is caught.
+ * The minimum number of replicas that a consistency level requires, or 0 if the level allows a sloppy quorum. This
+ * function deliberately shares no code with the store, so that a store that misinterprets a level is caught.
  */
 function minReplicasFor(world: WorldView, level: Level, copies: number): number {
   if (level === 'all') return copies

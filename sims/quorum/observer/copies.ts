@@ -48,7 +48,7 @@ function conflictsIn(world: WorldView): ConflictMode {
   return world.settings.conflicts
 }
 
-/** Checks that a replica drops a version only in favor of one that supersedes it. */
+/** Checks that a replica drops a version only in favor of another version that supersedes it. */
 function checkForward(
   world: WorldView,
   view: NodeView<'replica'>,
@@ -143,7 +143,7 @@ function judgeLoss(
 /**
  * Classifies a write that was overwritten under last-write-wins (LWW). It is legitimate for the winner to be a
  * concurrent write, or a later write with an overlapping quorum. In any other case, the overwritten write counts as
- * lost. The loss violates the guarantee only if an earlier write won even though the quorums overlapped.
+ * lost. The loss violates `noLostWrite` only if an earlier write won even though the quorums overlapped.
  */
 function checkLwwWinner(
   truth: Truth,
@@ -154,7 +154,8 @@ function checkLwwWinner(
   report: Report,
 ): void {
   const other = putOf(truth, winner)
-  // A version with a lower timestamp cannot have won the conflict, so the write itself must have been destroyed.
+  // If the surviving version has the lower timestamp, it cannot have won the conflict, so every copy of `put` must have
+  // been destroyed.
   if (compareByStamp(winner, put.version) < 0) markVanished(truth, world, put, text)
   if (other === undefined) return
   const isLater = isBefore(put, other)

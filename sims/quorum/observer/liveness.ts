@@ -76,7 +76,7 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
 
 /**
  * Finds the first home replica of the key that is stale, meaning that it has neither the given versions nor anything
- * that supersedes them. Returns null if there is none.
+ * that supersedes them. Returns null if no replica is stale.
  */
 function findStaleReplica(
   world: WorldView,

@@ -85,8 +85,8 @@ function findNewerEarlierReads(
 }
 
 /**
- * Whether the read is guaranteed to see this write. Both operations must have had full quorums, with R + W > N. If an
- * older write won by timestamp, this write must also have read its causal context from a quorum that overlaps the older
+ * Whether the read is guaranteed to see the write `put`. Both operations must have had full quorums, with R + W > N. If
+ * an older write won by timestamp, `put` must also have read its causal context from a quorum that overlaps the older
  * write's quorum.
  */
 function isFreshnessGuaranteed(truth: Truth, put: WriteRecord, { versions, backing }: Answer): boolean {

@@ -89,7 +89,7 @@ export interface Truth {
   shown: ReadRecord[]
   /** Acknowledged writes that have not been superseded by another acknowledged write. */
   live: WriteRecord[]
-  /** Acknowledged writes that vanished from every disk. A message in flight may still restore one. */
+  /** Acknowledged writes that vanished from every disk. A message in flight may still restore such a write. */
   vanished: WriteRecord[]
   conflictingReads: Incidents
   duties: RepairDeadline[]

@@ -1,6 +1,7 @@
 // Decides whether a read result or a replica reflects a write, meaning that it holds either the write or a version that
-// supersedes it. Under last-write-wins (LWW), any version with a higher timestamp counts. The exception is a version
-// that was acknowledged before the write began, because in that case an older write has wrongly won.
+// supersedes the write. Under last-write-wins (LWW), any version with a higher timestamp counts as superseding it. The
+// exception is a version that was acknowledged before the write began, because in that case an older write has wrongly
+// won.
 
 import { type ConflictMode, compareByStamp, covers, type Version } from '../protocol/versions.ts'
 import { isBefore, putOf, type Truth, type WriteRecord } from './truth.ts'
@@ -25,7 +26,7 @@ function isOlder(truth: Truth, version: Version, put: WriteRecord): boolean {
   return winner !== undefined && isBefore(winner, put)
 }
 
-/** Whether `versions` contains `version` or one that supersedes it. */
+/** Whether `versions` contains `version` itself or a version that supersedes it. */
 export function reflectsVersion(
   versions: readonly Version[],
   version: Version,

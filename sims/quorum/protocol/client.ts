@@ -25,7 +25,7 @@ import {
   valueText,
 } from './versions.ts'
 
-/** A client has no durable state. After a restart it is a new session with a new name. */
+/** A client has no durable state. After a restart, the client starts a new session with a new session name. */
 export type ClientDisk = Record<string, never>
 
 /** The causal context of a key: the writes seen, and their highest timestamp. */
@@ -34,15 +34,14 @@ interface KeyContext {
   readonly stamp: number
 }
 
-/** An operation for the client to run. */
 export interface Task {
   readonly op: 'read' | 'write'
   readonly key: string
   readonly value: Json
   readonly level: Level
   /**
-   * Set only for a write that merges siblings. It holds their combined causal context and the id of the read that
-   * returned them.
+   * Set only for a write that merges siblings. It holds the siblings' combined causal context and the id of the read
+   * that returned the siblings.
    */
   readonly merges: { readonly known: KeyContext; readonly read: number } | null
 }
@@ -88,7 +87,7 @@ export interface ClientMemory {
 type State = NodeState<ClientDisk, ClientMemory>
 type ClientCtx = Ctx<ClientDisk>
 
-/** The result recorded in the history for a refused request, to distinguish it from a timeout. */
+/** The result recorded in the history for a refused request, so that a refusal can be distinguished from a timeout. */
 export const REFUSED = 'refused'
 const EMPTY_CONTEXT: KeyContext = { seen: {}, stamp: 0 }
 

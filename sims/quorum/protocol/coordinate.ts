@@ -1,10 +1,11 @@
 // The coordinator role (Dynamo §4.5). The coordinator sends a request to the key's N replicas and replies to the client
-// once enough have responded. Fallback nodes replace replicas that do not respond (§4.6). A read stores its result on
-// enough replicas before it replies (write-back: Attiya, Bar-Noy and Dolev), so that no later read returns an older
-// value.
+// once enough have responded. Fallback nodes replace replicas that do not respond (§4.6). For a read, the coordinator
+// stores the result on enough replicas before replying (write-back: Attiya, Bar-Noy and Dolev), so that no later read
+// returns an older value.
 //
-// A request is `reading` until R replicas have replied. With write-back, it is then `writing` until W have stored the
-// result. Once `done`, it only waits for late replicas in order to repair them. A put starts at `writing`.
+// A request is `reading` until R replicas have replied. With write-back, it is then `writing` until W replicas have
+// stored the result. Once the request is `done`, the coordinator only waits for late replicas in order to repair them.
+// A put starts at `writing`.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Get, Put, ReadReply, WriteReply } from './messages.ts'
@@ -91,7 +92,6 @@ export function onReadReply(state: State, from: NodeId, m: ReadReply, ctx: Quoru
   if (!Object.hasOwn(request.heard, from)) recordReadReply(state, request, from, m.versions, ctx)
 }
 
-/** Records a node's reply to a read, and advances the request. */
 export function recordReadReply(
   state: State,
   request: Request,
@@ -157,7 +157,6 @@ function finishReading(state: State, request: Request, needs: QuorumSizes, ctx: 
   if (ctx.broken.unawaitedWriteBack === true) finish(request, needs, ctx)
 }
 
-/** Marks the request as done and replies to the client. */
 export function finish(request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   request.stage = 'done'
   if (request.kind === 'get') replyToGet(request, needs, ctx)

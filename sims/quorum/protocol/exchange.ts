@@ -69,7 +69,7 @@ function sendEntries(data: Data, path: string, to: NodeId, isBack: boolean, ctx:
   ctx.send(to, { type: 'Exchange', path, isBack, entries })
 }
 
-/** Merges the received entries, and replies with this node's entries if the sender is missing any. */
+/** Merges the received entries, and replies with this node's entries if the sender is missing any of them. */
 export function onExchange(state: State, from: NodeId, m: Exchange, ctx: QuorumCtx): void {
   for (const { key, versions } of m.entries) store(state, key, versions, 'exchange', from, ctx)
   persist(ctx)

@@ -1,6 +1,6 @@
 // Merkle trees for anti-entropy (§4.7). The root has four children with four leaves each, and the low bits of a key's
-// hash select its leaf. If two nodes have the same hash for a subtree, they hold the same data there and need not
-// exchange it.
+// hash select its leaf. If two replicas have the same hash for a subtree, they hold the same data in that subtree and
+// need not exchange it.
 
 import { hashOf } from './ring.ts'
 import type { Version } from './versions.ts'
@@ -15,7 +15,6 @@ export function isLeaf(path: string): boolean {
   return path.length === DEPTH
 }
 
-/** The paths of a subtree's children. */
 export function childrenOf(path: string): readonly string[] {
   return DIGITS.map((digit) => `${path}${digit}`)
 }
@@ -47,7 +46,10 @@ export function hashesUnder(
   return sums
 }
 
-/** Hashes a key and its versions. Fingerprints are summed, so those of similar keys must be uncorrelated. */
+/**
+ * Hashes a key and its versions into a fingerprint. A subtree's hash is the sum of its keys' fingerprints, so the
+ * fingerprints of similar keys must be uncorrelated.
+ */
 export function fingerprintOf(key: string, versions: readonly Version[]): number {
   return versions.reduce(
     (hash, { writer, n, stamp }) => mixBits(hash ^ hashOf(`${writer}:${n}:${stamp}`)),

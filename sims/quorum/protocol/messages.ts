@@ -97,7 +97,7 @@ export interface Write extends VersionSummary {
   readonly versions: readonly Version[]
 }
 
-/** A in the WARS model: acknowledges that a write is on disk. */
+/** The "A" message of the WARS model: acknowledges that a write is on disk. */
 export interface WriteReply {
   readonly type: 'WriteReply'
   readonly request: number

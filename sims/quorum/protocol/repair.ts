@@ -6,7 +6,7 @@ import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 import { sendWrite } from './writes.ts'
 
-/** Repairs every home replica whose reply was missing some of the newest versions. */
+/** Repairs every home replica whose read reply was missing some of the newest versions. */
 export function repair(state: State, request: Request, ctx: QuorumCtx): void {
   if (ctx.broken.noReadRepair === true) return
   const { conflicts } = ctx.settings

@@ -1,5 +1,5 @@
 // Key placement (Dynamo §4.2, §4.3). Nodes form a ring in topology order, and a key is stored on the N nodes starting
-// at its position. The nodes after those are fallbacks for unreachable replicas (§4.6).
+// at the key's position. The remaining nodes are fallbacks for unreachable replicas (§4.6).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
@@ -11,7 +11,8 @@ export function hashOf(text: string): number {
 }
 
 /**
- * The ring, rotated to start at the key's position. The first N nodes are its home replicas and the rest are fallbacks.
+ * The ring, rotated to start at the key's position. The first N nodes are the key's home replicas and the rest are
+ * fallbacks.
  */
 function ringFromKey(ring: readonly NodeId[], key: string): readonly NodeId[] {
   const place = hashOf(key) % ring.length

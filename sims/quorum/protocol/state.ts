@@ -75,7 +75,7 @@ export function versionsAt({ data }: Disk, key: string): readonly Version[] {
   return Object.hasOwn(data, key) ? data[key]! : NO_VERSIONS
 }
 
-/** The quorum sizes of an operation. If `isStrict`, only the key's home replicas count toward them. */
+/** The quorum sizes of an operation. If `isStrict`, only the key's home replicas count toward a quorum. */
 export interface QuorumSizes {
   readonly copies: number
   readonly r: number
@@ -120,7 +120,6 @@ export function fallbackNodesOf(ctx: QuorumCtx, key: string): readonly NodeId[] 
   return fallbackNodesFor(ringOf(ctx), key, quorumSizesIn(ctx, 'default').copies)
 }
 
-/** Summarizes versions as scalars, for display. */
 export function summarizeVersions(versions: readonly Version[]): VersionSummary {
   const newest = versions.length === 0 ? null : [...versions].sort(compareByStamp).at(-1)!
   return { shows: versionsText(versions), stamp: newest?.stamp ?? 0, writer: newest?.writer ?? '' }

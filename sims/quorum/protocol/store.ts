@@ -1,5 +1,6 @@
-// The replica role: a node stores versions, serves reads, and holds hints for other nodes until they return. Its
-// replies reflect only durable data, because each reply is held until all earlier disk syncs have completed.
+// The replica role: a node stores versions, serves reads, and holds hints for other nodes until those nodes are
+// reachable again. A replica's replies reflect only durable data, because each reply is held until all earlier disk
+// syncs have completed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Read, Write, WriteReason, WriteReply } from './messages.ts'
@@ -93,7 +94,10 @@ export function storeHint(
   if (hints.length === 0) ctx.setTimer('handoff', HANDOFF_EVERY_US)
 }
 
-/** Sends every hint to its owner. A hint is retained until the owner has it on disk. */
+/**
+ * Sends every hint to its owner, the replica that the write was intended for. A hint is retained until the owner has
+ * the write on disk.
+ */
 export function onHandoffTimer(state: State, ctx: QuorumCtx): void {
   const { hints } = state.disk
   if (hints.length === 0) return

@@ -22,7 +22,10 @@ export function tallyWrites({ stored, kept }: Request): Tally {
   return { home: Object.keys(stored).length, standIns }
 }
 
-/** The read quorum R. With `quorumsMiss`, it is lowered so that it need not overlap a write quorum. */
+/**
+ * The read quorum R. If the `quorumsMiss` bug is enabled, R is lowered so that a read quorum need not overlap a write
+ * quorum.
+ */
 export function readsNeeded({ copies, r, w }: QuorumSizes, ctx: QuorumCtx): number {
   return ctx.broken.quorumsMiss === true ? Math.max(1, Math.min(r, copies - w)) : r
 }

@@ -1,6 +1,6 @@
 // Handles timeouts on the coordinator. The coordinator first tries fallback nodes in place of the replicas that have
-// not replied (§4.6). It then either rejects the request or replies with what it has, which is the CAP choice between
-// consistency and availability.
+// not replied (§4.6). It then either rejects the request or completes it with the replies received so far, which is the
+// CAP choice between consistency and availability.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { advance, finish, recordReadReply } from './coordinate.ts'
@@ -79,8 +79,8 @@ function hasAnyReply(request: Request): boolean {
 
 function storeRemainingHints(state: State, request: Request, ctx: QuorumCtx): void {
   const { home, asked, stored, kept, key, versions } = request
-  // If the coordinator is a home replica, it stores the write itself, even if it was not among the replicas picked for
-  // this request.
+  // If the coordinator is a home replica, it stores the write itself, even if the coordinator was not among the
+  // replicas picked for this request.
   if (home.includes(ctx.id)) sendWrites(state, request, [ctx.id], 'put', ctx)
   for (const owner of asked) {
     if (owner === ctx.id || Object.hasOwn(stored, owner) || Object.hasOwn(kept, owner)) continue

@@ -19,8 +19,8 @@ export interface Version {
   readonly writer: string
   readonly n: number
   /**
-   * The timestamp, which is one higher than the highest that the writer had seen. With `trustsClock`, it is the
-   * wall-clock time in µs instead.
+   * The timestamp, which is one higher than the highest timestamp that the writer had seen. With `trustsClock`, it is
+   * the wall-clock time in µs instead.
    */
   readonly stamp: number
   /** The writes that the writer had seen, including this one. */
@@ -95,7 +95,6 @@ function withVersion(
   return [...kept, version].sort(compareByStamp)
 }
 
-/** Whether `a` supersedes `b` or is the same version. */
 export function replaces(a: Version, b: Version, conflicts: ConflictMode): boolean {
   return conflicts === 'lww' ? compareByStamp(a, b) >= 0 : covers(a, b)
 }

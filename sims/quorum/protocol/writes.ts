@@ -1,4 +1,5 @@
-// Sends versions from a coordinator to the key's home replicas, which may include itself, and to fallback nodes.
+// Sends versions from a coordinator to the key's home replicas, which may include the coordinator itself, and to
+// fallback nodes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { WriteReason } from './messages.ts'
@@ -7,8 +8,8 @@ import { store, storeHint } from './store.ts'
 import type { Version } from './versions.ts'
 
 /**
- * Sends the request's versions to each node in `nodes` that has not acknowledged them yet. The coordinator stores its
- * own copy directly.
+ * Sends the request's versions to each node in `nodes` that has not acknowledged them yet. If the coordinator is in
+ * `nodes`, it stores the versions directly.
  */
 export function sendWrites(
   state: State,

@@ -1,6 +1,6 @@
 // R + W > N does not give linearizability. While a write has reached only one replica, a read that includes that
-// replica returns the new value, and a later read of the other two returns the old one. Quorum overlap covers only
-// completed writes.
+// replica returns the new value, and a later read of the other two replicas returns the old value. Quorum overlap
+// covers only completed writes.
 
 import {
   clientRows,
@@ -29,7 +29,7 @@ function isUnfinished(story: Story, row: Row): boolean {
   return isWaiting(operation(story, 'c1') ?? null, row)
 }
 
-/** The note at which n3 starts c3's read, if c2's read has completed and the write is still in progress. */
+/** The note at which n3 starts c3's read, if c2's read has completed and c1's write is still in progress. */
 function findSecondReadStart(story: Story): StoryNote<'coordinatesGet'> | null {
   const answeredRow = firstRead(story)?.completedRow ?? Number.POSITIVE_INFINITY
   return firstNoteAt(

@@ -1,6 +1,6 @@
-// Refutes "the A in CAP is uptime". One of three clients is partitioned with one node, while the other two are served
-// without interruption. Nearly every request succeeds, but the store is not available in the CAP sense, because a live
-// node rejected a request.
+// Refutes "the A in CAP is uptime". A partition isolates one client together with one node, while the other two clients
+// are served without interruption. Nearly every request succeeds, but the store is not available in the CAP sense,
+// because a live node rejected a request.
 
 import {
   between,

@@ -1,5 +1,5 @@
 // The "else" case of PACELC: latency versus consistency without any fault. The nodes are 40 ms apart. An operation that
-// waits for another node is slow but fresh, and one that does not is fast but may be stale.
+// waits for another node is slow but fresh, and an operation that does not wait is fast but may be stale.
 
 import {
   count,
@@ -24,7 +24,7 @@ const latencyOrInfinity = (asked: Operation | null) => tookUs(asked) ?? Number.P
 export const quickOrFresh: Scenario = {
   id: 'quorum/quick-or-fresh',
   sim: 'quorum',
-  // This lesson's read happens too late to be stale. Replaced by quorum/fast-or-consistent.
+  // This lesson is retired because its read happens too late to be stale. It was replaced by quorum/fast-or-consistent.
   isRetired: true,
   title: 'PACELC: nothing is broken. Why is it slow?',
   blurb: 'Three nodes, 40 ms apart, and no fault. One write, and then a read at another node.',

@@ -1,6 +1,6 @@
 // Sloppy quorums need not overlap. Two nodes acknowledge a write, but only one of them is a home replica. The other two
-// home replicas serve a read on the other side of the partition, so the read is stale although 2 + 2 > 3. The hint is
-// delivered after the heal.
+// home replicas serve a read on the other side of the partition, so the read is stale although R + W > N (2 + 2 > 3).
+// The fallback node delivers its hint after the partition heals.
 
 import {
   between,

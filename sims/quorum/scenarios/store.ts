@@ -16,7 +16,6 @@ import { preferenceList } from '../protocol/ring.ts'
 import { resultOf, type Version } from '../protocol/versions.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
 
-/** Builds a topology of empty nodes and idle clients. */
 export function topology(nodes: number, clients: number): ScenarioNode[] {
   return preloadedTopology(nodes, clients, {})
 }
@@ -84,7 +83,6 @@ export function countCopies(story: Story, row: Row, key: string, value: Json): n
     .length
 }
 
-/** Whether the run uses N=3, R=2 and W=2. */
 export function isTwoOfThree({ settings }: Story): boolean {
   return settings.n === 3 && settings.r === 2 && settings.w === 2
 }

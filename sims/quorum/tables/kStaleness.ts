@@ -1,5 +1,5 @@
 // Measures k-staleness: how many versions behind a read is when read and write quorums are chosen at random and writes
-// do not propagate further. A read misses a write if their quorums do not overlap. It misses each earlier write
+// do not propagate further. A read misses a write if their quorums do not overlap. The read misses each earlier write
 // independently, with the same probability.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'

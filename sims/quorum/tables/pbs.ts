@@ -70,8 +70,8 @@ const CONSISTENT: readonly (readonly [profile: Profile, afterMs: number, percent
   ['ssd', 5, 100],
   ['disk', 0, 43.9],
   ['disk', 10, 92.5],
-  // The paper gives 3.35 as the Pareto shape of YMMR write latency, but its simulator used 3.5. The published figure
-  // comes from 3.5.
+  // The paper gives 3.35 as the Pareto shape of YMMR write latency, but the paper's simulator used 3.5. The published
+  // percentage was computed with 3.5.
   ['ymmr', 0, 89.3],
   ['ymmr', 10, 93.9],
 ]
@@ -155,7 +155,7 @@ function* latencyRows(profile: Profile, { trials, more }: Effort): Generator<Tab
     const name = `${NAMES[profile]} R=${r} W=${w}`
     const stale = behind.filter((versions) => versions > 0).length / behind.length
     yield latencyRow(`${name}: 99.9 % of reads within`, readsUs, readMs, 0.03)
-    // Profiles with a heavier write latency tail get a wider tolerance, because their published figures are less
+    // Profiles with a heavier write latency tail get a wider tolerance, because their published latencies are less
     // precise.
     yield latencyRow(`${name}: 99.9 % of writes within`, writesUs, writeMs, profile === 'ssd' ? 0.03 : 0.06)
     const isAtOnce = tMs === 0

@@ -1,6 +1,6 @@
 // Measures the store as a black box. Each trial is a write, a pause and a read; extra writes or reads follow, to sample
 // the latency tail. A single probe client next to the coordinator records the results. There is no other activity, so
-// each trial matches the model in the papers.
+// each trial matches the model of Bailis et al.
 
 import type { NetworkOptions } from '../../../src/engine/network.ts'
 import {
@@ -34,7 +34,7 @@ export interface Experiment {
   readonly legs: (from: NodeId, to: NodeId) => Readonly<Record<string, Distribution>>
 }
 
-/** Results in the order measured. Times are in µs. */
+/** Results in the order measured. Latencies are in µs. */
 export interface Measurements {
   readonly writesUs: readonly number[]
   readonly readsUs: readonly number[]

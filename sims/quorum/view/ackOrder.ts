@@ -1,4 +1,5 @@
-// Determines the order in which clients saw writes acknowledged. It can differ from the order of their version numbers.
+// Determines the order in which clients saw writes acknowledged. That order can differ from the order of the writes'
+// version numbers.
 
 import type { Version } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'

@@ -9,8 +9,8 @@ import type { NodeView, PictureView } from '../system.ts'
 const MAX_VALUE_LENGTH = 4
 
 /**
- * The request to display: the oldest one that is waiting for a quorum. If there is none, the latest completed request
- * that is still collecting late replies.
+ * The request to display: the oldest request that is waiting for a quorum or, failing that, the latest completed
+ * request that is still collecting late replies.
  */
 export function shownRequest({ memory }: NodeView<'replica'>): Request | null {
   return memory?.requests.find(({ stage }) => stage !== 'done') ?? memory?.requests.at(-1) ?? null
@@ -36,7 +36,8 @@ function drawReply(request: Request, id: NodeId): PartValue {
   const versions = request.heard[id]
   if (versions === undefined) return { text: id, state: 'pending' }
   const value = versions.length === 0 ? '–' : versionsText(versions)
-  // Hide the values once the client has its reply, because read repair then overwrites the replies in memory.
+  // Hide the replicas' values once the client has its reply, because read repair then overwrites the coordinator's
+  // record of what each replica returned.
   const hidesValue = request.stage === 'done' || value.length > MAX_VALUE_LENGTH
   return { text: hidesValue ? id : `${id}:${value}`, state: 'committed' }
 }

@@ -102,8 +102,8 @@ function cell(
 }
 
 /**
- * The cell's tag. With several versions it is the sibling count ("2×"). With one version it is the timestamp in
- * last-write-wins mode, and the write's name in other modes.
+ * The label of a table cell. With several versions, the label is the sibling count ("2×"). With one version, it is the
+ * timestamp in last-write-wins mode, and the write's id (such as "c1:3") in other modes.
  */
 function tagOf(versions: readonly Version[], conflicts: ConflictMode): string {
   const [first] = versions

@@ -78,7 +78,6 @@ function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>
   }).length
 }
 
-/** The maximum number of siblings that any replica stores for one key. */
 function maxSiblings(replicas: readonly NodeView<'replica'>[]): number {
   const counts = replicas.flatMap(({ disk }) =>
     Object.values(disk.data).map((versions) => (versions.length > 1 ? versions.length : 0)),

@@ -110,7 +110,7 @@ function explainUnusedFallback(id: string, view: PictureView): string | null {
     .slice(-RECENT_OPERATIONS)
     .findLast((each) => each.level === undefined && isJustRefused(each, view))
   if (refused === undefined || whenCutOff !== 'refuse') return null
-  // A request at level “any” does use a fallback node.
+  // Skip the explanation if there was a recent request at level “any”, because such a request does use a fallback node.
   const isRecentAtAny = ({ level, completedUs }: Operation) =>
     level === 'any' && view.nowUs - (completedUs ?? view.nowUs) <= READ_SHOWN_US
   if (view.history.slice(-RECENT_OPERATIONS).some(isRecentAtAny)) return null
@@ -153,8 +153,8 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
 }
 
 /**
- * Explains a recent rejection. The text remains after the client's next request succeeds, so it names the request and
- * its time.
+ * Explains a recent rejection. The explanation stays visible after the client's next request succeeds, so it says which
+ * request was rejected and when.
  */
 function explainRefusal(id: string, view: PictureView): string | null {
   const request = view.history

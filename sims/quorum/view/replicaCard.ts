@@ -22,11 +22,10 @@ export type Replica = PictureView['nodes'][number] & { readonly process: 'replic
 
 export interface Cluster extends Pick<PictureView, 'settings' | 'broken' | 'nowUs'> {
   readonly ring: readonly NodeId[]
-  /** Maps each key to its newest versions on any disk. Empty when a card may show only what its node knows. */
+  /** Maps each key to its newest versions on any disk. Empty when a card may show only its node's local state. */
   readonly newest: ReadonlyMap<string, readonly Version[]>
   /** Whether `own` was acknowledged after `winner` but loses to it under last-write-wins. */
   readonly isOutranked: (own: Version, winner: Version) => boolean
-  /** The key of the latest operation. */
   readonly activeKey: string | undefined
   /** A recently lost acknowledged write, or null. */
   readonly loss: { readonly key: string; readonly text: string } | null

@@ -1,6 +1,7 @@
 // Fault plan: the leader is partitioned from the other servers but not from its clients, and another server starts an
-// election as early as possible. One client writes to the new leader, and others then read from the old one. The old
-// leader may reply only if a majority has confirmed its leadership, or if its lease prevents the others from voting.
+// election as early as possible. One client writes to the new leader, and other clients then read from the old leader.
+// The old leader may reply only if a majority has confirmed its leadership, or if its lease prevents the other servers
+// from voting.
 
 import { cutOutboundLinks, oneWay } from '../../../src/kit/chaos/partitions.ts'
 import {
@@ -46,8 +47,8 @@ export const deposedLeader: FaultPlan = {
 }
 
 /**
- * Optionally partitions a minority of followers from the leader ahead of the main partition, either shortly before it
- * or from the start of the leadership. Those followers are then already free to vote.
+ * Optionally partitions a minority of followers from the leader, either shortly before the main partition or as soon as
+ * the leader is elected. Those followers are already free to vote when the main partition begins.
  */
 function partitionMinorityEarly(dice: RandomSource, target: Target, outage: Outage): readonly Step[] {
   const { leader, others, fromUs, cutUs, healUs } = outage
@@ -60,7 +61,7 @@ function partitionMinorityEarly(dice: RandomSource, target: Target, outage: Outa
   return dice.pick([[], [lost(latelyUs, others.slice(0, half))], [lost(fromUs, others.slice(-half))]])
 }
 
-/** Delays replies to the leader, so that the acknowledgements it receives are old. */
+/** Delays the followers' replies, so that acknowledgements are already old when they reach the leader. */
 function delayReplies(dice: RandomSource, target: Target, { leader, others, fromUs, healUs }: Outage): Step {
   const { electionMinUs } = target.settings
   const us = dice.integer(Math.floor(electionMinUs / 4), electionMinUs)

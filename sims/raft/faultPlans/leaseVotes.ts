@@ -1,7 +1,7 @@
 // Fault plan for lease safety, which relies on followers not voting while they hear from their leader. The leader's
 // messages are blocked for about one election timeout. One follower, with a slow disk, starts an election. The other
 // followers send pre-vote requests and then hear from the leader again, and the leader renews its lease. The pre-vote
-// replies arrive only after that, with a higher term, and must not free those followers to vote.
+// replies arrive only after the renewal. They carry a higher term, but must not free those followers to vote.
 
 import { cutOutboundLinks } from '../../../src/kit/chaos/partitions.ts'
 import { isolateFromServers, type RandomSource, type Step } from '../../../src/kit/index.ts'

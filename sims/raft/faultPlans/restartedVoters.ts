@@ -1,6 +1,6 @@
-// Fault plan: two servers campaign in the same term. The winner cannot announce its victory, and all its voters
-// restart. The other candidate then reaches those voters and requests their votes, so they must remember how they
-// voted.
+// Fault plan: two servers campaign in the same term. The winner cannot announce its victory, and all servers that voted
+// for it restart. The other candidate then reaches those voters and requests their votes, so the voters must remember
+// how they voted.
 
 import { cutOutboundLinks } from '../../../src/kit/chaos/partitions.ts'
 import { isolateFromServers, type RandomSource, type Step } from '../../../src/kit/index.ts'

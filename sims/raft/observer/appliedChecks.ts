@@ -21,7 +21,7 @@ export function onApplied(
   report: Report,
 ): void {
   const { disk } = view
-  // Skip entries covered by an installed snapshot, which were not applied individually.
+  // Skip entries covered by an installed snapshot, because the server did not apply those entries individually.
   const before = Math.max(memo.lastApplied, compactedIndex(disk))
   const { lastApplied } = view.memory
   const known = state.committed.length
@@ -57,8 +57,8 @@ function checkStateMachineSafety(
 }
 
 /**
- * Checks that each newly written key has the value expected after the last entry applied to it. The state machine can
- * be wrong even if the log is right.
+ * Checks that each newly written key has the value that its last applied entry should have produced. The state machine
+ * can be wrong even if the log is right.
  */
 function checkMachine(state: Truth, view: RunningServer, before: number, report: Report): void {
   const { lastApplied } = view.memory
@@ -71,7 +71,10 @@ function checkMachine(state: Truth, view: RunningServer, before: number, report:
   }
 }
 
-/** Skips entries that must not be executed. Duplicate requests are covered by the exactly-once check. */
+/**
+ * Checks the value of the key that the entry at `index` wrote. Entries that must not be executed are skipped, and
+ * duplicate requests are covered by the exactly-once check.
+ */
 function checkKey(state: Truth, view: RunningServer, index: number, report: Report): void {
   const { entry, isExecuted, value } = state.committed[index - 1]!
   if (!isExecuted) return
@@ -87,8 +90,8 @@ function checkKey(state: Truth, view: RunningServer, index: number, report: Repo
 }
 
 /**
- * After a snapshot is installed, checks that every key has the value produced by the committed entries up to that
- * index.
+ * After a snapshot is installed, checks that every key has the value produced by the committed entries up to the
+ * server's `lastApplied`.
  */
 function checkValues({ latest, committed }: Truth, { id, memory }: RunningServer, report: Report): void {
   for (const key of new Set([...Object.keys(latest), ...Object.keys(memory.machine.values)])) {

@@ -58,8 +58,8 @@ function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory
 }
 
 /**
- * Checks that the key held the returned value at log index `floor` or later. `floor` is the index of the key's latest
- * command that any client had seen when the read began.
+ * Checks that the key held the returned value at log index `floor` or later. `floor` is the index of the latest command
+ * on this key that any client had seen when the read began.
  */
 function checkFreshRead(
   state: Truth,

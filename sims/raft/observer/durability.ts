@@ -82,7 +82,10 @@ function currentLeader(state: Truth, { nodes }: WorldView): ServerView | null {
 
 type WriteId = Pick<Entry, 'clientId' | 'sequenceNum'>
 
-/** The write's log index. Returns 1 if no log contains it any more, so that any snapshot is assumed to include it. */
+/**
+ * The write's log index. Returns 1 if no log contains the write any more, so that any snapshot is assumed to include
+ * the write.
+ */
 function findIndex({ executed, hasDiverged }: Truth, world: WorldView, id: WriteId): number {
   const session = executed[id.clientId]
   if (!hasDiverged && session?.sequenceNum === id.sequenceNum) return session.index

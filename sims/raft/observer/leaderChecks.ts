@@ -1,5 +1,5 @@
-// Checks on leaders: there is at most one per term, it has every committed entry, and it never removes an entry from
-// its log.
+// Checks on leaders: there is at most one leader per term, a leader has every committed entry, and a leader never
+// removes an entry from its log.
 
 import { toScalar } from '../protocol/apply.ts'
 import { isRunning } from '../protocol/state.ts'
@@ -23,8 +23,8 @@ export function onElected(state: Truth, view: ServerView, report: Report): void 
 }
 
 /**
- * Checks that the leader has the entries committed in lower terms. By Log Matching, checking the last of them is
- * sufficient.
+ * Checks that the leader has the entries committed in lower terms. By Log Matching, checking the last of those entries
+ * is sufficient.
  */
 function checkLeaderCompleteness(state: Truth, view: ServerView, report: Report): void {
   const term: number = view.disk.currentTerm

@@ -25,8 +25,8 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
   state.nextLookUs = world.nowUs + CHECK_INTERVAL_US
   state.patience = extendTimeouts(state.patience, withMaxLatency(world).settings)
   const leader = leaderIn(world)
-  // A leader may have stepped down in the current event, which the memos do not reflect yet. Skip the election check in
-  // that case.
+  // A leader may have stepped down in the current event, before the observer's record of that server has been updated.
+  // Skip the election check in that case.
   if (leader === null && !state.servers.some((memo) => memo?.leads)) checkElectsLeader(state, world, report)
   checkTransfer(state, world, report)
   for (const [i, memo] of state.servers.entries()) {
@@ -56,7 +56,6 @@ function extendTimeouts(
   }
 }
 
-/** The running leader with the highest term, or null. */
 function leaderIn({ nodes }: WorldView): RunningServer | null {
   let leader: RunningServer | null = null
   for (const node of nodes) {
@@ -67,8 +66,8 @@ function leaderIn({ nodes }: WorldView): RunningServer | null {
 }
 
 /**
- * Checks that a lagging server makes progress: it applies entries, receives more of a snapshot, or the leader lowers
- * its nextIndex for it.
+ * Checks that a lagging server makes progress: the server applies entries or receives more of a snapshot, or the leader
+ * lowers that server's nextIndex.
  */
 function checkProgress(
   state: Truth,

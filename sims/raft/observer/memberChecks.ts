@@ -66,8 +66,8 @@ export function checkDeposed(
 }
 
 /**
- * Checks that a leader leaves a committed joint configuration. Only a leadership transfer can delay that step, so there
- * is no grace period.
+ * Checks that a leader moves to the final configuration once the joint configuration is committed. Only a leadership
+ * transfer can delay that move, so there is no grace period.
  */
 export function checkLeavesJoint(
   { id, disk, memory }: RunningServer,
@@ -85,8 +85,8 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
   // A transfer without an operator can only have been triggered by a full disk.
   if (transfer?.isSent === true && transfer.operator === null)
     state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
-  // If TimeoutNow was sent to a lagging target, keep that record for checking, even if the operator has since retried
-  // the transfer.
+  // If TimeoutNow was sent to a lagging target, keep `state.handover` unchanged until it has been checked, even if the
+  // operator has since retried the transfer.
   if (transfer?.isSent !== true || state.handover?.isBehind === true) return
   const term: number = disk.currentTerm
   if (state.handover?.term !== term)
@@ -105,7 +105,7 @@ export function checkTransfer(state: Truth, world: WorldView, report: Report): v
   if (!isDecided && world.nowUs - sentUs < state.patience.progressUs) return
   state.handover = null
   if (world.faults.length > 0 || world.disturbedUs >= sentUs || whyMayStall(world.settings) !== null) return
-  // Skip the check if the target was removed, because that cancels the transfer.
+  // Skip the check if the transfer target was removed from the voters, because the removal cancels the transfer.
   const sender = state.servers[world.nodes.findIndex(({ id }) => id === from)]!
   if (!isBehind && !isVoter(sender.configuration, to)) return
   const { disk } = nodeNamed(world, to, 'server')

@@ -92,8 +92,8 @@ function watchServer(
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
-  // Check commits before updating the memo's configuration: a leader commits under the old configuration, and may
-  // append the next one in the same event.
+  // Check commits before updating `memo.configuration`: a leader commits under the old configuration, and may append
+  // the next configuration in the same event.
   if (lastApplied > memo.lastApplied && isRunning(view)) onApplied(state, world, view, memo, report)
   if (isAnew || isReconfigured(memo, disk, changedFrom)) {
     const configuration = configurationOf(view, world.nodes)

@@ -52,14 +52,14 @@ export interface ServerMemo {
   configuration: Configuration
   /** True once the server has had a lying-disk fault, after which it cannot know what is durable. */
   wasLiedTo: boolean
-  /** The terms of the entries after lastApplied. Earlier terms are in `Truth.committed`. */
+  /** The terms of the log entries after lastApplied. The terms of earlier entries are in `Truth.committed`. */
   tail: number[]
   replaced: ReplacedEntries | null
   /** The server's latest crash. Reset to null once its log changes or its applied index advances. */
   crash: CrashRecord<Entry> | null
   /**
-   * The state at the server's last observed progress: its lastApplied, the leader's lowest nextIndex for it, and the
-   * number of snapshot keys received.
+   * The state at the server's last observed progress: its lastApplied, the lowest nextIndex that the leader has had for
+   * this server, and the number of snapshot keys received.
    */
   progress: {
     readonly lastApplied: number
@@ -67,13 +67,16 @@ export interface ServerMemo {
     readonly received: number
     readonly sinceUs: number
   }
-  /** For a leader: the latest round that a majority acknowledged, and when that was first observed. */
+  /**
+   * For a leader: the latest heartbeat round that a majority acknowledged, and the time at which the observer first saw
+   * that acknowledgement.
+   */
   quorum: { readonly term: number; readonly round: number; readonly sinceUs: number }
   /** False if the server has been paused or slow, or has had a clock fault, since it became the leader. */
   keepsTime: boolean
   /**
-   * True if the server was slow and has not started an election since, so its timer may still be queued behind old
-   * messages.
+   * True if the server was slow and has not started an election since, so its election timeout may still be queued
+   * behind old messages.
    */
   mayBeBacklogged: boolean
 }
@@ -81,7 +84,7 @@ export interface ServerMemo {
 export interface ClientMemo {
   finished: number
   operation: number
-  /** The log index of the latest command on this key that any client had seen when the operation began. */
+  /** The log index of the latest command on the operation's key that any client had seen when the operation began. */
   floor: number
 }
 
@@ -108,7 +111,7 @@ export interface Truth {
   told: Record<string, number>
   /** The latest executed request of each client. */
   executed: Record<string, { readonly sequenceNum: number; readonly index: number }>
-  /** Registered sessions that have not expired, and the current time according to the log. */
+  /** Registered sessions that have not expired, and the current time according to the timestamps in the log. */
   sessions: Record<string, { readonly ttlUs: number; readonly activeUs: number }>
   timeUs: number | null
   /** A checksum of the sessions: the sum of the index of each session's latest entry. */
@@ -143,7 +146,7 @@ export interface Truth {
   wrong: WrongOperation[]
   /** The last time that a server became the leader or stopped being the leader. */
   reignUs: number
-  /** The time of the next liveness check, and the timeouts that it uses. */
+  /** The time of the next liveness check, and the timeouts that the check uses. */
   nextLookUs: number
   patience: LivenessTimeouts
 }

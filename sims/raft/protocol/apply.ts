@@ -38,8 +38,8 @@ export function applyCommitted(state: State, ctx: RaftCtx): void {
 }
 
 /**
- * Schedules compaction as a separate event, so that it is visible and a fault can be injected before it. Also called
- * when the disk is full, because no further entries are applied then.
+ * Schedules compaction as a separate event, so that compaction is visible and a fault can be injected just before it.
+ * This function is also called when the disk is full, because no further entries are applied then.
  */
 export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
   const { snapshotAfter } = ctx.settings

@@ -1,5 +1,5 @@
 // A Raft client (§8). It sends requests to the server that it believes is the leader, and follows redirects. Commands
-// carry a session name and a serial number, so that each takes effect once.
+// carry a session name and a serial number, so that each command takes effect once.
 
 import {
   type ClientDisk,
@@ -26,7 +26,6 @@ import {
 } from './operator.ts'
 import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
 
-/** An operation for the client to run. */
 interface Task {
   readonly op: 'read' | 'write' | 'cas' | 'append'
   readonly key: string
@@ -139,7 +138,6 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   return { f: task.op, key: task.key, value: historyValue(task) }
 }
 
-/** The value to record in the history. A cas records both the expected and the new value. */
 function historyValue({ op, value, expect }: Task): Json {
   return op === 'cas' ? [expect, value] : value
 }
@@ -173,7 +171,8 @@ function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx
 }
 
 /**
- * Adopts the newly registered session. If a retry opened a second session, that session is ignored and left to expire.
+ * Adopts the newly registered session. If a retry opened a second session, the second session is ignored and left to
+ * expire.
  */
 function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: ClientCtx): void {
   if (memory.session !== null) return ctx.note('replyIgnored', from, memory.sequenceNum)
@@ -197,7 +196,10 @@ function answerCode(op: Task['op'], response: Json): Reason {
   return op === 'cas' && response !== true ? 'casFailed' : `${op}Done`
 }
 
-/** The value to display on completion. The reply to a write carries no value, so the written one is used. */
+/**
+ * The value to display when the operation completes. The reply to a write carries no value, so the written value is
+ * displayed.
+ */
 function answeredValue({ op, value }: Task, { response }: ClientReply): Json {
   return op === 'write' ? value : response
 }

@@ -1,5 +1,5 @@
 // Cluster membership and quorums (§6; dissertation §4.1). A configuration is a log entry, and takes effect on a server
-// as soon as that server has it, committed or not.
+// as soon as the entry is in that server's log, committed or not.
 
 import type { NodeId, Plan } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './log.ts'
@@ -39,7 +39,7 @@ export function ownConfigurationAt(disk: Disk, upTo: number, ctx: RaftCtx): Conf
   return configurationAt(disk, upTo, initialVotersOf(ctx.plan, ctx.group('server')))
 }
 
-/** Updates the active configuration after a log change. Truncation can revert it to an earlier one. */
+/** Updates the active configuration after a log change. Truncating the log can restore an earlier configuration. */
 export function adoptConfiguration({ disk, memory }: State, ctx: RaftCtx): void {
   const latest = ownConfigurationAt(disk, lastLogIndex(disk), ctx)
   const next = ctx.broken.adoptsAtCommit === true ? ownConfigurationAt(disk, memory.commitIndex, ctx) : latest
@@ -131,7 +131,7 @@ export function isQuorumAlone({ memory: { configuration: members } }: State, ctx
 
 /**
  * Whether this server may start an election. A voter that is being removed may still campaign until it knows that its
- * removal is committed, because it may be the only server that can win (dissertation §4.2.2).
+ * removal is committed, because that voter may be the only server that can win (dissertation §4.2.2).
  */
 export function mayCampaign({ disk, memory }: State, ctx: RaftCtx): boolean {
   const { index } = memory.configuration
@@ -140,9 +140,9 @@ export function mayCampaign({ disk, memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * Whether a server with a replaced disk is excluded. It has lost its votes and acknowledged entries, so it must not
- * participate under its old id. In a cluster without spare servers no other id is available, so the server rejoins
- * despite the risk.
+ * Whether a server with a replaced disk is excluded from the protocol. Such a server has lost its votes and
+ * acknowledged entries, so it must not participate under its old id. In a cluster without spare servers no other id is
+ * available, so the server rejoins despite the risk.
  */
 export function isBarred(disk: Disk, { plan, broken }: Pick<RaftCtx, 'plan' | 'broken'>): boolean {
   return disk.isReplacement === true && plan.founders !== undefined && broken.sameNameNewDisk !== true

@@ -129,7 +129,7 @@ function sendVoteRequests(state: State, ctx: RaftCtx): void {
 
 /**
  * Handles a vote request. A server grants one vote per term, first come first served, and only to a candidate whose log
- * is at least as up-to-date as its own (§5.2, §5.4.1).
+ * is at least as up-to-date as the voter's log (§5.2, §5.4.1).
  */
 export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { currentTerm, votedFor } = state.disk
@@ -204,7 +204,7 @@ export function onRequestVoteReply(state: State, from: NodeId, m: RequestVoteRep
 /** Records a vote reply. Returns false if it adds no new information. */
 function recordVote(state: State, from: NodeId, voteGranted: boolean, ctx: RaftCtx): boolean {
   const { votes } = state.memory
-  // A granted vote is final, so a refusal that arrives after it is stale.
+  // A granted vote is final, so a later refusal from the same voter is stale.
   if (votes[from] === true || votes[from] === voteGranted) return false
   votes[from] = voteGranted
   ctx.note(voteGranted ? 'voteReceived' : 'voteDenied', from, ...tally(state, 'voters', ctx))
@@ -318,8 +318,8 @@ function hearsLeader(state: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * The reason code that explains why `hearsLeader` is true. The leader may be unknown, because a server forgets it after
- * a restart or on learning of a newer term.
+ * The reason code that explains why `hearsLeader` is true. The leader may be unknown, because a server forgets who the
+ * leader is after a restart or on learning of a newer term.
  */
 function leaderContactReason({ memory }: State): Reason {
   if (memory.role === 'leader') return 'leads'
@@ -345,10 +345,11 @@ export function ignoresVoteRequest(state: State, from: NodeId, m: RequestVote, c
 }
 
 /**
- * Whether to ignore a candidate that is a non-member with an outdated log. This closes a gap in §4.2.3: while there is
- * no leader, a member can adopt a removed server's higher term and then depose the next leader, repeatedly. Learners
- * always ignore such candidates, which could not get their vote anyway. Voters ignore them after the first disruption.
- * The log check still admits a new member that this server does not know about yet.
+ * Whether to ignore a candidate that is a non-member with an outdated log. Ignoring such candidates closes a gap in
+ * §4.2.3: while there is no leader, a member can adopt a removed server's higher term and then depose the next leader,
+ * repeatedly. Learners always ignore such candidates, because a learner would not vote for them anyway. A voter ignores
+ * them once a non-member's term has made it depose a leader. Because only outdated logs are ignored, a new member that
+ * this server does not know about yet can still be elected.
  */
 function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -367,7 +368,7 @@ function couldChangeTermOrVote({ disk }: State, m: RequestVote): boolean {
 
 /**
  * Whether servers ignore candidates while they hear from a leader (leader stickiness). CheckQuorum and leases require
- * it. With membership changes, it also blocks servers that never learned of their removal.
+ * stickiness. With membership changes, stickiness also blocks servers that never learned of their removal.
  */
 function hasLeaderStickiness({ memory }: State, ctx: RaftCtx): boolean {
   if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)

@@ -30,7 +30,7 @@ export function onAppendEntries(state: State, from: NodeId, m: AppendEntries, ct
 /** The consistency check: "contains an entry at prevLogIndex whose term matches prevLogTerm". */
 function isConsistent(state: State, m: AppendEntries, ctx: RaftCtx): boolean {
   const { disk } = state
-  // Compacted entries were committed, so they match those of every leader.
+  // Compacted entries were committed, so they match the entries in every leader's log.
   if (m.prevLogIndex < compactedIndex(disk)) return ctx.broken.refusesCovered !== true
   return m.prevLogIndex <= lastLogIndex(disk) && termAt(disk, m.prevLogIndex) === m.prevLogTerm
 }

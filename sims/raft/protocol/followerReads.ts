@@ -21,8 +21,8 @@ export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum
 }
 
 /**
- * Records the leader's read index. An index from any term is valid, because it was confirmed after the client began
- * this read.
+ * Records the leader's read index. An index from any term is valid, because the leader confirmed that index after the
+ * client began this read.
  */
 export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, ctx: RaftCtx): void {
   const { memory } = state

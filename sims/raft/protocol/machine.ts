@@ -15,7 +15,8 @@ interface Session {
 }
 
 /**
- * The serial number of each operator's latest leadership transfer. Stored as `$meta`, which the fingerprint excludes.
+ * The serial number of each operator's latest leadership transfer. These numbers are stored in `$meta`, which is
+ * excluded from the run's fingerprint (the hash of its events).
  */
 export interface TransferIds {
   readonly transfers: Readonly<Record<string, number>>
@@ -46,8 +47,8 @@ export function isWrite({ op }: Pick<Entry, 'op'>): boolean {
 }
 
 /**
- * Dissertation §6.3: a session is named after the index of its register entry. The "#" avoids collisions with client
- * ids.
+ * Dissertation §6.3: a session is named after the log index of the entry that registered it. The "#" avoids collisions
+ * with client ids.
  */
 export function sessionName(index: number): string {
   return `#${index}`
@@ -82,7 +83,6 @@ export function advanceTime(machine: Machine, timeUs: number): readonly string[]
   return expired
 }
 
-/** The key's value, or null if it has none. */
 export function valueAtKey(values: Readonly<Record<string, Json>>, key: string): Json {
   return Object.hasOwn(values, key) ? values[key]! : null
 }

@@ -1,7 +1,7 @@
 // Membership changes on the leader (dissertation chapter 4). An operator specifies the target membership, and the
-// leader reaches it one committed configuration at a time: new servers join as learners, catch up in rounds, and only
-// then become voters. A single server is added or removed with one entry (§4.1), and several at once with joint
-// consensus (§4.3).
+// leader moves toward that target one committed configuration at a time: new servers join as learners, catch up in
+// rounds, and only then become voters. A single server is added or removed with one entry (§4.1), and several at once
+// with joint consensus (§4.3).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Reason } from '../system.ts'
@@ -157,9 +157,9 @@ function endChange(state: State, change: Change, status: AdminReply['status'], c
 }
 
 /**
- * Whether the new servers have caught up (§4.2.1). A catch-up round ends when they have every entry that the leader had
- * at the start of the round. If the round took less than an election timeout, the servers count as caught up, because
- * little is left to send. If the leader abandons the change, they remain learners.
+ * Whether the new servers have caught up (§4.2.1). A catch-up round ends when the new servers have every entry that the
+ * leader had at the start of the round. If the round took less than an election timeout, they count as caught up,
+ * because few entries are left to send. If the leader abandons the change, the new servers remain learners.
  */
 function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
   const { disk, memory } = state

@@ -71,7 +71,7 @@ export interface AppendEntriesReply {
   readonly round: number
 }
 
-/** Figure 13: one chunk of a snapshot. Offsets count keys. */
+/** Figure 13: one chunk of a snapshot. `offset` is measured in keys, not bytes. */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot'
   readonly term: number
@@ -88,7 +88,7 @@ export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply'
   readonly term: number
   readonly lastIncludedIndex: number
-  /** Where the next chunk must begin. */
+  /** The offset at which the next chunk must begin. */
   readonly offset: number
   /** The index up to which the follower's log matches the leader's. It is 0 while the follower needs more chunks. */
   readonly matchIndex: number

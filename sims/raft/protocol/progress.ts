@@ -41,12 +41,12 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
   const progress = memory.progress[to]!
   const nextIndex = memory.nextIndex[to]!
   if (progress.mode === 'snapshot') return awaitInstall(state, to, progress, ctx)
-  // Pipelining has been turned off since the follower entered this mode.
+  // Return to probe mode if pipelining has been turned off since the follower entered replicate mode.
   if (progress.mode === 'replicate' && ctx.settings.pipelineDepth === 0)
     return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
   if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
-  // If the pipeline window is full, send an empty message. If the earlier messages were lost, the follower rejects it,
-  // which reveals the loss.
+  // If the pipeline window is full, send an empty message. If the earlier messages were lost, the follower rejects the
+  // empty message, which reveals the loss.
   const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
   const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, ctx.settings.maxEntriesPerMessage)
   const sentIndex = nextIndex - 1 + entries.length
@@ -89,8 +89,8 @@ export function sendAfter(state: State, to: NodeId, matchIndex: number, ctx: Raf
   const { disk, memory } = state
   const progress = memory.progress[to]!
   const isPipelined = ctx.settings.pipelineDepth > 0
-  // A duplicate reply must not trigger a send. Duplicates would multiply, and catching up a distant follower would
-  // cause a message storm.
+  // A duplicate reply must not trigger a send. Otherwise duplicate messages would multiply, and catching up a follower
+  // that is far behind would cause a message storm.
   const isNew = matchIndex >= memory.nextIndex[to]!
   if (
     progress.mode === 'snapshot' &&
@@ -118,8 +118,8 @@ export function probeFrom(state: State, to: NodeId, nextIndex: number, ctx: Raft
 // InstallSnapshot, the sender's side (§7).
 
 /**
- * Starts sending a snapshot. The leader retains this snapshot until the transfer completes, even if it takes a newer
- * one in the meantime.
+ * Starts sending a snapshot. The leader retains this snapshot until the transfer completes, even if the leader takes a
+ * newer snapshot in the meantime.
  */
 function beginInstall(state: State, to: NodeId, ctx: RaftCtx): void {
   const { disk, memory } = state

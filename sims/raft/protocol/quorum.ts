@@ -30,8 +30,8 @@ export function isAcked(state: State, round: number, ctx: RaftCtx): boolean {
 }
 
 /**
- * Extends the lease once a majority has acknowledged its heartbeat round. The lease is measured from when that round
- * was sent (dissertation §6.4.1).
+ * Extends the lease once a majority has acknowledged the heartbeat round that was sent to renew it. The lease is
+ * measured from when that round was sent (dissertation §6.4.1).
  */
 export function extendLease(state: State, ctx: RaftCtx): void {
   const { memory } = state
@@ -61,7 +61,7 @@ export function hasLease({ memory }: State, ctx: RaftCtx): boolean {
   return ctx.now() < Math.min(memory.leaseUntilUs, memory.leaseFromUs + leaseTermUs(ctx))
 }
 
-/** Dissertation §6.2: true if a majority has acknowledged a new round since the previous call. */
+/** Dissertation §6.2: true if a majority has acknowledged a new heartbeat round since this function was last called. */
 export function hearsMajority(state: State, ctx: RaftCtx): boolean {
   const { memory } = state
   const hears = isAcked(state, memory.quorumRound + 1, ctx)

@@ -136,7 +136,8 @@ export const raft: Process<Disk, Memory> = {
  */
 function advanceAsSoleVoter(state: State, ctx: RaftCtx): void {
   onOwnVoteSynced(state, ctx)
-  // Check `isSynced` again: a server that has just become leader has appended its no-op.
+  // Check `isSynced` again, because a server that has just become leader has appended a no-op that may not be on disk
+  // yet.
   if (state.memory.role === 'leader' && ctx.isSynced) advanceCommitIndex(state, ctx)
 }
 
@@ -246,8 +247,8 @@ function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage)
 }
 
 /**
- * Called on a message with a stale term. If the sender is a leader, rejecting the message will depose it. That is
- * recorded as a disruption if this server's higher term came from a removed server.
+ * Called on a message with a stale term. If the sender is a leader, rejecting the message will depose that leader. This
+ * case is recorded as a disruption if this server's higher term came from a removed server.
  */
 function detectDisruption({ memory }: State, { type }: ServerMessage): void {
   if ((type !== 'AppendEntries' && type !== 'InstallSnapshot') || memory.termFrom === null) return

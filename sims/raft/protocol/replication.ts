@@ -9,7 +9,7 @@ import { onChunkStored, probeFrom, sendAfter, sendTo } from './progress.ts'
 import { beginRound, extendLease } from './quorum.ts'
 import { type Command, type Members, persist, type RaftCtx, type State } from './state.ts'
 
-/** §5.3: "the leader appends the command to its log as a new entry". */
+/** Appends a new log entry. §5.3: "the leader appends the command to its log as a new entry". */
 export function appendToLog(state: State, command: Command, ctx: RaftCtx): void {
   const { disk, memory } = state
   // After `parallelDisk` is turned off, `isAheadOfDisk` stays true until the leader's pending writes are synced.
@@ -100,7 +100,7 @@ function acknowledgeRound(state: State, from: NodeId, round: number, ctx: RaftCt
   if (memory.leaseRound > 0) extendLease(state, ctx)
 }
 
-/** "If successful: update nextIndex and matchIndex for follower" (§5.3). */
+/** Handles a successful AppendEntries reply. §5.3: "If successful: update nextIndex and matchIndex for follower". */
 function onMatch(state: State, from: NodeId, matchIndex: number, ctx: RaftCtx): void {
   const { memory } = state
   if (matchIndex > memory.matchIndex[from]!) {

@@ -26,8 +26,8 @@ export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ct
 }
 
 /**
- * Rejects a write during a leadership transfer, because the target might otherwise never catch up. A leader with a full
- * disk also rejects writes, and starts a transfer.
+ * Rejects a write during a leadership transfer, because the transfer's target might otherwise never catch up. A leader
+ * with a full disk also rejects writes, and starts a transfer.
  */
 function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -56,7 +56,7 @@ function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: Raf
     replyToClient(state, from, m.sequenceNum, session.response, ctx)
     return true
   }
-  return false // the command may be in the log but not applied yet; it is then appended twice and takes effect once
+  return false // the command may be in the log but not applied yet; in that case it is appended twice but takes effect only once
 }
 
 /**

@@ -86,8 +86,8 @@ export function refuseRead(
 }
 
 /**
- * After a step-down, rejects pending admin requests. The operators retry at the next leader, which resumes from the
- * state in its log.
+ * After a step-down, rejects pending admin requests. The operators retry at the next leader, which resumes the
+ * operation from its own log.
  */
 function rejectPendingOperators(state: State, ctx: RaftCtx): void {
   const { change, transfer } = state.memory

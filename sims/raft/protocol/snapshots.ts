@@ -75,8 +75,8 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
 }
 
 /**
- * Whether installing the snapshot can be skipped. If the server already has the snapshot's last entry, it keeps the
- * entries after that one (rule 6), because it may have acknowledged them.
+ * Whether installing the snapshot can be skipped. If the server already has the snapshot's last entry, it keeps all
+ * later entries (Figure 13, rule 6), because it may have acknowledged them.
  */
 function isInstallUnnecessary(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const { disk, memory } = state

@@ -94,7 +94,7 @@ export interface PendingRead {
   readIndex: number
   /** The heartbeat round that must be acknowledged by a majority. */
   round: number
-  /** For a follower read: the follower that requested the index and replies to the client. */
+  /** For a follower read: the follower that requested the read index and will reply to the client. */
   readonly via?: NodeId
 }
 
@@ -127,7 +127,7 @@ export interface Change extends Operator {
   readonly isJoint: boolean
   catchUp: {
     readonly round: number
-    /** The round ends when the new servers have this entry. */
+    /** The catch-up round ends when the new servers have the entry at this index. */
     readonly lastIndex: number
     readonly beganUs: number
     /** The replication progress of the new servers, and when it last changed. */
@@ -140,7 +140,6 @@ export interface Transfer {
   readonly target: NodeId
   /** Null if the leader started the transfer on its own. */
   readonly operator: Operator | null
-  /** TimeoutNow has been sent. */
   isSent: boolean
 }
 
@@ -199,7 +198,7 @@ export interface Memory {
   /** Number of the latest heartbeat round, and the latest that each follower acknowledged. */
   round: number
   ackedRound: Record<NodeId, number>
-  /** CheckQuorum: the round at the time of the last check. */
+  /** The heartbeat round number at the time of the last CheckQuorum check. */
   quorumRound: number
   /**
    * `leaseRound` is the heartbeat round whose acknowledgement will extend the lease (0 if none). `leaseSentUs` is when
@@ -209,7 +208,7 @@ export interface Memory {
   leaseSentUs: number
   leaseFromUs: number
   leaseUntilUs: number
-  /** Requests to be answered when they are applied. */
+  /** Client requests that will be answered once their log entries are applied. */
   waiting: WaitingRequest[]
   reads: PendingRead[]
   change: Change | null

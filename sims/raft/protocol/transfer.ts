@@ -1,6 +1,6 @@
-// Leadership transfer on the leader (dissertation §3.10). The leader stops accepting commands, brings the target up to
-// date, and tells it to start an election immediately. If its term has not ended after an election timeout, it aborts
-// the transfer.
+// Leadership transfer on the leader (dissertation §3.10). The leader stops accepting commands, brings the target server
+// up to date, and tells the target to start an election immediately. If the leader's term has not ended after an
+// election timeout, the leader aborts the transfer.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { entryAt, lastLogIndex } from './log.ts'

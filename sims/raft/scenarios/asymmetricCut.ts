@@ -1,6 +1,6 @@
-// An asymmetric partition: one follower can send but not receive. It times out repeatedly, and each time its higher
-// term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, and servers that still hear from
-// a leader refuse that pre-vote.
+// An asymmetric partition: one follower can send but not receive. The follower times out repeatedly, and each time its
+// higher term deposes the leader. With PreVote and CheckQuorum, the follower must win a pre-vote first, and servers
+// that still hear from a leader refuse that pre-vote.
 
 import { oneWay } from '../../../src/kit/chaos/partitions.ts'
 import { by, guaranteesHold, type Intervention, MS, write } from '../../../src/kit/index.ts'

@@ -78,13 +78,12 @@ export function leads(node: NodeView): boolean {
   return isRunning(node) && node.memory.role === 'leader'
 }
 
-/** The row of an intervention if `server` is the leader just before it, otherwise null. */
+/** The trace row of an intervention, if `server` is the leader just before the intervention. Otherwise null. */
 export function onLeader(story: Story, intervention: string, server: string): Row | null {
   const row = story.intervention(intervention)
   return row !== null && leads(story.node(server, row - 1)) ? row : null
 }
 
-/** Whether the server's log contains this write. */
 export function stores({ disk }: ServerView, key: string, value: Json): boolean {
   return disk.log.some((one) => one.key === key && one.value === value)
 }

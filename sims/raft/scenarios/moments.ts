@@ -90,7 +90,7 @@ export function commitsNothing(story: Story, fromUs: number, toUs = story.endUs)
   return story.first('committed', ({ atUs }) => atUs <= toUs, fromUs) === null
 }
 
-/** A server's applied values at the end of the run; null if it is down. */
+/** A server's applied key-value pairs at the end of the run, or null if the server is down. */
 export function valuesOf(story: Story, server: string): Readonly<Record<string, Json>> | null {
   return nodeNamed(story, server, 'server').memory?.machine.values ?? null
 }

@@ -10,7 +10,6 @@ import { acknowledgedWrites, timeUntil } from './measures.ts'
 const CUT_US = 300 * MS
 const OPENS_US = 290 * MS
 
-/** The note at which the client gives up on its write. */
 const gaveUp = (story: Story) => story.first('gaveUp', undefined, CUT_US)
 
 /** Whether PreVote is on, and n1 remains the leader until the end without committing anything after the partition. */

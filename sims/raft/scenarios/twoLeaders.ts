@@ -1,6 +1,6 @@
-// The leader is partitioned with one follower and still considers itself the leader, while the majority elects another.
-// The two are in different terms, and only the new one can commit. What a client reads from the old leader depends on
-// the read mode.
+// The leader is partitioned together with one follower and still considers itself the leader, while the majority elects
+// a new leader. The two leaders are in different terms, and only the new leader can commit. What a client reads from
+// the old leader depends on the read mode.
 
 import {
   between,

@@ -35,7 +35,7 @@ export const elections: Table = {
 
 // Election times over a WAN.
 
-/** The published values in ms, and the relative tolerance for a sample of 10,000 elections. */
+/** The published election time statistics in ms, each with its relative tolerance for a sample of 10,000 elections. */
 const WAN_TIMES: readonly (readonly [
   label: string,
   ms: number,

@@ -1,5 +1,5 @@
-// Defines how each message is displayed: a compact line, a mark with its hue, and a sentence. The trace stores only
-// scalars and array lengths, so only `fullCaption` may use array items.
+// Defines how each message is displayed: a one-line summary, a colored symbol (its mark), and a sentence. The trace
+// stores only scalars and array lengths, so only `fullCaption` may use array items.
 
 import { describeMessages, hueOf, type NodeId } from '../../../src/kit/index.ts'
 import type {
@@ -52,8 +52,8 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
           : `${to} gets a heartbeat from ${from}, the leader of term ${m.term}, and resets its election timer`,
     },
     AppendEntriesReply: {
-      // Entry 1 is the first leader's no-op. Its ack has no caption, because users would mistake it for the ack of the
-      // first write.
+      // Entry 1 is the first leader's no-op. The ack of that entry has no caption, because users would mistake it for
+      // the ack of the first write.
       caption: (m) => (!m.success ? 'rejected' : m.matchIndex > 1 ? 'ack' : null),
       fullCaption: (m) => (m.success ? `ack #${m.matchIndex}` : rejection(m)),
       mark: (m) => (m.success ? 'reply' : 'refusal'),

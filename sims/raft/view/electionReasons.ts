@@ -28,7 +28,7 @@ function activeServers({ nodes }: PictureView): Active[] {
 
 /**
  * Explains why a follower is not starting an election. If several followers are in the same situation, the text is
- * shown only on the first.
+ * shown only on the first of those followers.
  */
 export function explainFollower(node: RunningServer, view: PictureView): string | null {
   const { leader } = node.memory

@@ -17,8 +17,6 @@ import { drawServer, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
 
-// Draws the node's own card.
-
 function self(past: OwnPast): KnownNode {
   return past.self.process === 'server' ? drawServer(past.self, viewFrom(past)) : drawnClient(past)
 }
@@ -49,8 +47,8 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
 // Other nodes.
 
 /**
- * Infers the sender's role from its message. Messages do not reveal that the sender is a non-voter, so that is taken
- * from the viewing node's own configuration.
+ * Infers the sender's role from its message. Messages do not reveal whether the sender is a non-voter, so voter status
+ * is taken from the viewing node's own configuration.
  */
 function claim(message: ReceivedMessage['message'], from: string, past: OwnPast): SenderClaim | null {
   const said = claimIn(message, past.settings)
@@ -178,7 +176,10 @@ function inferPeerView(viewer: View, id: string, heard: ReceivedMessage | null):
   }
 }
 
-/** Returns the highest index up to which the two logs must match, judging by this message. */
+/**
+ * Returns the highest index up to which the sender's log must match the viewing server's log (`own`), judging by this
+ * message.
+ */
 function sameUpTo(m: RaftMessage, own: Disk): number {
   switch (m.type) {
     case 'AppendEntries':
@@ -204,7 +205,10 @@ function agrees(own: Disk, index: number, term: number): boolean {
 
 // Requests.
 
-/** Lists the client requests that this server received, and its replies. Each request is timed from its arrival. */
+/**
+ * Lists the client requests that this server received, and the server's replies. Each request's duration is measured
+ * from its arrival at the server.
+ */
 function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
   const asked = new Map<string, OperationPicture>()
   for (const { from, message, atUs } of heard) {

@@ -21,7 +21,7 @@ export function serversIn<Node extends NodeView>(nodes: readonly Node[]): (Node 
   return nodesRunning(nodes, 'server')
 }
 
-/** The server's active configuration or, if it is down, the one that it will restart with. */
+/** The server's active configuration or, if the server is down, the configuration that it will restart with. */
 export function configurationOf(
   { disk, memory, plan }: ServerView,
   servers: readonly ServerView[],
@@ -55,9 +55,9 @@ export type MembershipStatus =
   | 'barred'
 
 /**
- * The server's membership status according to its own disk. For a new server whose log does not list it yet, the most
- * up-to-date log is used instead. A snapshot does not record former members, so a removed server may be reported as
- * 'not a member'.
+ * The server's membership status according to its own disk. If a new server is not yet listed in its own log, the
+ * cluster's most up-to-date log is used instead. A snapshot does not record former members, so a removed server may be
+ * reported as 'not a member'.
  */
 export function membershipStatusOf(
   node: ServerView,

@@ -1,5 +1,5 @@
-// Figure 4 as data: the server roles and the transitions between them. It is drawn beside the run with the current
-// roles highlighted. Tests check every role change against it.
+// Figure 4 as data: the server roles and the transitions between them. The chart is drawn beside the run with the
+// current roles highlighted. Tests check every role change against the chart.
 
 import type { ChartPicture, Settings } from '../../../src/kit/index.ts'
 import { isVoter } from '../protocol/configuration.ts'

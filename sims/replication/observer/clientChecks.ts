@@ -59,7 +59,10 @@ function onBegun(
   if (op !== 'read') updateWriteRecord(truth, idOf({ clientId, sequenceNum }), { operation })
 }
 
-/** The client's side of the partition, relative to the master. null unless some client is cut off from the master. */
+/**
+ * Which side of the partition the client is on: with the master or cut off from it. null unless some client is cut off
+ * from the master.
+ */
 function sideOf({ faults, nodes }: WorldView, id: string): Side | null {
   const master = nodes.find((node) => node.process === 'master')?.id
   if (master === undefined) return null
@@ -190,7 +193,7 @@ function onStale(
   markWrong(truth, world, answer, allowedBecause(whyNotFresh(settingsInEffect(truth, world))))
 }
 
-/** The earliest time at which a client saw a version newer than `place`, or -1 if none has. */
+/** The earliest time at which a client saw a version newer than version number `place`, or -1 if no client has. */
 function outdatedSinceUs(truth: Truth, key: string, place: number): number {
   const told = versionsOf(truth, key)
     .slice(place)

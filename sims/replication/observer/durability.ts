@@ -9,7 +9,7 @@ import type { ReplicationSettings } from '../settings.ts'
 import type { WorldView } from '../system.ts'
 import { settingsInEffect, type Truth, updateWriteRecord } from './truth.ts'
 
-/** Ids of the writes in these logs, and of those that any replica accepted while it was cut off. */
+/** The ids of the writes in these logs, plus the ids of the writes that any replica accepted while cut off. */
 export function survivingWrites(world: WorldView, logs: readonly (readonly Entry[])[]): ReadonlySet<string> {
   const ids = new Set(disksOf(world).flatMap(({ alone }) => alone.map(idOf)))
   for (const entry of new Set(logs.flat()))
@@ -18,8 +18,8 @@ export function survivingWrites(world: WorldView, logs: readonly (readonly Entry
 }
 
 /**
- * Marks an acknowledged write as lost if no disk has it. This cannot wait until the next failover, because there may
- * never be one.
+ * Marks an acknowledged write as lost if no disk has it. This check cannot wait until the next failover, because
+ * another failover may never happen.
  */
 export function auditDisks(truth: Truth, world: WorldView): void {
   const surviving = survivingWrites(

@@ -118,7 +118,7 @@ function watchCommitted(
     const first = truth.committed[index - 1]
     if (first !== undefined && first !== name && whyLogsMayDiverge(world.settings) === null)
       report.violate('replicasAgree', id, index, name, first)
-    // A deposed primary replays its own log when it restarts. That does not bring lost writes back.
+    // A deposed primary replays its own log when it restarts. That replay does not bring lost writes back.
     if (isLost(truth, name) && entry.epoch < truth.chiefEpoch && !isInPrimaryLog(truth, world, entry, index))
       continue
     truth.committed[index - 1] = name
@@ -193,8 +193,8 @@ function checkOnce(
     // diverged log.
     if (isFirst || disk.log.findIndex((each) => idOf(each) === known.id) === index - 1) continue
     const isExecuted = memory.machine.sessions[entry.clientId]?.index === index
-    // A later entry in the same batch may have overwritten the session, which would hide that this duplicate was
-    // executed.
+    // A later entry in the same batch may have overwritten the client's session and hidden that this duplicate was
+    // executed. So a duplicate always counts as executed if the `noDedup` bug is enabled.
     if (isExecuted || world.broken?.noDedup === true) markDuplicate(truth, world, known.id)
     if (isExecuted && whyNotExactlyOnce(settingsInEffect(truth, world)) === null)
       report.violate('exactlyOnce', id, entry.clientId, entry.sequenceNum, index)

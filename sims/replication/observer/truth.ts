@@ -53,7 +53,7 @@ export interface ReplicaMemo {
   isInCharge: boolean
   lastIndex: number
   lastEntry: Entry | null
-  /** The replica's latest crash. Reset to null once its log changes or its commit index advances. */
+  /** The replica's latest crash. Reset to null once the replica's log changes or its commit index advances. */
   crash: CrashRecord<Entry> | null
 }
 
@@ -95,7 +95,10 @@ interface Tally {
 }
 
 export interface Truth {
-  /** Indexed by node. null for nodes of another kind. */
+  /**
+   * The observer's memo for each replica and each client, by node index. An entry is null if the node at that index is
+   * of another kind.
+   */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
   /** The most recently activated primary. */
@@ -110,7 +113,6 @@ export interface Truth {
    */
   divergence: Sighting
   loss: Sighting
-  /** Maps each write id to its record. */
   writes: Record<string, WriteRecord>
   /** Maps each key to its versions, in the order in which they took effect. */
   versions: Record<string, Version[]>
@@ -201,8 +203,8 @@ export function versionsOf(truth: Truth, key: string): readonly Version[] {
 }
 
 /**
- * The version number of a write for this key, or 0 if it has none. If `id` is empty, returns the number of the latest
- * version whose value is null.
+ * The version number that write `id` has for this key, or 0 if the write is not among the key's versions. If `id` is
+ * empty, returns the number of the latest version whose value is null.
  */
 export function versionNumber(truth: Truth, key: string, id: string): number {
   const isIt = (version: Version) => (id === '' ? version.value === null : version.id === id)

@@ -1,12 +1,13 @@
 // Chain replication, based on van Renesse and Schneider, "Chain Replication for Supporting High Throughput and
 // Availability" (OSDI 2004). Updates enter at the head and flow down the chain. Each server syncs an update to disk
-// before forwarding it, so every update on a server is also on its predecessors (Update Propagation Invariant, §3). An
-// update commits when it reaches the tail. The tail replies to the client, and its acknowledgement flows back up the
-// chain to tell each server which updates no longer need resending. Only the tail serves queries.
+// before forwarding it, so every update on a server is also on that server's predecessors (Update Propagation
+// Invariant, §3). An update commits when it reaches the tail. The tail replies to the client, and the tail's
+// acknowledgement flows back up the chain to tell each server which updates no longer need resending. Only the tail
+// serves queries.
 //
 // When a server fails, the master removes it from the chain. A new head has every committed update, and a new tail has
-// at least as many updates as the old tail. If a middle server fails, its predecessor sends the missing updates to its
-// successor.
+// at least as many updates as the old tail. If a middle server fails, the server before it sends the missing updates to
+// the server after it.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { commit } from './apply.ts'

@@ -1,6 +1,7 @@
-// A client. It sends each request to the replica that it expects to serve it, and follows redirects. Requests carry the
-// client's id and a serial number, so that a write takes effect once. An abandoned write may still take effect even if
-// every replica refused it, because a copy may still be in flight.
+// The client process. It sends each request to the replica that is expected to serve the request, and follows
+// redirects. Requests carry the client's id and a serial number, so that a write takes effect only once. An abandoned
+// write may still take effect even if every replica refused it, because a duplicate of the request may still be in
+// flight.
 
 import {
   type ClientDisk,
@@ -18,7 +19,6 @@ import type { Ctx, Process } from '../system.ts'
 import { displayValue } from './machine.ts'
 import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
 
-/** An operation for the client to run. */
 interface Task {
   readonly op: Op
   readonly key: string
@@ -32,7 +32,7 @@ interface Task {
 export interface ClientMemory extends RequesterMemory<Task> {
   /** The consistency level of the current operation. */
   level: Level
-  /** The id of the write that the latest reply read or acknowledged. */
+  /** The id of the write that the latest reply acknowledged or, for a read, whose value it returned. */
   finishedVersion: string
   /** The client's current guess at which replica serves writes (`writer`) and which serves reads (`reader`). */
   writer: NodeId

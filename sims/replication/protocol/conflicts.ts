@@ -12,7 +12,7 @@ import type { HandedWrite } from './messages.ts'
 export interface ConflictingWrites {
   readonly value: Json
   readonly stampUs: number
-  /** The ids of the writes that contributed to `value`. They are lost if `value` is discarded. */
+  /** The ids of the writes that contributed to `value`. These writes are lost if `value` is discarded. */
   readonly ids: readonly string[]
 }
 
@@ -23,8 +23,8 @@ export interface Resolution {
 }
 
 /**
- * Finds writes to the key from other sources after log index `mine.after`. Returns null if there are none, which means
- * that there is no conflict.
+ * Finds the writes to the key that came from other sources and were logged after index `mine.after`. Returns null if
+ * there are none, which means that there is no conflict.
  */
 export function findConflictingWrites(
   log: readonly Entry[],

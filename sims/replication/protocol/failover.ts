@@ -2,9 +2,9 @@
 // fenced replicas reported, and the failover rule.
 //
 // An acknowledged write is stored on the primary and on `acks` more of the n members, so any n - acks members include
-// one that has it. Among those members, the most up-to-date log has every acknowledged write: its last entry has the
-// highest epoch, and each epoch has a single writer. Fewer than n - acks replies give no such guarantee, unless one of
-// them is from the primary.
+// one that has the write. Among those members, the most up-to-date log has every acknowledged write, because that log's
+// last entry has the highest epoch and each epoch has a single writer. Fewer than n - acks replies give no such
+// guarantee, unless one of them is from the primary.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ReplicationSettings } from '../settings.ts'
@@ -51,8 +51,8 @@ export function candidates(base: Configuration, fenced: Fenced): readonly NodeId
 }
 
 /**
- * Whether the current primary can remain primary. It stores every write before acknowledging it, so if its disk is
- * intact it only needs enough backups.
+ * Whether the current primary can remain primary. The primary stores every write before acknowledging the write, so a
+ * primary with an intact disk needs only enough backups.
  */
 export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
   const primary = base.members[0]!
@@ -84,7 +84,7 @@ export function nextPrimary(base: Configuration, fenced: Fenced, choice: Choice)
   const old = base.members[0]!
   if (leftOut === 'enough') return Object.keys(fenced)[0] ?? null
   if (leftOut === 'most') return furthest(Object.keys(fenced), fenced, -1)
-  // Under every rule, prefer the old primary if no other log is ahead of its own.
+  // Under every failover rule, prefer the old primary if no other replica's log is ahead of the old primary's.
   if (isAble(old) && isBest(old, able, fenced)) return old
   if (rule === 'byHand') return null
   if (rule === 'fastest') return able[0] ?? null
@@ -99,7 +99,9 @@ function isBest(id: NodeId, able: readonly NodeId[], fenced: Fenced): boolean {
   return able.every((other) => compareLogs(fenced[id]!, fenced[other]!) >= 0)
 }
 
-/** The replica with the most (sign 1) or least (sign -1) up-to-date log. Ties go to the first in the list. */
+/**
+ * The replica with the most (sign 1) or least (sign -1) up-to-date log. Ties go to the replica that is listed first.
+ */
 function furthest(able: readonly NodeId[], fenced: Fenced, sign: 1 | -1): NodeId | null {
   return able.reduce<NodeId | null>(
     (best, id) => (best === null || sign * compareLogs(fenced[id]!, fenced[best]!) > 0 ? id : best),

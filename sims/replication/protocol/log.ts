@@ -10,13 +10,13 @@ export interface Entry {
   readonly value: Json
   /**
    * Together with `sequenceNum`, identifies the write. If an isolated replica accepted the write, this field holds the
-   * replica's id instead of the client's.
+   * replica's id instead of the client's id.
    */
   readonly clientId: string
   readonly sequenceNum: number
   /**
-   * The node that is waiting for the reply, or empty if there is none. It is stored in the entry so that the tail of a
-   * chain knows where to reply.
+   * The node that is waiting for the reply, or empty if there is none. The node's id is stored in the entry so that the
+   * tail of a chain knows where to reply.
    */
   readonly client: NodeId
   /** When the write was accepted, by the accepting replica's wall clock. */
@@ -53,7 +53,6 @@ export function lastEpoch(log: readonly Entry[]): number {
   return epochAt(log, log.length)
 }
 
-/** Returns up to `most` entries that follow `index`. */
 export function entriesAfter(log: readonly Entry[], index: number, most: number): readonly Entry[] {
   return index >= log.length ? NONE : log.slice(index, index + most)
 }

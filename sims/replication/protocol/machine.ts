@@ -49,7 +49,6 @@ export function frozenCopy(value: Json): Json {
   )
 }
 
-/** Applies the next log entry. */
 export function execute(machine: Machine, entry: Entry, index: number): void {
   const id = idOf(entry)
   machine.applied = index

@@ -1,6 +1,6 @@
 // The master (failover manager) receives replica heartbeats, chooses the members and the primary, and grants leases. It
-// is one process with a disk, as in the papers ("we assume a single master that never fails"; a real one is
-// replicated). Here it can crash, so it persists each decision before announcing it.
+// is one process with a disk, as in the papers ("we assume a single master that never fails"; a real master is
+// replicated). Here the master can crash, so it persists each decision before announcing the decision.
 //
 // Every change starts a new epoch. The master fences all replicas, waits until enough have replied and the leases of
 // the rest have expired, and announces a new configuration. That configuration is pending until its primary reports
@@ -34,7 +34,9 @@ export const master: Process<MasterDisk, MasterMemory> = {
 
   format: (isRecovering) => ({ epoch: 0, base: null, pending: null, ...(isRecovering && { isRecovering }) }),
 
-  /** Leases are not persisted, so after a restart the master assumes that it has just granted one to every replica. */
+  /**
+   * Leases are not persisted, so after a restart the master assumes that it has just granted a lease to every replica.
+   */
   boot(disk, ctx) {
     const nowUs = ctx.now()
     const replicas = ctx.group('replica')
@@ -71,7 +73,6 @@ export function withDriftMargin(us: number): number {
   return Math.ceil(us * CLOCK_DRIFT_FACTOR)
 }
 
-/** The pending configuration if there is one, otherwise the active one. */
 export function currentOf({ base, pending }: MasterDisk): Configuration | null {
   return pending ?? base
 }
@@ -300,8 +301,9 @@ function onPromote(state: State, from: NodeId, isForced: boolean, ctx: MasterCtx
 }
 
 /**
- * Whether the current change is a forced promotion. It needs only the chosen replica's reply to the fence, so it can
- * lose acknowledged writes. It still waits for the old leases, so there are never two primaries.
+ * Whether the current change is a forced promotion. A forced promotion needs only the chosen replica's reply to the
+ * fence, so it can lose acknowledged writes. The master still waits for the old leases to expire, so there are never
+ * two primaries.
  */
 export function isForcing({ disk, memory }: State): boolean {
   return memory.change !== null && memory.forcedEpoch === disk.epoch

@@ -15,8 +15,8 @@ export interface MasterDisk {
   /** A configuration that has been announced but whose members may not have caught up yet. */
   readonly pending: Configuration | null
   /**
-   * The master lost its configuration. Any replica may hold the only copy of a write, so all of them must reply to the
-   * fence.
+   * True if the master has lost its configuration. Any replica may then hold the only copy of a write, so all replicas
+   * must reply to the fence.
    */
   readonly isRecovering?: boolean
 }
@@ -49,6 +49,6 @@ export interface MasterMemory {
   unreachable: readonly NodeId[]
   /** The replica that the operator asked to promote, or null. */
   wanted: NodeId | null
-  /** The epoch in which the operator forced that promotion. */
+  /** The epoch in which the operator forced the promotion of `wanted`. */
   forcedEpoch?: number
 }

@@ -20,7 +20,7 @@ export interface Configuration {
 /** A replica's status. Sent on every heartbeat and in reply to a fence. */
 export interface Report {
   readonly type: 'Report'
-  /** The highest epoch that the replica has accepted. It rejects messages from lower epochs. */
+  /** The highest epoch that the replica has accepted. The replica rejects messages from lower epochs. */
   readonly epoch: number
   /** The length of the replica's log on disk. `lastEpoch` is the epoch of the last entry. */
   readonly length: number
@@ -81,7 +81,7 @@ export interface Append {
   readonly prevEpoch: number
   readonly entries: readonly Entry[]
   /**
-   * The length of the primary's log. If the receiver has entries from older epochs beyond this index, they are
+   * The length of the primary's log. Any entries from older epochs that the receiver has beyond this index are
    * obsolete.
    */
   readonly length: number
@@ -93,8 +93,8 @@ export interface Appended {
   readonly epoch: number
   readonly success: boolean
   /**
-   * On success, the index up to which the replica's log on disk matches. On rejection, the highest index that may
-   * match.
+   * On success, the index up to which the replica's log on disk matches the sender's log. On rejection, the highest
+   * index at which the two logs may match.
    */
   readonly match: number
   /** Chain only: the highest index known to have reached the tail. */
@@ -111,11 +111,11 @@ export interface Handover {
 export interface HandedWrite {
   readonly key: string
   readonly value: Json
-  /** The ids of the writes collapsed into this one, in order. */
+  /** The ids of the isolated writes that were collapsed into this item, in order. */
   readonly ids: readonly string[]
-  /** True if all of the writes are list appends, which overwrite nothing. */
+  /** True if all of the collapsed writes are list appends, which overwrite nothing. */
   readonly isAddition: boolean
-  /** The time of the last write, by the accepting replica's clock. */
+  /** The time of the last collapsed write, by the accepting replica's clock. */
   readonly stampUs: number
   /** The highest log index that the replica knew of when it accepted the earliest of these writes. */
   readonly after: number

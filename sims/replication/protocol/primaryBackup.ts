@@ -1,6 +1,6 @@
 // The commit rule of primary-backup replication. Alsberg and Day (1976) acknowledge a write once two hosts have it;
-// here the primary waits for none, one, k or all of the backups. With a timeout, it falls back to async when the
-// backups do not reply and resumes waiting once they catch up, like MySQL's semisynchronous replication
+// here the primary waits for none, one, k or all of the backups. If a timeout is configured, the primary falls back to
+// async when the backups do not reply and resumes waiting once they catch up, like MySQL's semisynchronous replication
 // (rpl_semi_sync_source_timeout).
 
 import { commit } from './apply.ts'

@@ -1,10 +1,10 @@
-// Log replication, for both primary-backup and chains. An Append names the entry that precedes the new ones. The
-// receiver accepts it if its log matches there; otherwise the sender backs up and retries. Entries are synced to disk
-// before they are acknowledged. Appends from lower epochs are rejected (fencing).
+// Log replication, for both primary-backup and chains. An Append identifies the entry that precedes its new entries.
+// The receiver accepts the Append if the receiver's log has that preceding entry; otherwise the sender backs up and
+// retries. Entries are synced to disk before they are acknowledged. Appends from lower epochs are rejected (fencing).
 //
-// A log from an older epoch may end in entries that were never replicated. They are truncated when the log is first
-// checked in the new epoch. Matching entries are never removed, even temporarily, because they may be the last copy of
-// an acknowledged write.
+// A log from an older epoch may end in entries that were never replicated. Those entries are truncated when the log is
+// first checked in the new epoch. Matching entries are never removed, even temporarily, because they may be the last
+// copy of an acknowledged write.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyUpTo, commit } from './apply.ts'
@@ -149,7 +149,7 @@ function matchesPrevEntry(log: readonly Entry[], { prevIndex, prevEpoch }: Appen
   return prevIndex <= log.length && epochAt(log, prevIndex) === prevEpoch
 }
 
-/** Once per epoch, truncates the entries beyond the end of the primary's log. They were never acknowledged. */
+/** Once per epoch, truncates the entries beyond the end of the primary's log. Those entries were never acknowledged. */
 function truncateStaleSuffix(state: State, m: Append, ctx: ReplicaCtx): void {
   const { disk } = state
   if (disk.verifiedEpoch >= m.epoch) return

@@ -45,8 +45,8 @@ function takeWrite(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): voi
 }
 
 /**
- * Whether the request is a duplicate: already applied, in progress, or superseded by a later one. Resends the reply if
- * it is the client's latest applied write.
+ * Whether the request is a duplicate: already applied, in progress, or superseded by a later request. Resends the reply
+ * if the request is the client's latest applied write.
  */
 function handleDuplicate(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): boolean {
   const { machine, waiting } = state.memory
@@ -83,7 +83,8 @@ function readStrong(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): vo
 }
 
 /**
- * Serves a read from local state. If the client sent a session token, waits until the replica has applied that index.
+ * Serves a read from local state. If the client sent a session token, the read waits until the replica has applied the
+ * log up to the token's index.
  */
 function readLocal(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { memory } = state

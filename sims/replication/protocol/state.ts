@@ -7,7 +7,7 @@ import { freshMachine, type Machine } from './machine.ts'
 import type { Configuration, Level, Op } from './messages.ts'
 
 export interface Disk {
-  /** The highest epoch that the replica has accepted. It rejects messages from lower epochs. */
+  /** The highest epoch that the replica has accepted. The replica rejects messages from lower epochs. */
   readonly epoch: number
   /** The last epoch in which the log was checked against the primary's. */
   readonly verifiedEpoch: number
@@ -16,7 +16,10 @@ export interface Disk {
   readonly committed: number
   /** Writes accepted while isolated that have not been handed over yet. */
   readonly alone: readonly IsolatedWrite[]
-  /** The total number of writes ever accepted while isolated. Used to number the next one. */
+  /**
+   * The total number of writes ever accepted while isolated. Used to assign a sequence number to the next isolated
+   * write.
+   */
   readonly aloneCount: number
   /**
    * True if this disk replaced a lost one and has not caught up yet, so it may lack writes that the replica
@@ -42,7 +45,6 @@ export interface IsolatedWrite {
 
 /** The replication progress of one follower, as tracked by the replica that sends to it. */
 export interface Hop {
-  /** The index of the next entry to send. */
   next: number
   /** The follower's log is known to match up to this index. */
   match: number
@@ -106,7 +108,7 @@ export interface Memory {
   matched: number
   /** The last known length of the primary's log. */
   firstLength: number
-  /** Primary only: the length of its log when it took over. */
+  /** Primary only: the length of this replica's log when it became primary. */
   inherited: number
   /**
    * `durable` is the number of log entries on disk. `syncing` is the number covered by the sync in progress, or -1 if
@@ -132,7 +134,7 @@ export interface Memory {
   isAsync: boolean
   /** Maps each replica to the sequence number of its latest isolated write that has been appended to the log. */
   integrating: Record<NodeId, number>
-  /** For the observer: the number of authoritative replies sent, and the epoch of the last one. */
+  /** For the observer: the number of authoritative replies sent, and the epoch of the last such reply. */
   answers: number
   answerEpoch: number
 }
@@ -185,7 +187,10 @@ export function freshMemory(bootEpoch: number, durable: number, nowUs: number, l
 
 // Role in the configuration.
 
-/** The replica's configuration, or null if it has none or has since accepted a newer epoch. */
+/**
+ * The replica's configuration. Null if the replica has no configuration, or has accepted an epoch newer than the
+ * configuration's.
+ */
 export function configurationOf({ disk, memory }: Pick<State, 'disk' | 'memory'>): Configuration | null {
   const { configuration, isDefiant } = memory
   return configuration !== null && (configuration.epoch === disk.epoch || isDefiant) ? configuration : null
@@ -262,8 +267,8 @@ export function flush({ disk, memory }: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Handles a finished sync: the entries that were in the log when it began are durable. The next sync may already be in
- * progress.
+ * Handles a finished disk sync: the entries that were in the log when the sync began are now durable. The next sync may
+ * already be in progress.
  */
 export function noteSynced({ disk, memory }: State, ctx: ReplicaCtx): void {
   memory.durable = Math.max(memory.durable, Math.min(memory.syncing, disk.log.length))
@@ -275,7 +280,7 @@ export function durableLength({ disk, memory }: State, ctx: ReplicaCtx): number 
   return ctx.broken.answersBeforeSync === true ? disk.log.length : memory.durable
 }
 
-/** Truncates the log to `length` entries and rolls back the state derived from the removed ones. */
+/** Truncates the log to `length` entries and rolls back the state derived from the removed entries. */
 export function truncateLog({ disk, memory }: State, length: number, ctx: ReplicaCtx): void {
   ctx.truncate('log', length)
   memory.durable = Math.min(memory.durable, length)

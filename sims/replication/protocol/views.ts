@@ -1,7 +1,7 @@
 // The replica's side of the protocol with the master. The replica reports on every heartbeat, and the master replies
-// with the current configuration. Each reply is a lease: until it expires, the replica may act in its role and the
-// master gives that role to no other replica (Gray and Cheriton, "Leases", SOSP 1989). A fence ends an epoch: a fenced
-// replica rejects messages from lower epochs, so an old primary's writes have no effect.
+// with the current configuration. Each reply grants a lease: until the lease expires, the replica may act in its role
+// and the master gives that role to no other replica (Gray and Cheriton, "Leases", SOSP 1989). A fence ends an epoch: a
+// fenced replica rejects messages from lower epochs, so an old primary's writes have no effect.
 
 import { catchUp } from './apply.ts'
 import { onChainProgress } from './chain.ts'
@@ -12,7 +12,6 @@ import { onBackupProgress, storedBy } from './primaryBackup.ts'
 import { acceptEpoch } from './replication.ts'
 import { configurationOf, isFirst, isReader, persist, type ReplicaCtx, type State } from './state.ts'
 
-/** The name of the master's process. */
 export const MASTER = 'master'
 
 export function report(state: State, ctx: ReplicaCtx): void {
@@ -38,8 +37,8 @@ export function report(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Whether this replica is the primary of a pending configuration, and enough members have all the entries that it had
- * when it took over.
+ * Whether this replica is the primary of a pending configuration, and enough members have all the entries that this
+ * replica had when it became primary.
  */
 function isReady(state: State, ctx: ReplicaCtx): boolean {
   const { memory } = state
@@ -69,8 +68,8 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
   if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
-  // After a disk loss, the replica cannot rejoin on the first fence that it receives. That fence may be a duplicate of
-  // one that the replica already answered with its old log.
+  // After a disk loss, the replica cannot rejoin in response to the first fence that it receives. That fence may be a
+  // duplicate of an earlier fence, which the replica answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
   acceptEpoch(state, m.epoch, ctx)
@@ -165,8 +164,8 @@ function activate(state: State, ctx: ReplicaCtx): void {
 // The lease.
 
 /**
- * Extends the lease. It is measured from when the report was sent, so it expires on the replica before it does on the
- * master.
+ * Extends the lease. The lease period is measured from when the replica sent its report, so the lease expires on the
+ * replica before it expires on the master.
  */
 function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
   const { memory } = state

@@ -1,5 +1,5 @@
-// Lesson: the CAP choice. The isolated primary rejects writes during a partition. In the variant, it accepts them
-// during the same partition.
+// Lesson: the CAP choice. The isolated primary rejects writes during a partition. In the variant, the primary accepts
+// writes during the same partition.
 
 import {
   between,

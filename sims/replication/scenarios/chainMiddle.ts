@@ -1,5 +1,5 @@
-// Lesson: the middle server of a chain crashes while holding a write. Its predecessor resends the write to its
-// successor, because every server retains a write until the tail has it (van Renesse and Schneider, §3).
+// Lesson: the middle server of a chain crashes while holding a write. The server before it resends the write to the
+// server after it, because every server retains a write until the tail has that write (van Renesse and Schneider, §3).
 
 import {
   clientRows,

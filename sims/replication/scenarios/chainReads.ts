@@ -1,5 +1,5 @@
 // Lesson: reading from any node of a chain can return stale data. The tail is the first to know that a write is
-// committed, and the other nodes learn it as the acknowledgement travels back to the head.
+// committed, and the other nodes learn of the commit as the acknowledgement travels back to the head.
 
 import { clientRows, count, guaranteesHold, MS, operation, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'

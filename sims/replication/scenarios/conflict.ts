@@ -1,5 +1,5 @@
-// Lesson: both sides of a partition add to the same cart. After the heal, the store either keeps both versions for the
-// next reader or, in the variant, merges them into their union.
+// Lesson: both sides of a partition add to the same cart. After the partition heals, the store either keeps both
+// versions of the cart for the next reader or, in the variant, merges them into their union.
 
 import {
   between,
@@ -28,7 +28,8 @@ const MERGED = '["tea","eggs","milk"]'
 const lastRead = (story: Story) => JSON.stringify(operation(story, 'c2', 1)?.result ?? null)
 
 /**
- * The acknowledgement of c2's "eggs", if it arrives before the heal while n1 holds an unreplicated change to the cart.
+ * The acknowledgement of c2's write that adds "eggs" to the cart, if it arrives before the partition heals and while n1
+ * holds an unreplicated change to the cart.
  */
 function eggsAcknowledged(story: Story): StoryNote<'completed'> | null {
   const done = completionWithValue(story, 'c2', 'eggs', 700 * MS)

@@ -22,7 +22,10 @@ const isWriteThroughputInRange = (story: Story) => {
   return writing >= 35 && writing <= 48
 }
 
-/** Whether replica reads are enabled and over 70% of the operations before the shift are reads. */
+/**
+ * Whether replica reads are enabled, and reads make up over 70% of the operations before the workload turns write-heavy
+ * at `SHIFT_US`.
+ */
 function isMostlyReads(story: Story): boolean {
   const early = story.history.filter(({ invokedUs }) => invokedUs < SHIFT_US)
   const reads = early.filter(({ f }) => f === 'read').length

@@ -6,7 +6,7 @@ import type { Scenario, Story, StoryNote } from '../system.ts'
 import { isRefused, topology } from './cluster.ts'
 
 const CUT_US = 400 * MS
-/** By this time n3 has detected that it is isolated, and the other replicas have continued without it. */
+/** By this time n3 has detected that it is isolated, and the other replicas have continued without n3. */
 const SETTLED_US = 800 * MS
 const REST = ['n1', 'n2', 'm', 'c2', 'c3', 'c4']
 
@@ -22,7 +22,7 @@ function successRatio(story: Story, isC1: boolean): number {
   return all.filter(({ outcome }) => outcome === 'ok').length / Math.max(1, all.length)
 }
 
-/** Whether, before the partition, every client completed a request and none failed. */
+/** Whether, before the partition, every client completed a request and no request failed. */
 function isServed(story: Story): boolean {
   const early = story.history.filter(({ completedUs }) => completedUs !== null && completedUs < CUT_US)
   const served = new Set(early.filter(({ outcome }) => outcome === 'ok').map(({ client }) => client))

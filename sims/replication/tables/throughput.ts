@@ -1,5 +1,5 @@
-// Reproduces Figure 4 of van Renesse and Schneider (OSDI 2004, §5.1): the throughput of a chain of three and of a
-// primary with two backups as the share of updates grows. There are 25 closed-loop clients. A message takes 1 ms, a
+// Reproduces Figure 4 of van Renesse and Schneider (OSDI 2004, §5.1): the throughput of a three-server chain and of a
+// primary with two backups, as the fraction of updates grows. There are 25 closed-loop clients. A message takes 1 ms, a
 // query 5 ms, and an update 50 ms on the first replica and 20 ms on each of the others.
 
 import type { Ctx, NodeId, Process, Table, TableRow } from '../../../src/kit/index.ts'
@@ -104,7 +104,7 @@ function measure(
   return { perSecond: answered / seconds, meanMs: totalUs / answered / MS }
 }
 
-/** Published values: share of updates, chain req/s, primary-backup req/s. */
+/** Published values: fraction of requests that are updates, chain req/s, primary-backup req/s. */
 const FIGURE_4 = [
   [0, 199.7, 199.7],
   [0.15, 133.2, 84.9],

@@ -21,7 +21,10 @@ export function choosePinned(view: PictureView): number | null {
   return length - uncommitted >= LOG_WINDOW ? uncommitted : (ifRecent(loss) ?? ifRecent(divergence))
 }
 
-/** Assigns hues to the visible epochs. If several epochs would share a hue, only the newest keeps it. */
+/**
+ * Assigns hues to the visible epochs. If several epochs would share a hue, only the newest of those epochs gets the
+ * hue.
+ */
 export function assignEpochHues(view: PictureView): (epoch: number) => Hue {
   const pinned = choosePinned(view) ?? 0
   const epochs = view.nodes.flatMap((node) => {

@@ -63,7 +63,7 @@ export function lateAfterUs(view: Settings): number {
 
 /**
  * Draws the heartbeat timeout of the first late member, or of the primary if no member is late. The manager acts on an
- * expired timeout at its next check.
+ * expired timeout at the manager's next periodic check.
  */
 function drawTimer(node: Manager, current: Configuration | null, view: Settings): NodePart {
   const { memory, clock } = node

@@ -1,4 +1,4 @@
-// Explains why the failover manager is waiting, or why it chose a primary. The text is shown beside its card.
+// Explains why the failover manager is waiting, or why it chose a primary. The text is shown beside the manager's card.
 
 import { haltText, isCut, isDisconnected, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'

@@ -53,8 +53,8 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
 }
 
 /**
- * Explains why a restarted replica has unapplied entries: it is still at the commit index stored on its disk, and no
- * primary has advanced that index yet.
+ * Explains why a restarted replica has unapplied entries: the replica is still at the commit index stored on its disk,
+ * and no primary has advanced that index yet.
  */
 function explainPartialReplay({ id, disk, memory }: LiveReplica, { truth }: PictureView): string | null {
   const { bootEpoch, matched, commitIndex } = memory
@@ -106,8 +106,8 @@ function explainLoss(view: PictureView): string | null {
 }
 
 /**
- * Chooses which replica's callout reports a lost write. Normally this is the primary. Just after a merge, it is the
- * replica whose local writes were merged.
+ * Chooses which replica's callout reports a lost write. Normally the primary reports it. Just after a merge, the
+ * replica whose local writes were merged reports it instead.
  */
 function findLossReporter(view: PictureView): string {
   const { truth, nowUs } = view
@@ -199,7 +199,8 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
   const members = configurationOf(node)?.members
-  // Its status line already says that clients cannot reach it, and the stage has room for few callouts.
+  // Skip the callout: the replica's status line already says that clients cannot reach the replica, and the stage has
+  // room for only a few callouts.
   if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
   if (slowness === null && members?.includes(id) === false)

@@ -125,7 +125,10 @@ function drawLog(node: Replica, observed: PictureView | null, hueFor: (epoch: nu
   )
 }
 
-/** Draws the lease timer. A paused replica's lease is shown as expired on time, even though its timer has not fired. */
+/**
+ * Draws the lease timer. A paused replica's lease is shown as expired as soon as the expiry time passes, even though
+ * the replica's timer has not fired.
+ */
 function drawLease(node: Replica): NodePart {
   const hadLease = node.memory !== null && node.memory.leaseUntilUs >= 0
   return timerPart('lease', isLeaseExpired(node) ? null : node.timers.lease, hadLease ? 'expired' : 'none')

@@ -143,7 +143,7 @@ function describePrimary(node: LiveReplica, configuration: Configuration, sole: 
     : `each write must reach ${pluralize(acks, 'replica')}`
 }
 
-// Status of the other replicas.
+// Status of replicas other than the primary or head.
 
 function describeBehind(
   node: LiveReplica,

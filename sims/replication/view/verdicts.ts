@@ -14,7 +14,7 @@ import { shortEntryText } from './logTable.ts'
 const LOSS_SHOWN_US = 10_000_000
 /**
  * How many entries to search at the end of a log. The limit ensures that the status line mentions only entries that are
- * visible on the card.
+ * visible on the replica's card.
  */
 const RECENT_ENTRIES = 4
 
@@ -53,7 +53,9 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
   return sole.length === 1 ? shortEntryText(sole[0]!) : 'writes'
 }
 
-/** The status text for a lost write, shown on the replica that holds it and on the primary that lacks it. */
+/**
+ * The status text for a lost write, shown on the replica that holds the write and on the primary that lacks the write.
+ */
 export function describeLoss(node: Replica, view: PictureView): string | null {
   const { truth } = view
   const held = node.disk.log.slice(-RECENT_ENTRIES).findLast((entry) => {
@@ -81,7 +83,7 @@ export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAn
   )
 }
 
-/** Text with the total number of lost writes. It stays on the primary's card for the rest of the run. */
+/** Returns text with the total number of lost writes. The text stays on the primary's card for the rest of the run. */
 export function countLosses({ truth }: PictureView): string | null {
   const { length } = truth.wrong.filter(({ word }) => word !== 'stale')
   return length === 0 ? null : `${pluralize(length, 'acked write')} lost so far`

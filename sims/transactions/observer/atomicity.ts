@@ -121,7 +121,8 @@ function recordSiteOutcome(
 }
 
 /**
- * Accumulates the time between the first and last site's commit. Locks hide this partial state from other transactions.
+ * Accumulates the time between the first site's commit and the last site's commit. Locks hide this partially committed
+ * state from other transactions.
  */
 function trackPartialCommit(truth: Truth, fate: Fate, nowUs: number): void {
   const done = fate.writers.filter((site) => fate.ended[site] === 'commit').length

@@ -43,7 +43,7 @@ interface Index {
   /** Maps each site and row to the records that wrote the row, oldest first. */
   readonly rows: Map<string, Logged[]>
   readonly records: Map<string, Logged[]>
-  /** Caches each request's effects until its records change. */
+  /** Caches each request's effects until the request's log records change. */
   readonly effects: Map<string, { readonly id: number; readonly parts: readonly Effect[] }>
 }
 

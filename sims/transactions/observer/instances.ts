@@ -11,8 +11,8 @@ import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'
 
 /**
- * Tracks an acceptor record until it is durable. If it is the transaction's latest record, the acceptor's memory says
- * which sync will make it durable. Earlier records from the same event become durable with the next sync.
+ * Tracks an acceptor record until it is durable. For the transaction's latest record, the acceptor's memory says which
+ * sync will make the record durable. Earlier records from the same event become durable with the next sync.
  */
 export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, record: AcceptorRecord): void {
   const { memory } = node

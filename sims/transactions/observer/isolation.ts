@@ -1,11 +1,11 @@
 // Checks serializability. Tracks which version of each row a transaction read and the order of versions, and tests
 // whether the most recent transactions have an equivalent serial order.
 //
-// Commit order is usually an equivalent serial order. Each transaction can be tested for this using only its own rows.
-// The versions that it read must still be current when it commits, and no transaction later in commit order may already
-// have used a row that it writes. A transaction that fails this test is called a suspect. Every dependency cycle
-// contains an edge that contradicts commit order, and every such edge has a suspect at one end. The dependency graph is
-// therefore built only while the window of recent transactions contains a suspect.
+// Commit order is usually an equivalent serial order. Whether a transaction fits commit order can be tested using only
+// that transaction's rows. The versions that it read must still be current when it commits, and no transaction later in
+// commit order may already have used a row that it writes. A transaction that fails this test is called a suspect.
+// Every dependency cycle contains an edge that contradicts commit order, and every such edge has a suspect at one end.
+// The dependency graph is therefore built only while the window of recent transactions contains a suspect.
 
 import type { Anomaly } from '../../../src/check/transactions/anomalies.ts'
 import { anomalyIn } from '../../../src/check/transactions/anomalies.ts'
@@ -24,7 +24,7 @@ interface RowRead {
 
 interface Write {
   readonly key: string
-  /** A sequence number from a single counter for all rows. */
+  /** The write's version number, taken from a single counter that all rows share. */
   readonly version: number
 }
 
@@ -98,7 +98,9 @@ export function onInstalled(isolation: Isolation, fate: Fate, effects: readonly 
   }
 }
 
-/** Assigns the transaction the next position in commit order. Does nothing if it already has a position. */
+/**
+ * Assigns the transaction the next position in commit order. Does nothing if the transaction already has a position.
+ */
 function rank(isolation: Isolation, fate: Fate): void {
   if (fate.commitRank >= 0) return
   fate.commitRank = isolation.commits++
@@ -131,7 +133,6 @@ export function onCommitted(isolation: Isolation, fate: Fate): void {
   if (latest.length > WINDOW) latest.shift()
 }
 
-/** Discards a transaction's read and write sets. */
 export function forget(isolation: Isolation, tx: string): void {
   delete isolation.seen[tx]
   delete isolation.wrote[tx]

@@ -29,7 +29,9 @@ export interface Takeover {
   readonly tx: string
   readonly coordinator: NodeId
   readonly atUs: number
-  /** The first participant known to have received the pre-commit. It may be the participant that is taking over. */
+  /**
+   * The first participant known to have received the pre-commit. This may be the same participant that is taking over.
+   */
   readonly preCommitAt: NodeId | undefined
   /** The states that the peers reported. */
   readonly standings: Readonly<Record<NodeId, TerminationState>>
@@ -40,7 +42,7 @@ export interface Ledger {
   readonly requests: Requested[]
   readonly changes: LogChange[]
   readonly lengths: Record<NodeId, number>
-  /** Maps each participant to the oldest transaction whose work it lost in its latest crash. */
+  /** Maps each participant to the oldest transaction whose work was lost in that participant's latest crash. */
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
   /** Each participant's latest takeover. */
   readonly takeovers: Record<NodeId, Takeover>

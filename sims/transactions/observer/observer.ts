@@ -85,7 +85,7 @@ function watchSite(truth: Truth, world: WorldView, node: SiteView, memo: NodeMem
   memo.up = node.up
 }
 
-/** The transactions in progress at a site that has just started. */
+/** The transactions in progress at a site that has just booted. */
 function transactionsInProgress(truth: Truth, { id, memory }: SiteView): readonly string[] {
   const { tasks, errands } = memory!
   const unknown = openSpans(truth, id)

@@ -65,7 +65,7 @@ function isMismatched({ paid, held, booked }: Card): boolean {
   return paid + held !== booked
 }
 
-/** The amounts for each card. Empty if there is no provider or it is down. */
+/** The captured, held and booked amounts for each card. Empty if there is no provider or the provider is down. */
 export function cardsOf({ initial }: Pick<Truth, 'initial'>, nodes: readonly NodeView[]): readonly Card[] {
   const memory = nodes.find(isProvider)?.memory
   if (!memory) return []

@@ -10,7 +10,7 @@ const MAX_SETBACKS = 12
 interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
   /** The participants that had not replied in this phase. */
   readonly silent: readonly NodeId[]
-  /** When the operations were sent to the first participant in `silent`. */
+  /** When the coordinator sent the transaction's operations to the first participant in `silent`. */
   readonly sentUs: number
 }
 
@@ -67,8 +67,9 @@ function isWaiting(open: Transaction | undefined): boolean {
 }
 
 /**
- * Whether the wait ended in an abort or a pre-commit timeout. If the node's single timer is now unset or set later than
- * the deadline, it must have fired. That distinguishes a timeout from the arrival of the last ack.
+ * Whether the wait ended in an abort or a pre-commit timeout. If the coordinator's single timer is now unset or set
+ * later than the wait's deadline, the timer must have fired. This test distinguishes a timeout from the arrival of the
+ * last ack.
  */
 function isSetback({ request, phase, dueUs }: Wait, { requests, tickUs }: Memory): boolean {
   return phase === 'precommits' ? tickUs < 0 || tickUs > dueUs : requests[request]?.outcome === 'abort'

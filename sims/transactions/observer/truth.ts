@@ -128,14 +128,13 @@ export interface Truth {
   longestHalfUs: number
   /** Maps each request to the transaction that committed it. */
   done: Record<string, string>
-  /** The initial value of each row. */
   initial: Readonly<Record<string, number>>
   /** The open spans, by node and transaction. */
   open: Record<NodeId, Record<string, Span[]>>
   spans: number
   past: Span[]
   isolation: Isolation
-  /** The latest records of all logs. */
+  /** The most recent log records, across all nodes. */
   logged: Logged[]
   /**
    * Statistics of closed spans for each kind: the total of duration in µs × rows (`spent`) and the longest duration
@@ -194,8 +193,8 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   }
   truth.fates[tx] = fate
   truth.names.push(tx)
-  // If the request has already committed, an earlier record of this transaction may have been evicted. Its position in
-  // commit order is then unknown, so mark it as a suspect.
+  // If the request has already committed, an earlier record of this transaction may have been evicted. The
+  // transaction's position in commit order is then unknown, so mark the transaction as a suspect.
   if (truth.done[requestOf(tx)] !== undefined) markSuspect(truth.isolation, fate)
   while (truth.names.length > MAX_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!

@@ -156,7 +156,7 @@ function end(
 
 // Generated workload.
 
-/** Issues a random request. Every kind of request consumes the same random numbers. */
+/** Issues a random request. The same random numbers are drawn whichever kind of request is chosen. */
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workload, workloadReads, workloadKeys } = ctx.settings
   const isAudit = ctx.random('workload read') < workloadReads

@@ -1,4 +1,4 @@
-// Messages between clients, coordinators and participants. A transaction has the same id in all of them.
+// Messages between clients, coordinators and participants. A transaction has the same id in all messages.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ProviderMessage } from './payment/providerMessages.ts'
@@ -14,13 +14,15 @@ export interface Op {
    * read.
    */
   readonly kind: 'read' | 'add' | 'hold' | 'set'
-  /** The amount to add. For 'set', it is added to `base`. */
+  /** The amount to add to the row. For 'set', the amount is added to `base` instead. */
   readonly add: number
   /** For 'set': the value that was read earlier. */
   readonly base?: number
   /** The row's minimum allowed value, or null for no limit. */
   readonly least: number | null
-  /** The row is a card balance: the external payment provider takes the money, and the row records it. */
+  /**
+   * True if the row is a card balance: the external payment provider takes the money, and the row records the charge.
+   */
   readonly isCharged?: true
 }
 
@@ -37,7 +39,10 @@ export interface ReadValue {
 
 // Between clients and the coordinator.
 
-/** A client's request to run all parts atomically. Retried with the same `request` id until it gets a reply. */
+/**
+ * A client's request to run all parts of a transaction atomically. The client retries with the same `request` id until
+ * it gets a reply.
+ */
 export interface Order {
   readonly type: 'Order'
   readonly request: string
@@ -137,7 +142,7 @@ export interface Unsure {
   readonly tx: string
 }
 
-/** A message from a node to itself, delivered once its earlier writes are on disk. */
+/** A message from a node to itself, delivered once the node's earlier writes are on disk. */
 interface Logged {
   readonly type: 'Logged'
   readonly tx: string
@@ -145,7 +150,9 @@ interface Logged {
 
 // Deadlocks.
 
-/** A deadlock probe. It goes to the coordinator of `tx`, and from there to the sites where `tx` may be waiting. */
+/**
+ * A deadlock probe. The probe goes to the coordinator of `tx`, and from there to the sites where `tx` may be waiting.
+ */
 export interface Probe {
   readonly type: 'Probe'
   readonly asks: 'coordinator' | 'site'
@@ -210,7 +217,7 @@ export interface AcceptorGroup {
   readonly acceptors: readonly NodeId[]
 }
 
-/** The vote accepted in one site's Paxos instance, and its ballot. */
+/** The vote accepted in one site's Paxos instance, and the ballot in which it was accepted. */
 export interface AcceptedVote {
   readonly site: NodeId
   readonly vote: Choice
@@ -245,7 +252,7 @@ export interface Propose {
   readonly kept: readonly AcceptedVote[]
 }
 
-/** Phase 2b, for all instances at once. */
+/** Phase 2b: the acceptor reports the votes that it has accepted, for all Paxos instances at once. */
 export interface Accepted {
   readonly type: 'Accepted'
   readonly tx: string
@@ -310,7 +317,7 @@ export interface Event {
   readonly values: readonly ReadValue[]
 }
 
-/** Acknowledges an event once its effect is on disk. */
+/** Acknowledges a choreography event once the event's effect is on disk. */
 export interface Got {
   readonly type: 'Got'
   readonly tx: string

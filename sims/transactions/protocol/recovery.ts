@@ -148,8 +148,8 @@ function restoreSagaProgress(saga: Saga, { kind, step, why, values }: SagaRecord
 }
 
 /**
- * Replays a step record: reapplies its writes and puts its event back in the outbox. A later 'sent' record removes the
- * event again.
+ * Replays a step record: reapplies the step's writes and puts the step's follow-up event back in the outbox. A later
+ * 'sent' record removes the event again.
  */
 function redo(memory: Memory, { kind, tx, name, effects, emits }: StepRecord, nowUs: number): void {
   if (kind === 'sent') {

@@ -227,7 +227,9 @@ function onOwnLogged(state: State, name: string, ctx: SiteCtx): void {
   else onStepLogged(state, pendingStep, ctx)
 }
 
-/** Routes a provider reply by its key: a saga's charge is keyed by step name, a hold by transaction id. */
+/**
+ * Routes a provider reply by its idempotency key: a saga's charge is keyed by step name, and a hold by transaction id.
+ */
 function onProviderReply(state: State, from: NodeId, message: ProviderReply, ctx: SiteCtx): void {
   if (message.key.includes('/')) onChargeReply(state, from, message, ctx)
   else onHoldReply(state, from, message, ctx)

@@ -72,7 +72,7 @@ export interface AcceptorRecord {
   readonly kind: 'promised' | 'accepted'
   readonly tx: string
   readonly isForced: boolean
-  /** The promised ballot. The acceptor rejects lower ones. */
+  /** The promised ballot. The acceptor rejects lower ballots. */
   readonly ballot: number
   readonly council: AcceptorGroup
   readonly kept: readonly AcceptedVote[]
@@ -92,7 +92,10 @@ export interface SagaRecord {
   readonly isForced: boolean
   readonly request: string
   readonly parts: readonly Part[]
-  /** The step that was executed or compensated. For a 'turned' record, it is the first step to compensate. */
+  /**
+   * The index of the step that was executed or compensated. In a 'turned' record, which marks the start of
+   * compensation, this is the first step to compensate.
+   */
   readonly step: number
   readonly outcome: Outcome
   readonly why: string
@@ -123,7 +126,7 @@ export interface Disk {
   /** The initial rows, before any log record. */
   readonly rows: Readonly<Record<string, Row>>
   readonly log: readonly LogRecord[]
-  /** The number of times the site has booted. Used to keep the ids that it generates unique. */
+  /** The number of times the site has booted. Used to keep the site's generated ids unique across restarts. */
   readonly epoch: number
 }
 
@@ -216,13 +219,13 @@ export interface Lead {
 export interface Acceptance {
   readonly tx: string
   readonly council: AcceptorGroup
-  /** The promised ballot. The acceptor rejects lower ones. */
+  /** The promised ballot. The acceptor rejects lower ballots. */
   promised: number
   /** Maps each site to the vote accepted in its Paxos instance. */
   kept: Record<NodeId, AcceptedVote>
   /** The ballot in which the votes of all instances were accepted and logged, or -1 while votes are missing. */
   whole: number
-  /** The latest record is on disk once this many syncs have finished since boot. */
+  /** The acceptor's latest record for this transaction is on disk once this many syncs have finished since boot. */
   after: number
   /** The outcome, if this node determined it as the leader. */
   outcome?: Outcome
@@ -272,7 +275,7 @@ export interface Proposal {
   readonly n: number
   readonly tx: string
   readonly purpose: 'commit' | 'isAborted' | 'inquire' | 'isMine' | 'abortRequest' | 'isRequestAborted'
-  /** The value that the cell must hold for the write to succeed. null means that it must be empty. */
+  /** The value that the decision cell must hold for the write to succeed. null means that the cell must be empty. */
   readonly expect: string | null
   readonly value: string
   readonly inquirer: NodeId | null

@@ -7,7 +7,7 @@ import { inconsistentReads, latencyOf, longestLock, SAGA, TWO_PHASE } from './tr
 
 const BACK_MS = 900
 
-/** Whether the orchestrator crashes between the two steps. */
+/** Whether the orchestrator crashes between the transfer's debit and its credit. */
 function isHalfDone(story: Story): boolean {
   const row = story.intervention('crash')
   return (

@@ -130,7 +130,7 @@ export function beatsOnlyIf(isSo: (story: Story) => boolean, beats: readonly Bea
   return beats.map((beat) => ({ ...beat, at: (story) => (isSo(story) ? beat.at(story) : null) }))
 }
 
-/** The first note of this kind after an intervention. */
+/** The first note with this code after the intervention `id`. */
 export function firstAfter<Code extends NoteCode>(
   story: Story,
   id: string,
@@ -153,7 +153,6 @@ export function isQuiet(story: Story): boolean {
     .every(({ memory }) => memory !== null && Object.keys(memory.tasks).length === 0)
 }
 
-/** The operation's latency, or null if it has not completed. */
 export function tookUs(one: Operation | null): number | null {
   return one === null || one.completedUs === null ? null : one.completedUs - one.invokedUs
 }

@@ -1,5 +1,6 @@
-// Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and cannot resolve
-// the transaction by waiting or by asking each other. A second client is blocked because the stock row is locked.
+// Lesson: the coordinator crashes after all participants have voted yes. The participants must hold their locks, and
+// cannot resolve the transaction by waiting or by asking each other. A second client is blocked because the stock row
+// is locked.
 
 import { by, crash, guaranteesHold, MS, operation, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -22,14 +23,14 @@ import { longestInDoubt, splitDecisions } from './tradeoffs.ts'
 const ORDER_MS = 50
 /** At this time all votes have been sent, and no decision has been made. */
 const CRASH_MS = 97
-/** In the variant: at this time the commit has been sent to one participant but not yet to the next. */
+/** The crash time in the variant. At this time the commit has been sent to one participant but not yet to the next. */
 const LATER_MS = 133
 const OTHER_MS = 300
 const BACK_MS = 1_200
 
 const TX = 'c1.1'
 
-/** Whether the coordinator is down and all three participants are in doubt until it restarts. */
+/** Whether the coordinator is down and all three participants are in doubt until the coordinator restarts. */
 function isBlocked(story: Story): boolean {
   const row = story.intervention('back')
   if (row === null || story.node('k1', row - 1).up) return false

@@ -10,7 +10,8 @@ const DOWNTIME_MS = 900
 const TX = 'c1.1'
 
 /**
- * The texts of one lesson. `meanwhile` is shown while the node is down, and `back` once it has recovered from its log.
+ * The texts of one lesson. `meanwhile` is shown while the crashed node is down, and `back` once that node has recovered
+ * from its log.
  */
 interface LessonTexts {
   readonly title: string
@@ -168,8 +169,8 @@ function isExpectedToBlock({ inDoubt }: CrashPoint, site: string): boolean {
 }
 
 /**
- * The event to show while the node is down. This is the first inquiry. For crash points that cause no inquiry, it is
- * the first commit or resend.
+ * The event to show while the crashed node is down: the first inquiry or, for crash points that cause no inquiry, the
+ * first commit or resend.
  */
 function meanwhileOf(
   story: Story,

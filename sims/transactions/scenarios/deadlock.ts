@@ -1,5 +1,5 @@
 // Lesson: two transfers deadlock, each holding the lock that the other needs next, until a lock timeout aborts one of
-// them.
+// the transfers.
 
 import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'

@@ -1,5 +1,5 @@
 // Lesson: two clients try to book the last seat. The first client's payment fails, but the saga releases the seat too
-// late for the second client to get it.
+// late for the second client to book it.
 
 import { guaranteesHold, isOk, MS, operation, STEADY_LATENCY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

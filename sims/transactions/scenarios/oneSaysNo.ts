@@ -23,7 +23,7 @@ const ORDER_MS = 50
 const VOTE_MS = ORDER_MS + 45
 const SECOND_MS = 250
 const VOTE_TIMEOUT_MS = 250
-/** The vote's index among the messages from stock to k1. It follows the Worked message. */
+/** The vote's index among the messages from stock to k1. The vote is sent after the Worked message. */
 const VOTE = 1
 
 const first = isOf('c1.1')

@@ -11,8 +11,8 @@ const END_US = 1_500_000
 /** The time at which the participants prepare: after the client's disk sync and four message delays. */
 const PREPARED_US = ORDER_SENT_US + SYNC_US + 4 * LATENCY_US
 /**
- * The window during which a coordinator crash blocks the participants. It ends when the decision is sent, so it covers
- * forcing the prepare record, delivering the vote and forcing the decision record.
+ * The window during which a coordinator crash blocks the participants. The window ends when the decision is sent, so it
+ * covers forcing the prepare record, delivering the vote and forcing the decision record.
  */
 const WINDOW_US = SYNC_US + LATENCY_US + SYNC_US
 /** A participant that is in doubt for longer than this counts as blocked. */
@@ -91,7 +91,7 @@ function stepsUndone(stepFails: number, seed: string): number {
 }
 
 /**
- * The mean and variance of the number of compensated steps. If step j is the first to fail, the j-1 before it are
+ * The mean and variance of the number of compensated steps. If step j is the first to fail, the j-1 earlier steps are
  * compensated.
  */
 function expected(p: number): { readonly mean: number; readonly variance: number } {

@@ -1,4 +1,5 @@
-// Finds the unreachable node that a transaction waits for. "Why not?" and "What happened" both build on this.
+// Finds the unreachable node that a transaction waits for. The "Why not?" and "What happened" explanations both use
+// this module.
 
 import { canTalk, type NodeId } from '../../../src/kit/index.ts'
 import { isSite, type Transaction } from '../protocol/state.ts'
@@ -6,7 +7,10 @@ import type { WorldView } from '../system.ts'
 
 type View = Pick<WorldView, 'nodes' | 'faults'>
 
-/** The node that keeps `tx` from releasing its locks at `site`: its coordinator, or a participant that has not replied. */
+/**
+ * The unreachable node that keeps `tx` from releasing its locks at `site`: the transaction's coordinator, or a
+ * participant that has not replied.
+ */
 export function findAbsentParty(view: View, site: NodeId, tx: string): NodeId | null {
   const memoryAt = (id: NodeId) => view.nodes.filter(isSite).find((node) => node.id === id)?.memory
   const coordinator = memoryAt(site)?.tasks[tx]?.coordinator
@@ -16,7 +20,7 @@ export function findAbsentParty(view: View, site: NodeId, tx: string): NodeId | 
   return transaction === undefined ? null : findSilentParticipant(view, coordinator, transaction)
 }
 
-/** A participant whose work or vote the coordinator still needs, but which it cannot reach. */
+/** Finds a participant whose work or vote the coordinator still needs, but which the coordinator cannot reach. */
 export function findSilentParticipant(
   view: View,
   coordinator: NodeId,

@@ -84,8 +84,8 @@ function isProposal({ op, expect }: RaftEntry): boolean {
 }
 
 /**
- * Draws a transaction's decision, which is the first proposal for it in the log. The log is searched only while that
- * proposal has not been applied.
+ * Draws a transaction's decision, which is the first proposal for that transaction in the Raft log. The log is searched
+ * only while that proposal has not been applied.
  */
 function drawDecision({ disk, memory }: RaftNode, key: string): RowPicture {
   const applied = memory?.machine.values[key]

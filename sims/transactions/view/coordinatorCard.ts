@@ -37,7 +37,6 @@ export function coordinatorParts(site: Site): NodePart[] {
   ]
 }
 
-/** The transaction shown on the card, if it is still open. */
 function findOpen(site: Site): Transaction | undefined {
   return site.state.deals[findSubject(site) ?? '']
 }
@@ -77,8 +76,8 @@ function findLatest({ state, recent, requests }: Site): string | undefined {
 }
 
 /**
- * The latest transaction known to this acceptor. It is looked up by request id, because an acceptor never receives the
- * client's request, and initially holds the votes only in memory.
+ * The latest transaction known to this acceptor. The transaction is looked up by request id, because an acceptor never
+ * receives the client's request, and initially holds the votes only in memory.
  */
 function findAccepted({ state, requests }: Site): string | undefined {
   const request = requests.find((each) => each in state.acceptances || each in state.requests)
@@ -147,7 +146,7 @@ function listVotes(site: Site, tx: string): RowPicture[] {
   if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(site, acceptance)
   if (open !== undefined) {
     const rows = membersOf(open).map((id) => drawVote(site, open, id))
-    // If not all rows fit, show the pending ones first.
+    // If the card has no room for all the votes, show the pending votes first.
     return rows.length <= MAX_VOTE_LINES
       ? rows
       : rows.sort((a, b) => Number(b.state === 'pending') - Number(a.state === 'pending'))

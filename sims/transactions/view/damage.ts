@@ -1,5 +1,5 @@
-// Explains lasting inconsistencies and their causes. No node knows about them, so the explanations come from the
-// observer.
+// Explains lasting inconsistencies and their causes. No node knows about these inconsistencies, so the explanations
+// come from the observer.
 
 import { formatSeconds, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
@@ -180,7 +180,7 @@ function describeTotal(
   orphans: readonly string[],
 ): string | undefined {
   const rows = participants.flatMap(({ state }) => Object.entries(state.rows))
-  // Omit accounts that no client uses, as the cards do.
+  // Omit accounts that no client uses, because the participants' cards also omit them.
   const { workloadKeys } = participants[0]!.settings
   const isInUse = (key: string) =>
     Number(key.slice(1)) <= workloadKeys || rows.some(([each, { by }]) => each === key && by !== '')

@@ -65,7 +65,7 @@ export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   'proposesAgain',
   'outbids',
   'knowsAlready',
-  // Late messages that are ignored. Late cancels are left out, because every lock timeout is followed by one.
+  // Late messages that are ignored. Late cancels are left out, because every lock timeout is followed by a late cancel.
   'notMine:worked',
   'notMine:vote',
   'notMine:ack',

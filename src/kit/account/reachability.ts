@@ -33,12 +33,11 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
   })
 }
 
-/** The reason why a node cannot be reached: "down", "paused" or "unreachable". */
 export function unavailabilityReason(view: View, id: NodeId): string {
   return haltedStatusOf(view, id) ?? 'unreachable'
 }
 
-/** Describes unavailable nodes in both tenses, such as "k1, which [is|was] down". */
+/** Describes unavailable nodes, with alternatives for the present and past tense: "k1, which [is|was] down". */
 export function describeAbsent(view: View, ids: readonly NodeId[], name = listNodes(ids)): string {
   const states = [...new Set(ids.map((id) => unavailabilityReason(view, id)))]
   return `${name}, which ${ids.length === 1 ? '[is|was]' : '[are|were]'} ${states.join(' or ')}`

@@ -44,14 +44,20 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   obstacle?(operation: Operation, view: AccountView<S>): string | null
   /** Describes how a user's request succeeded, such as "Committed without n1". Return null for the default wording. */
   reply?(operation: Operation, view: AccountView<S>): string | null
-  /** The server at which the client is currently trying a pending request. Needed if retries go to other servers. */
+  /**
+   * The server to which the client is currently sending a pending request. Implement this hook if retries go to other
+   * servers.
+   */
   contactOf?(operation: Operation, view: AccountView<S>): NodeId | undefined
-  /** Describes how a request that a fault interrupted succeeded, as a clause. Return null to use its reply. */
+  /**
+   * Returns a clause that describes how a request succeeded after a fault interrupted it. Return null to use the
+   * request's reply text instead.
+   */
   fate?(operation: Operation, view: AccountView<S>): string | null
   /**
-   * Returns the request that was harmed in this row. Implement it if server faults never change when the system's
-   * requests start. Blame is then decided per request rather than from the rate of such harms: an action is blamed if
-   * the same request is unharmed in a rerun without that action.
+   * Returns the request that was harmed in this row. Implement this hook if server faults never change the start times
+   * of the system's requests. Blame is then decided per request rather than from the rate of such harms: an action is
+   * blamed if the same request is unharmed in a rerun without that action.
    */
   findHarmed?(row: number, view: AccountView<S>): Operation | undefined
   /** Formats the count of each kind of harm. The keys are outcome fields or detail ids. */
@@ -80,9 +86,12 @@ export interface AccountEvent {
   readonly subject?: string
   /** Formats a follow-up line for later events with the same topic, such as "3 more elections followed". */
   readonly repeats?: (count: number) => string
-  /** The second line is as important as the first, as when it names the leader that remained. */
+  /**
+   * Set if the follow-up line from `repeats` is as important as the first line, for example because it names the final
+   * leader.
+   */
   readonly isRepeatImportant?: boolean
-  /** Dropped first when an action has too many consequences. */
+  /** If set, the event's line is among the first to be dropped when an action has too many consequences. */
   readonly isMinor?: boolean
 }
 
@@ -108,8 +117,8 @@ export interface Condition {
 }
 
 /**
- * Return this event for a note that records a failed request. It is needed in systems whose history holds only a sample
- * of the requests.
+ * Return this event for a note that records a failed request. Systems whose history holds only a sample of the requests
+ * need this event to report failures.
  */
 export const FAILED_REQUEST: AccountEvent = { topic: 'errors', text: '' }
 

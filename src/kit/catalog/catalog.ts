@@ -31,7 +31,10 @@ export interface Course {
   /** The id appears in links and stored progress, so it must not change. */
   readonly id: string
   readonly title: string
-  /** Courses are listed in ascending order. If a story is in several courses, it defaults to the first of them. */
+  /**
+   * Courses are listed in ascending order. A story that belongs to several courses is shown as part of the first such
+   * course by default.
+   */
   readonly order: number
   readonly says: string
   readonly parts: readonly CoursePart[]

@@ -11,8 +11,8 @@ export interface ChallengeBrief {
   /** The fixed traffic, one line per group of users: "users: 200 req/s, 10% writes, 500 keys". */
   readonly workload: readonly string[]
   /**
-   * A note if only a slice of the real system is simulated: "1:100 slice: simulating 200 of 20,000 req/s. …". Otherwise
-   * null.
+   * If only a fraction of the real system is simulated, a note that says so: "1:100 slice: simulating 200 of 20,000
+   * req/s. …". Otherwise null.
    */
   readonly slice: string | null
   /** Other fixed parameters, such as "Service server: 4 workers, 20ms (200 req/s)". */
@@ -48,7 +48,6 @@ interface DrillBrief {
 export interface ModelAnswer {
   readonly title: string
   readonly line: string
-  /** Explains why the design works and what its trade-offs are. */
   readonly why: string
 }
 

@@ -35,7 +35,7 @@ export interface TrialResult {
   readonly interventions: readonly Intervention[]
   /** When the drill began, after the warm-up. */
   readonly startUs: number
-  /** One measurement for each limit of the requirement. */
+  /** One measurement for each numeric limit in the requirement that this trial tests. */
   readonly measurements: readonly (Measurement & { readonly method: string })[]
 }
 

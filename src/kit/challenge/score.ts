@@ -8,13 +8,13 @@ export interface RequirementScore {
   /** `skipped` means that nothing was measured, because the design lacks a request path that the challenge requires. */
   readonly status: 'passed' | 'failed' | 'skipped'
   /**
-   * The metric that `measured` and `required` refer to. It is the first metric that missed its limit or, if none did,
-   * the requirement's first metric.
+   * The metric that `measured` and `required` refer to. It is the first metric that missed its limit or, if all limits
+   * were met, the requirement's first metric.
    */
   readonly metric: string | null
   /** The worst value across all runs. Null if the requirement has no numeric limit, or if nothing was measured. */
   readonly measured: Figure | null
-  /** The limit. Its text includes the direction: "at most 200 ms". */
+  /** The requirement's limit. The text says whether it is an upper or a lower bound: "at most 200 ms". */
   readonly required: Figure | null
   /** The drill and seed of the worst run. */
   readonly drill: { readonly id: string; readonly title: string; readonly text: string } | null
@@ -26,7 +26,6 @@ export interface RequirementScore {
    * apply to the design.
    */
   readonly explanation: string | null
-  /** The component to blame, if there is one. */
   readonly component: string | null
 }
 

@@ -1,7 +1,7 @@
 // Generates random faults as ordinary interventions, as a pure function of a seed. Each run draws its fault classes and
-// their frequency, so some runs have only partitions and others only crashes. All faults are healed by the end, after
-// which the system must make progress. Disks are never lost, because that would legitimately break any protocol that
-// relies on them.
+// their frequency, so some runs have only partitions and others only crashes. All faults are healed before the run
+// ends, and the system must then make progress. Disks are never lost, because that would legitimately break any
+// protocol that relies on durable storage.
 
 import type { Distribution } from '../../engine/distribution.ts'
 import { type Command, type Intervention, type Link, PERSISTENT } from '../../engine/intervention.ts'
@@ -143,7 +143,7 @@ function healOf(id: string, atUs: number): Intervention {
   return { id: `${id}-heal`, atUs, do: { kind: 'heal', fault: id } }
 }
 
-/** Picks a fault plan for one third of the seeds. Returns null for the rest, or if there are no plans. */
+/** Picks a fault plan for one third of the seeds. Returns null for the other seeds, or if there are no plans. */
 export function drawPlan(seed: string, plans: readonly FaultPlan[]): FaultPlan | null {
   const dice = createRandomSource(seed, 'fault plan')
   return plans.length > 0 && dice.unit() < 1 / 3 ? dice.pick(plans) : null
@@ -211,7 +211,7 @@ function drawClasses(dice: RandomSource): readonly string[] {
   return [...drawn, dice.pick(['crash', 'partition'])]
 }
 
-/** Draws the settings of one chaos run from the values that a system offers. */
+/** Picks the settings of one chaos run at random from the candidate values that the system lists. */
 export function drawSettings(
   seed: string,
   offered: Readonly<Record<string, readonly SettingValue[]>>,

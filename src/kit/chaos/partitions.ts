@@ -1,5 +1,6 @@
-// Expands named partition shapes into explicit lists of links. Only the list and the name are stored, shared and
-// healed. The names are part of fingerprints, so they must not change; `cutTitle` provides the display text.
+// Expands named partition shapes into explicit lists of links. A partition is stored, shared and healed using only its
+// list of links and its name. The names are part of fingerprints, so they must not change; `cutTitle` provides the
+// display text.
 
 import type { Link } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -13,13 +14,12 @@ export type ShapeName =
   | 'majorities-ring'
   | 'leader-alone'
 
-/** Name and links of a cut, ready for a command. */
+/** The name and links of a partition, as needed for a `cut` command. */
 export interface Shape {
   readonly name: string
   readonly links: readonly Link[]
 }
 
-/** All links from a node in `from` to a node in `to`. */
 export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Link[] {
   return from.flatMap((a) => to.filter((b) => b !== a).map((b): Link => [a, b]))
 }

@@ -13,8 +13,8 @@ import { isSameJson } from '../util/sameJson.ts'
 const DURATION_US = 20_000_000
 
 /**
- * Builds the scenario for a chaos run. `topology` must be one of the system's `chaosTopologies`, or the topology of its
- * first scenario.
+ * Builds the scenario for a chaos run. `topology` must be one of the system's `chaosTopologies`, or the topology of the
+ * system's first scenario.
  */
 export function chaosScenario(sim: Sim, topology: Scenario['topology'], settings: Settings): Scenario {
   const number = (sim.chaosTopologies?.indexOf(topology) ?? -1) + 1

@@ -11,7 +11,6 @@ import { drawOperation, scheduleNextOperation, uniqueWriteValue } from './worklo
 /** A client has no durable state. After a restart it is a new client with a new `clientId`. */
 export type ClientDisk = Record<string, never>
 
-/** An operation for the client to perform. */
 interface AnyTask {
   readonly op: string
   readonly key: string
@@ -22,7 +21,6 @@ interface AnyTask {
 export interface RequesterMemory<Task> {
   /** The session id. It is the node id, with the boot time appended if the client has restarted. */
   readonly clientId: string
-  /** Sequence number of the latest operation. */
   sequenceNum: number
   /** The operation in progress (null if none) and its id in the history (-1 if none). */
   task: Task | null
@@ -35,7 +33,10 @@ export interface RequesterMemory<Task> {
   server: NodeId
   /** Attempts for the current operation, not counting redirects that were followed immediately. */
   attempts: number
-  /** The number of redirects followed during the current attempt. Each system uses only one of these two fields. */
+  /**
+   * The number of redirects followed during the current attempt. Each system uses either `redirects` or `followed`, not
+   * both.
+   */
   redirects?: number
   followed?: number
   isBackingOff: boolean
@@ -47,7 +48,7 @@ export interface RequesterMemory<Task> {
 export interface RequesterSpec<Task, Memory, M extends Message> {
   /** Name of the server process. */
   readonly servers: string
-  /** The memory field that counts redirects, and the note code recorded when one is followed. */
+  /** The memory field that counts redirects, and the note code that is recorded when the client follows a redirect. */
   readonly redirects: readonly [field: 'redirects' | 'followed', note: string]
   /** Converts a value to a note parameter. */
   readonly shown: (value: Json) => Scalar
@@ -55,13 +56,13 @@ export interface RequesterSpec<Task, Memory, M extends Message> {
   /** Returns the request to record in the history. May also choose the first server to contact. */
   readonly begin: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => Request
   readonly message: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => M
-  /** Called when the retries are exhausted. It must end the operation. */
+  /** Called when the retries are exhausted. This hook must end the operation. */
   readonly giveUp: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => void
 }
 
 /**
- * The step of the linear backoff: the delay is this value times the number of attempts so far. The client backs off
- * after a rejection that has no usable redirect.
+ * The increment of the linear backoff: the delay is this value multiplied by the number of attempts so far. The client
+ * backs off after a rejection that has no usable redirect.
  */
 const BACKOFF_US = 25_000
 
@@ -127,7 +128,8 @@ export class Requester<Task extends AnyTask, Memory extends RequesterMemory<Task
 
   /**
    * Follows a redirect immediately. If there is no leader hint, or if the client has already followed as many redirects
-   * as there are servers, it backs off and then tries the next server instead. Returns true if the client backs off.
+   * as there are servers, the client backs off and then tries the next server instead. Returns true if the client backs
+   * off.
    */
   onRedirect(
     memory: Memory,

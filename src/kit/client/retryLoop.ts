@@ -19,7 +19,6 @@ interface RetryHooks<Client, Task, C> {
   memoryOf(client: Client): RetryingMemory<Task>
   /** Records the operation in the history and returns its id. */
   invoke(client: Client, task: Task, ctx: C): number
-  /** Sends one attempt. */
   send(client: Client, task: Task, ctx: C): void
   beforeRetry(client: Client, task: Task, ctx: C): void
   /** Called when the retries are exhausted. It must complete the operation. */

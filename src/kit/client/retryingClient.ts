@@ -36,7 +36,6 @@ interface ClientSpec<Task, Disk, Memory, M, C, State = NodeState<Disk, Memory>> 
   drawTask(state: State, ctx: C): Task
   /** Returns the request to record in the history. */
   begin(state: State, task: Task, ctx: C): Request
-  /** Sends one attempt. */
   send(state: State, task: Task, ctx: C): void
   beforeRetry(state: State, task: Task, ctx: C): void
   /** Returns the outcome to record when the retries are exhausted. Default: 'unknown'. */

@@ -1,4 +1,4 @@
-// A custom cluster as plain data. The board draws it, and it converts to and from a line of text.
+// A custom cluster as plain data. The board draws this data, which can be converted to and from a line of text.
 
 import type { Distance } from '../topology/topology.ts'
 
@@ -10,7 +10,7 @@ export interface BoardPlace {
 
 export interface ClusterNode {
   readonly id: string
-  /** Name of one of the kit's kinds. */
+  /** The name of one of the node kinds in `ClusterKit.kinds`. */
   readonly kind: string
   readonly region: string | null
   /** The position on the board, or null to use the automatic layout. */
@@ -54,7 +54,7 @@ export interface ClusterKit {
   /** Alternative names for kinds, in the singular, such as "database" for a participant. */
   readonly aliases?: Readonly<Record<string, string>>
   /**
-   * Set if the system starts with a primary, which is the first node of the first kind. If the text designates a node
+   * Set if the system starts with a primary. The primary is the first node of `kinds[0]`. If the text designates a node
    * as the primary, that node is sorted first.
    */
   readonly hasPrimary?: true
@@ -69,8 +69,8 @@ export interface ClusterKit {
     readonly max?: number
   }[]
   /**
-   * `key` names the replication factor setting, and `phrase` is one phrase that sets it. Text such as "5 nodes, 3
-   * replicas" also changes this setting.
+   * `key` names the replication factor setting, and `phrase` is one phrase that sets the replication factor. Text such
+   * as "5 nodes, 3 replicas" also changes this setting.
    */
   readonly copies?: { readonly key: string; readonly phrase: string }
 }

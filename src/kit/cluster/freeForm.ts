@@ -118,7 +118,7 @@ function spreadRegions(
   const names = Array.from({ length: spread.count }, (_, i) =>
     spread.count <= 3 ? stock.regions[i]! : `${spread.isZones ? 'zone' : 'region'}-${i + 1}`,
   )
-  // Assign one count to each region, as in "5 nodes in 3 regions (3 + 1 + 1)".
+  // Assign each node count to its own region, as in "5 nodes in 3 regions (3 + 1 + 1)".
   const counts = groups.filter(({ role, name }) => role === 'any' && name === null)
   if (counts.length >= names.length && names.length > 1)
     for (const [i, group] of counts.slice(-names.length).entries()) group.regions = [names[i]!]

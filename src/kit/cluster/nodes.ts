@@ -23,11 +23,11 @@ export interface Builder {
   readonly kit: ClusterKit
   /** Kinds or node names to sort before all others, in this order. */
   readonly first?: readonly string[]
-  /** Additional validation beyond the kit's limits. Returns null if the cluster is valid. */
+  /** Additional validation beyond the node limits in `kit`. Returns null if the cluster is valid. */
   readonly objection?: (nodes: readonly ClusterNode[]) => ClusterProblem | null
   /**
-   * Returns a node's initial disk and options. If omitted, nodes start with an empty disk. A node always runs the
-   * process that has the same name as its kind.
+   * Returns a node's initial disk and options. If this hook is omitted, nodes start with an empty disk. A node always
+   * runs the process that is named after the node's kind.
    */
   readonly equip?: (
     node: ClusterNode,

@@ -1,5 +1,5 @@
-// Support for custom clusters of a system: its kit, a parser for cluster text, and the scenarios `<sim>/own` and
-// `<sim>/sandbox`.
+// Support for custom clusters of a system: the available node kinds and presets (`ClusterKit`), a parser for cluster
+// text, and the scenarios `<sim>/own` and `<sim>/sandbox`.
 
 import type { Settings } from '../../engine/process.ts'
 import type { Row, Scenario, Story } from '../story/scenario.ts'
@@ -13,7 +13,7 @@ export interface OwnCluster extends Builder {
   readonly title: string
   /** Settings that enable the client workload, with timeouts long enough for a cluster that spans three continents. */
   readonly settings: Settings
-  /** The sandbox's initial cluster and settings. Default: the first preset, with the same settings. */
+  /** The sandbox's initial cluster and setting overrides. Default: the first preset, with no overrides. */
   readonly sandbox?: SandboxStart
   /**
    * Adds `<sim>/sandbox-2` with a different initial cluster or settings. The original sandbox cannot change, because

@@ -8,7 +8,7 @@ import type { RegionSet } from './regionSets.ts'
 export function spreadOver({ nodes }: Cluster, { regions, distances }: RegionSet): Cluster {
   const spread = nodes.map((node) => {
     const alike = nodes.filter(({ kind }) => kind === node.kind)
-    // The replicas of a shard are adjacent in the list, so assign them round robin to put them in different regions.
+    // The replicas of a shard are adjacent in the list, so round-robin assignment puts them in different regions.
     if (optionOf(node, 'shard') !== null)
       return { ...node, region: regions[alike.indexOf(node) % regions.length] ?? null, place: null }
     const share = alike.indexOf(node) * Math.min(regions.length, alike.length)

@@ -13,14 +13,17 @@ export interface Group extends Span {
   role: Meaning['role']
   /** The name of a single named node, or null for nodes that are numbered automatically. */
   readonly name: string | null
-  /** The role word, such as "master". It becomes the node's name if other nodes of its kind are named explicitly. */
+  /**
+   * The word that gave the node's role, such as "master". The word becomes the node's name if other nodes of the same
+   * kind are named explicitly.
+   */
   word?: string
   count: number
-  /** If there are several regions, the nodes are spread over them. */
+  /** The group's regions. If there are several, the group's nodes are spread over them. */
   regions: readonly string[]
   /** True if `count` is per region or per shard. */
   isEach: boolean
-  /** True if the group follows a "+", so it is not part of an earlier total. */
+  /** True if the group follows a "+", so its nodes are not included in a total count given earlier in the text. */
   readonly isAdded: boolean
   readonly options: string[]
 }

@@ -157,7 +157,10 @@ function kindOfName(id: string, kit: ClusterKit, grammar: Grammar): string {
   return (kinds.find(({ name, prefix }) => stem === prefix || stem === name) ?? kinds[0]!).name
 }
 
-/** Serializes a cluster: the regions, then the remaining distances, the nodes without a region, and the settings. */
+/**
+ * Serializes a cluster. The regions and their nodes come first, with the distances between consecutive regions. They
+ * are followed by all other distances, the nodes without a region, and the settings.
+ */
 export function writeCluster({ nodes, regions, distances, settings = [] }: Cluster, kit: ClusterKit): string {
   const inside = (region: string | null) =>
     nodes

@@ -7,8 +7,8 @@ import type { ClusterKit } from './cluster.ts'
 export interface Meaning {
   readonly kind: string
   /**
-   * `any` is the role of generic words such as "nodes". The count of such a group may be a total that includes the
-   * other groups.
+   * `any` is the role of generic words such as "nodes". The node count given with such a word may be a total that
+   * includes the other groups of nodes.
    */
   readonly role: 'any' | 'primary' | 'replica' | 'shard' | 'spare' | 'other'
 }
@@ -38,7 +38,7 @@ export function meaningOf(name: string, { kinds, aliases = {}, hasPrimary }: Clu
     ),
   )
   if (alias !== undefined) return { kind: aliases[alias]!, role: 'other' }
-  // "master" is the id of the failover manager, but users who write it mean the primary.
+  // "master" is the id of the failover manager, but users who write "master" mean the primary.
   if (kind !== undefined && kind !== kinds[0] && !(hasPrimary && role === 'primary'))
     return { kind: kind.name, role: 'other' }
   return role === undefined && kind === undefined ? null : { kind: kinds[0]!.name, role: role ?? 'other' }

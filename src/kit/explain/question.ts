@@ -1,5 +1,6 @@
-// "Why not?" questions about events that did not happen. A system answers each from its own rules and the current
-// state, with one sentence and the supporting facts. Answers are computed, not scripted for a particular run.
+// "Why not?" questions about events that did not happen. A system answers each question from the protocol's rules and
+// the current state, with one sentence and the supporting facts. Answers are computed, not scripted for a particular
+// run.
 
 import type { Operation } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'

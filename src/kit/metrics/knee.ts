@@ -57,8 +57,8 @@ export interface LoadPoint {
   /** p99 latency of finished requests, including failures; null if none finished. */
   readonly p99Us: number | null
   /**
-   * The queue that is falling furthest behind, or null if all queues keep up. `share` is its backlog growth as a
-   * fraction of its arrivals.
+   * The queue that is falling furthest behind, or null if all queues keep up. `share` is the queue's backlog growth as
+   * a fraction of its arrival rate.
    */
   readonly backlog: { readonly box: string; readonly growthPerS: number; readonly share: number } | null
   /** The load on each component, the bottleneck first. */

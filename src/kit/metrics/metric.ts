@@ -6,8 +6,8 @@ export interface Metric {
   /** Display name, such as "stale reads". */
   readonly title: string
   /**
-   * The value, or null while there is nothing to measure. Depending on `unit`, it is in microseconds, row-microseconds,
-   * a count, or a share from 0 to 1.
+   * The value, or null while there is nothing to measure. Depending on `unit`, it is a duration in microseconds, a
+   * total in row-microseconds, a count, or a fraction from 0 to 1.
    */
   readonly amount: number | null
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
@@ -19,7 +19,7 @@ export interface Metric {
   readonly none?: string
   /** True if the metric indicates a problem, such as lost writes. */
   readonly isBroken: boolean
-  /** Title of the general metric that this one replaces. Default: its own title. */
+  /** The title of the general metric that this system-specific metric replaces. Default: the value of `title`. */
   readonly insteadOf?: string
 }
 

@@ -31,7 +31,6 @@ export function answeredMetric(title: string, { tookUs, waitingUs, failedUs }: R
   return count(title, tookUs.length, tookUs.length + waitingUs.length + failedUs.length)
 }
 
-/** The share of finished operations that failed. */
 export function errorRate({ tookUs, failedUs }: ResponseTimes): Metric {
   return share('error rate', errorFraction(tookUs.length, failedUs.length))
 }

@@ -1,5 +1,5 @@
-// Tables that compare figures measured in simulation with published values. The command line prints them, and the test
-// suite checks a short version of each.
+// Tables that compare values measured in simulation with published values. The command line prints the tables, and the
+// test suite checks a short version of each table.
 
 export interface TableRow {
   readonly label: string

@@ -1,4 +1,5 @@
-// Charts over simulated time. Their data is sampled at fixed times of the run, so it does not depend on playback.
+// Charts over simulated time. Their data is sampled at fixed times during the run, so the data does not depend on
+// playback.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { PictureView } from '../system/sim.ts'
@@ -27,8 +28,8 @@ export interface TimeLine {
   /** One value per point of the time axis; null where there is no data. */
   readonly values: readonly (number | null)[]
   /**
-   * `strong` is the chart's main line, `again` is the style for retries, and `down` is drawn downwards from the
-   * baseline.
+   * The line style. `strong` is for the chart's main line, `again` is for retries, and a `down` line is drawn downwards
+   * from the baseline.
    */
   readonly style: 'strong' | 'plain' | 'again' | 'down'
 }
@@ -38,7 +39,10 @@ export interface TimeChart {
   readonly title: string
   readonly unit: 'perS' | 'us' | 'count' | 'share'
   readonly lines: readonly TimeLine[]
-  /** A target line to stay under or to reach, with its label: "p99 target: 300 ms". */
+  /**
+   * A horizontal line that marks a target value, with its label: "p99 target: 300 ms". The target may be an upper or a
+   * lower bound.
+   */
   readonly goal: { readonly value: number; readonly says: string } | null
 }
 

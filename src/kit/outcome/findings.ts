@@ -10,7 +10,7 @@ export interface EventRef {
   readonly atUs: number
 }
 
-/** How often one kind of harm occurred. It is JSON, so an observer can keep it in its state. */
+/** How often one kind of harm occurred. The record is plain JSON, so an observer can store it in the observer state. */
 export interface Incidents {
   count: number
   first: EventRef | null
@@ -19,8 +19,8 @@ export interface Incidents {
    */
   explanation: string | null
   /**
-   * The events at which the incidents occurred. The list may hold all of them or only the latest. The "What happened"
-   * panel takes its timestamps from these events.
+   * The events at which the incidents occurred. The list may hold all such events or only the latest. The "What
+   * happened" panel takes its timestamps from these events.
    */
   events?: readonly EventRef[]
 }
@@ -40,7 +40,7 @@ export interface Findings {
   readonly details?: readonly Detail[]
 }
 
-/** A system-specific figure. */
+/** A system-specific metric. */
 export interface Detail {
   /** The detail's key in `outcome.details`. For a duration, the id ends in `Ms` and the value is in milliseconds. */
   readonly id: string

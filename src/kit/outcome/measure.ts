@@ -35,8 +35,8 @@ export function measureOutcome(
 }
 
 /**
- * Strips the event list from a detail. Every frame carries the details, and the list can have one event per job of a
- * backlog.
+ * Strips the event list from a detail to keep frames small. Every frame carries the details, and the list can have one
+ * event for each job in a backlog.
  */
 function withoutEvents(detail: Detail): Detail {
   if (detail.harm === undefined) return detail

@@ -23,7 +23,7 @@ export interface RunOutcome {
   readonly duplicateWrites: number | null
   readonly staleReads: number | null
   readonly conflictingReads: number | null
-  /** System-specific figures, by id: `blockedMs`, `keysMoved`, `backlog`. */
+  /** System-specific metrics, by id: `blockedMs`, `keysMoved`, `backlog`. */
   readonly details: Readonly<Record<string, number | null>>
   /** Most severe first. Empty only if no client was harmed. */
   readonly harms: readonly Harm[]

@@ -4,8 +4,8 @@
 import type { Operation } from '../../engine/observer.ts'
 
 /**
- * Tests whether a finished operation counts as answered. A correct rejection can count as an answer, but "try again
- * later" does not.
+ * Tests whether a finished operation counts as answered. A correct rejection can count as an answer, but a "try again
+ * later" reply does not.
  */
 export type IsAnswer = (operation: Operation) => boolean
 

@@ -17,7 +17,7 @@ export interface Silence extends Span {
   readonly request: EventRef
 }
 
-/** Shorter silences are too frequent to record, and too short to matter. */
+/** Silences shorter than this are too frequent to record, and too short to matter. */
 export const MIN_SILENCE_US = 100_000
 /**
  * A silence counts as a stall only if it exceeds the longest silence before the first fault by this margin. A system

@@ -57,8 +57,9 @@ export function completionOf({ completedRow, completedUs }: Operation): EventRef
 }
 
 /**
- * Returns the longest outage. An outage lies between two consecutive successful replies. It runs from the start of the
- * first failed or late request to the end of the last such request, so idle time before and after them does not count.
+ * Returns the duration of the longest outage. An outage lies between two consecutive successful replies. It runs from
+ * the start of the first failed or late request to the end of the last such request, so idle time before and after
+ * those requests does not count.
  */
 function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
   waits.sort((a, b) => a.fromUs - b.fromUs)

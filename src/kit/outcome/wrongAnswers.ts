@@ -1,5 +1,5 @@
 // Tracks wrong replies for the observer of a key-value store: stale reads, and acknowledged writes that were later
-// lost. They are marked on the client's lane and counted in the outcome.
+// lost. Wrong replies are marked on the client's lane and counted in the outcome.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'

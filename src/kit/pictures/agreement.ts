@@ -4,17 +4,15 @@
 import type { Hue, KeyPicture, KeyShownPicture } from './picture.ts'
 import { hueOf } from './picture.ts'
 
-/** One node's copy of a key. */
 export interface Copy {
   readonly node: string
-  /** An identifier for the content. Equal copies have the same name. */
+  /** An identifier for the copy's content. Copies with equal content have the same `name`. */
   readonly name: string
   readonly text: string
   /** A number that selects the hue. Consecutive numbers get different hues, and a number below 1 gets none. */
   readonly tone: number
 }
 
-/** The number of hues in the cycle. */
 const HUES = 4
 
 /**
@@ -49,7 +47,7 @@ export function agreementOn(
   return { key, isApart: shows.filter((each) => !each.isBehind).length > 1, shows }
 }
 
-/** Assigns each copy the hue that its `tone` selects, or the next free hue if that hue is taken. */
+/** Assigns each copy the hue that its `tone` selects, or the next free hue if the selected hue is taken. */
 function distinctHues(firsts: readonly Copy[], elsewhere: readonly Hue[]): readonly Hue[] {
   const taken = new Set(elsewhere)
   return firsts.map(({ tone }) => {

@@ -15,7 +15,7 @@ export interface StatementPicture {
   readonly node: string
   readonly hue: Hue
   readonly sql: string
-  /** Empty if there is nothing to report. */
+  /** The reply text; empty if there is nothing to report. */
   readonly reply: string
   readonly state: 'running' | 'blocked' | 'done' | 'failed' | 'anomaly'
   /** Explains an unusual result, in full sentences. */
@@ -37,7 +37,7 @@ export interface VersionPicture {
 
 export interface VersionedRowPicture {
   readonly key: string
-  /** Oldest first. */
+  /** The row's versions, oldest first. */
   readonly versions: readonly VersionPicture[]
   /** The number of versions not shown. */
   readonly hidden: number

@@ -42,7 +42,9 @@ export interface ReplicaPicture {
   readonly lag: string | null
   /** The failover manager has removed this replica from the configuration. */
   readonly isStale?: true
-  /** Set while this replica is not replicating normally. It replaces the mode label on the link from the leader. */
+  /**
+   * Set while this replica is not replicating normally. The value replaces the mode label on the link from the leader.
+   */
   readonly link?: 'stopped' | 'catch-up'
 }
 
@@ -53,7 +55,6 @@ export interface BoxPicture {
   readonly shape: BoxShape
   /** `off` means that the autoscaler does not currently need this server, or that it is still starting. */
   readonly status: 'up' | 'crashed' | 'paused' | 'off'
-  /** Busy and total workers; null if the node has no workers. */
   readonly workers: { readonly busy: number; readonly of: number } | null
   /**
    * The node's queue: its length, its capacity (null if unbounded), and the attempt numbers of the requests at its
@@ -70,7 +71,7 @@ export interface BoxPicture {
   readonly says: readonly string[]
   /** Utilization from 0 to 1; null if it does not apply. */
   readonly load: number | null
-  /** Set if the node's workers are saturated and a queue has built up. */
+  /** Set if all of the node's workers are busy and a queue has built up. */
   readonly isOverloaded?: true
   /** For users, the failure rate over the last second: "25% failing". */
   readonly failing?: string

@@ -23,7 +23,6 @@ export interface SentMessage {
   readonly atUs: number
 }
 
-/** A note that the node's process recorded. */
 export interface LocalNote {
   readonly code: string
   readonly params: readonly Scalar[]
@@ -36,15 +35,16 @@ export interface LocalNote {
  */
 export interface LocalHistory<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
-  /** The node's current state. */
   readonly self: PictureView<S>['nodes'][number]
   /** The nodes in this node's configuration, including itself. */
   readonly nodes: readonly { readonly id: NodeId; readonly process: string }[]
   readonly settings: SettingsOf<S>
   readonly broken: PictureView<S>['broken']
-  /** The time at which the node last started. */
+  /** The time of the node's most recent boot or restart. */
   readonly startedUs: number
-  /** The last message received from each of `nodes`; null where there has been none. */
+  /**
+   * The last message received from each node in `nodes`, or null for a node from which no message has been received.
+   */
   readonly lastHeard: readonly (ReceivedMessage | null)[]
   /** The most recent received messages, sent messages and notes, each oldest first. */
   readonly heard: readonly ReceivedMessage[]

@@ -4,7 +4,7 @@ import { type Hue, hueOf } from './picture.ts'
 
 /**
  * The first index from `low` to `high` at which two logs differ, or null. Logs that agree on an entry must agree on all
- * earlier ones, which allows a binary search.
+ * earlier entries, which allows a binary search.
  */
 export function findFirstConflict(
   low: number,
@@ -22,8 +22,8 @@ export function findFirstConflict(
 }
 
 /**
- * Returns a function that maps each term to a hue. Hues repeat every four terms. If several entries of `terms` map to
- * the same hue, the first gets that hue and the others are gray.
+ * Returns a function that maps each term to a hue. Hues repeat every four terms. If several terms in `terms` map to the
+ * same hue, the first of those terms gets the hue and the others are gray.
  */
 export function assignHues(terms: readonly number[]): (term: number) => Hue {
   return (term) => ((terms.find((each) => hueOf(each) === hueOf(term)) ?? term) === term ? hueOf(term) : null)

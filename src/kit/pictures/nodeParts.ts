@@ -1,5 +1,5 @@
-// The parts of a node's card, which show the state that determines what the node does next. A system fills them from
-// the node's memory and disk, and the stage draws them without knowing the protocol.
+// The parts of a node's card, which show the state that determines what the node does next. A system fills the parts
+// from the node's memory and disk, and the stage draws them without knowing the protocol.
 //
 // A node must keep the same kinds of parts, with the same sizes, while its settings stay the same. Otherwise its card
 // would change size during a run. A crashed node keeps its parts too, and shows only what is on its disk.
@@ -42,8 +42,8 @@ export interface LogPart {
    */
   readonly entries: readonly LogEntryPicture[]
   /**
-   * How many entries this log is behind the longest copy. Set only if the log is too far behind to be drawn in
-   * alignment with that copy.
+   * How many entries this log is behind the longest copy of the log. Set only if this log is too far behind to be drawn
+   * in alignment with that copy.
    */
   readonly shorterBy?: number
   /** The unsynced entries that a crash lost, such as "x=1". This text is drawn after the other entries. */
@@ -62,7 +62,7 @@ export interface RowPicture extends PartValue {
 export interface TablePart {
   readonly kind: 'table'
   readonly title: string
-  /** Lines reserved for rows. */
+  /** The number of text lines that the card reserves for the table's rows. */
   readonly lines: number
   /** At most `lines` rows, the most important first. */
   readonly rows: readonly RowPicture[]
@@ -97,7 +97,9 @@ export interface CounterPart extends PartValue {
 
 export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
 
-/** Explains the marks on a system's node cards. A mark without an entry is left out of the legend. */
+/**
+ * The legend text for each visual style on a system's node cards. A style without an entry is left out of the legend.
+ */
 export type Legend = Readonly<Partial<Record<ValueState | 'plain' | 'hue' | 'volatile' | 'retry', string>>>
 
 export const LOG_WINDOW = 4
@@ -151,8 +153,8 @@ export interface LogRange {
    */
   readonly longest?: number
   /**
-   * Set to false if this log does not have to catch up with the longest copy. The gap between them is then not
-   * labelled.
+   * Set to false if this log does not have to catch up with the longest copy. The card then does not show how far
+   * behind the log is.
    */
   readonly isGapShown?: boolean
   /** The index of an entry that stays on the card after it has scrolled out of the window. */

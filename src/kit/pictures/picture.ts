@@ -24,7 +24,7 @@ export type Glyph =
   | 'provider'
   | 'client'
 
-/** The symbol for a message. The mark shows the message's kind; its hue shows the term or owner. */
+/** The icon for a message. The icon's shape shows the kind of message, and its hue shows the term or owner. */
 export type Mark =
   | 'request'
   | 'reply'
@@ -94,8 +94,8 @@ export interface NodePicture {
   /** The node has voted to commit and is blocked until it learns the outcome. */
   readonly isInDoubt?: true
   /**
-   * Set in a local view if this picture is based on what another node last heard about this node, which may be out of
-   * date.
+   * Set in a local view if this picture is based on the last message that the viewing node received from this node. The
+   * picture may therefore be out of date.
    */
   readonly isHearsay?: true
 }
@@ -112,7 +112,7 @@ export interface FlightPicture {
   readonly type: string
   readonly mark: Mark
   readonly hue: Hue
-  /** The message's name in the protocol's paper, shown with the mark. */
+  /** The message's name in the protocol's paper, shown with the message's icon. */
   readonly label: string
   /** One compact line: "n1→n2 AppendEntries term=2 prev=1/1 +2 commit=1". */
   readonly line: string
@@ -137,10 +137,13 @@ export interface TrailPicture {
   readonly to: string
   readonly sentUs: number
   readonly endUs: number
-  /** Heartbeat replies use the heartbeat mark. */
+  /** The message's icon. Heartbeat replies use the heartbeat icon. */
   readonly mark: Mark
   readonly hue: Hue
-  /** For a lost message, the fraction of the link that it had traveled and the reason for the loss; otherwise null. */
+  /**
+   * For a lost message, the fraction of the link's length that the message had traveled and the reason for the loss;
+   * otherwise null.
+   */
   readonly lost: { readonly share: number; readonly reason: string } | null
   /** Set if the message is known to have been sent, but it is unknown whether it arrived. */
   readonly isOpen?: true
@@ -177,7 +180,10 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
-  /** The age of the message. Set only if the message is so old that the sender's card may no longer match it. */
+  /**
+   * The age of the message. Set only if the message is so old that the sender's card may no longer match the message's
+   * contents.
+   */
   readonly ageUs?: number
   /** Set if the message has reached a paused node, which has not processed it yet. */
   readonly isQueued?: true
@@ -221,10 +227,10 @@ export interface KeyPicture {
 
 export interface KeyShownPicture {
   readonly text: string
-  /** Different values get different hues until the hues run out. */
+  /** Different values get different hues, until all available hues are in use. */
   readonly hue: Hue
   readonly nodes: readonly string[]
-  /** True if this copy is merely behind another copy and does not conflict with it. */
+  /** True if this copy only lags behind another copy, without conflicting with it. */
   readonly isBehind: boolean
 }
 
@@ -273,8 +279,8 @@ export interface LanePicture {
   readonly style: 'leads' | 'follows' | 'stands' | 'down' | 'paused'
   readonly hue: Hue
   /**
-   * Set in a local view if the interval is based on what another node last heard about this node, which may be out of
-   * date.
+   * Set in a local view if the interval is based on the messages that the viewing node received from this node. The
+   * interval may therefore be out of date.
    */
   readonly isHearsay?: true
 }

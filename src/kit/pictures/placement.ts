@@ -1,5 +1,5 @@
-// What-if placement queries: how a scheme would place a given number of nodes and keys, and what would move if a node
-// joined or left. The system's own placement code answers them, without affecting the run.
+// What-if placement queries: how a scheme would place a given number of nodes and keys, and which keys would move if a
+// node joined or left the cluster. The system's own placement code answers the queries, without affecting the run.
 
 import type { PictureView } from '../system/sim.ts'
 import type { RingPicture } from './ringPicture.ts'
@@ -34,14 +34,14 @@ export interface PlacingPicture {
    */
   readonly needless: number
   /**
-   * Load divided by the mean load. These fields give the value for the fullest node before and after the change, and
-   * the standard deviation across nodes after the change.
+   * A node's load divided by the mean load. The first two fields give this ratio for the most loaded node, before and
+   * after the change. `sdOverMean` is the ratio's standard deviation across nodes after the change.
    */
   readonly maxOverMeanBefore: number
   readonly maxOverMean: number
   readonly sdOverMean: number
   /**
-   * When nodes leave, the largest share of their keys that any single node takes over. Null if the change removes no
+   * The largest fraction of the departing nodes' keys that any single node takes over. Null if the change removes no
    * node.
    */
   readonly heir: number | null

@@ -58,7 +58,7 @@ export interface TimeShare {
 export interface RequestReport {
   /** Null if no request matches the selector. */
   readonly request: RequestPicture | null
-  /** The time breakdown over all requests that finished or timed out in the last second, largest share first. */
+  /** The time breakdown over all requests that finished or timed out in the last second, largest category first. */
   readonly shares: readonly TimeShare[]
 }
 

@@ -19,7 +19,7 @@ export interface RingNodePicture {
   readonly id: string
   readonly hue: Hue
   readonly weight: number
-  /** A node that is not a member stores no keys, except temporarily. */
+  /** True if the node is a cluster member. A non-member stores no keys, except temporarily. */
   readonly isMember: boolean
   readonly isUp: boolean
   /** The maximum share of the ring that the node may own; null if there is no bound. */
@@ -38,7 +38,6 @@ export interface RingNodePicture {
 
 export interface RingKeyPicture {
   readonly key: string
-  /** The key's position on the ring. */
   readonly at: number
   /**
    * The nodes assigned to store the key, with the primary owner first. `owners` is the current list, and `ownersBefore`
@@ -75,14 +74,16 @@ export interface RingBehindPicture {
   readonly owners: readonly number[]
 }
 
-/** The results of one placement scheme, computed on the same keys and the same change as the other schemes. */
+/**
+ * The results of one placement scheme. All schemes are evaluated on the same keys and the same change to the cluster.
+ */
 export interface RingSchemePicture {
   readonly id: string
   readonly title: string
   readonly isChosen: boolean
   /** The share of keys whose owner changed; null if nothing has changed yet. */
   readonly moved: number | null
-  /** The fullest node's load divided by its fair share, and the standard deviation of that ratio over all nodes. */
+  /** The highest ratio of a node's load to its fair share, and the standard deviation of that ratio over all nodes. */
   readonly maxOverMean: number
   readonly sdOverMean: number
 }

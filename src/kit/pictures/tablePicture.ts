@@ -30,7 +30,7 @@ export interface TableRowPicture {
   readonly barAfter: number
   /** Printed at the end of the row, under `endTitle`. */
   readonly end: string
-  /** The row shows what another node knows or can infer, not the actual state. */
+  /** Set in a local view if the row shows what the viewing node knows or can infer, rather than the actual state. */
   readonly isHearsay?: true
 }
 
@@ -48,8 +48,8 @@ export interface TablePicture {
   /** Column headings, if the columns are not log entries. */
   readonly names?: readonly string[]
   /**
-   * Overrides the legend text. Use it if a mark means something different than it does in a leader-based replicated
-   * log.
+   * Overrides the legend text. Use this field if a symbol in the table has a different meaning than in a leader-based
+   * replicated log.
    */
   readonly key?: {
     readonly bar?: string

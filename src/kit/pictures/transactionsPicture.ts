@@ -20,14 +20,14 @@ export interface HoldPicture {
   readonly text: string
 }
 
-/** A record appended to a node's log, drawn as a mark on its lane. */
+/** A record appended to a node's log, drawn as a marker on the node's lane. */
 export interface RecordPicture {
   readonly node: string
   readonly atUs: number
-  /** True for a forced write: the node sends no message about the record until it is on disk. */
+  /** True for a forced write: the node sends no message about the record until the record is on disk. */
   readonly isForced: boolean
   readonly hue: Hue
-  /** The mark's label, such as "prepared t3". */
+  /** The marker's label, such as "prepared t3". */
   readonly text: string
 }
 
@@ -36,7 +36,7 @@ export interface WaitPicture {
   readonly from: string
   readonly to: string
   readonly node: string
-  /** The row whose lock the transaction is waiting for. */
+  /** The database row whose lock the transaction is waiting for. */
   readonly what: string
   readonly hue: Hue
   /** True if this edge is part of a deadlock cycle. */
@@ -76,7 +76,10 @@ export interface LedgerPicture {
    * permanent.
    */
   readonly halves: readonly { readonly text: string; readonly isWrong: boolean }[]
-  /** The sum over all nodes, such as "200 in all", and whether it differs from the expected sum. */
+  /**
+   * The sum of the application's values over all nodes, such as "200 in all". `isWrong` is true if it differs from the
+   * expected sum.
+   */
   readonly total: { readonly text: string; readonly isWrong: boolean } | null
 }
 

@@ -10,9 +10,9 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** What the system is meant to guarantee under these settings, in one short sentence. */
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
-   * The two or three settings that define the trade-off. For comparison, the user's faults are replayed with the option
-   * at the opposite end of the most relevant control. The design or cluster text counts as the setting `line`, so an
-   * option can replace it.
+   * The two or three controls that define the system's trade-off. For a comparison, the user's faults are replayed with
+   * the most relevant control switched to its opposite extreme. The design or cluster text counts as the setting
+   * `line`, so an option can replace that text.
    */
   controls?(
     settings: SettingsOf<S> & { readonly line?: Settings[string] },
@@ -21,16 +21,22 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** The request buttons on the toolbar. Default: the actions with the shortcuts W and Q, labelled Write and Read. */
   readonly requests?: BySettings<S, readonly RequestTool[]>
   readonly triggers?: readonly Trigger<S>[]
-  /** Fields of the outcome or of its details, shown next to availability. Default: lost writes and stale reads. */
+  /**
+   * The metrics to show next to availability, taken from the outcome's fields or details. Default: lost writes and
+   * stale reads.
+   */
   readonly figures?: BySettings<S, readonly OutcomeFigure[]>
   readonly comparison?: ComparisonRules<S>
 }
 
-/** What a comparison of two settings needs in order to measure from the first fault onward. */
+/**
+ * System-specific rules for comparing runs under two settings. The comparison measures each run from the first fault
+ * onward.
+ */
 export interface ComparisonRules<S extends SystemTypes = AnySystem> {
-  /** Extra figures, each of which counts the notes with one code. The code is the figure's id. */
+  /** Extra metrics. Each metric counts the notes that have a given code, and uses that code as its id. */
   readonly counters?: readonly { readonly note: StoryNote<S>['code']; readonly title: string }[]
-  /** Ids of the outcome's details that are current levels rather than running totals. */
+  /** Ids of the outcome's details that are instantaneous values (gauges) rather than running totals. */
   readonly levels?: readonly string[]
   /** Ids of the outcome's details that should not be compared. */
   readonly ignored?: readonly string[]
@@ -44,9 +50,9 @@ export interface ComparisonRules<S extends SystemTypes = AnySystem> {
 /** A fault, operation or client request of a sandbox run. */
 export interface SandboxAction {
   readonly kind: Command['kind'] | 'request'
-  /** The nodes that it is aimed at. For a partition, they are the smaller side. */
+  /** The nodes that the action targets. For a partition, these are the nodes on the smaller side. */
   readonly nodes: readonly ScenarioNode[]
-  /** True if one of these nodes was the leader just before. */
+  /** True if one of the target nodes was the leader just before the action. */
   readonly isOnLeader: boolean
 }
 
@@ -71,11 +77,14 @@ export interface SettingControl {
    * unchanged.
    */
   readonly isWorkload?: true
-  /** Ids of the figures that the setting exists for. Its comparison shows them even if they do not differ. */
+  /**
+   * Ids of the metrics that this setting is meant to affect. A comparison for this setting shows these metrics even if
+   * the two runs have equal values.
+   */
   readonly keyFigures?: readonly string[]
   /**
-   * How much the setting bears on an action, given all actions of the run. The control with the highest score is
-   * suggested first, and one that scores 0 for every action is not offered. Default: 1.
+   * Scores how relevant this control is to an action, given all actions of the run. The control with the highest score
+   * is suggested first, and a control that scores 0 for every action is not suggested. Default: 1.
    */
   relevance?(action: SandboxAction, all: readonly SandboxAction[]): number
 }
@@ -83,7 +92,10 @@ export interface SettingControl {
 export interface SettingOption extends TradeoffSide {
   /** The text on the option's button, if `name` is too long to fit. */
   readonly label?: string
-  /** The name of another option that prevents this option's anomaly. The comparison run tries that option first. */
+  /**
+   * The name of another option that prevents the anomaly which this option allows. The comparison run tries that other
+   * option first.
+   */
   readonly fixedBy?: string
   /**
    * The settings that the option applies. Only the first setting determines whether the option is shown as selected.
@@ -105,8 +117,8 @@ export interface OutcomeFigure {
 }
 
 /**
- * A fault whose time window is too short to hit by hand. Once armed, it is injected automatically, right after the next
- * matching note.
+ * A fault whose time window is too short to hit by hand. Once the trigger is armed, the fault is injected
+ * automatically, right after the next matching note.
  */
 export interface Trigger<S extends SystemTypes = AnySystem> {
   /** The id is stored in links, so it must not change. */

@@ -7,8 +7,8 @@ import { asProcess } from '../system/nodes.ts'
 import type { Claim, NarratedMoment, Row, Story, StoryNote } from './scenario.ts'
 
 /**
- * Returns the node with this id from a story or view. Throws if it is missing, or if `process` is given and the node
- * runs another process.
+ * Returns the node with this id from a story or view. Throws if there is no such node, or if `process` is given and the
+ * node runs another process.
  */
 export function nodeNamed<N extends NodeView, P extends N['process'] = N['process']>(
   { nodes }: { readonly nodes: readonly N[] },

@@ -15,7 +15,6 @@ export interface ResolvedPrediction {
   readonly row: Row
   readonly question: string
   readonly options: readonly string[]
-  /** The feedback for each option. */
   readonly feedback: readonly string[]
   readonly answer: number
 }

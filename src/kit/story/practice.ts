@@ -1,12 +1,12 @@
 // Practice tasks on a story's run. A goal is checked against the run itself, not against a model solution, so any
-// approach that reaches it counts.
+// approach that reaches the goal counts.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
 import { MS } from '../util/time.ts'
 import type { Change, NarratedMoment, Row, Story } from './scenario.ts'
 
-/** One condition of a goal. Most goals have only one. */
+/** One condition of a goal. Most goals have only one condition. */
 export interface GoalPart<S extends SystemTypes = AnySystem> {
   /** Text shown until the condition is met: "No acknowledged write is lost yet." */
   readonly missing: string
@@ -20,8 +20,8 @@ export interface GoalPart<S extends SystemTypes = AnySystem> {
 }
 
 /**
- * Limits on the learner's actions. Requests and repairs are always free. A kind of action that is omitted here is not
- * allowed.
+ * Limits on the learner's actions. Requests and repairs never count against a limit. A kind of action that is omitted
+ * here is not allowed.
  */
 export interface Allowance {
   readonly faults?: number

@@ -40,8 +40,8 @@ export interface ScenarioNode {
   /** The position where the user placed the node on the board. It does not affect the simulation. */
   readonly place?: BoardPlace
   /**
-   * The node's region and options, as written in the cluster text. The simulation does not read this field; it stores
-   * the same information elsewhere, for example on the node's disk.
+   * The node's region and options, as written in the cluster text. The simulation does not read this field, and gets
+   * the same information from elsewhere, for example from the node's disk.
    */
   readonly written?: Partial<Pick<ClusterNode, 'region' | 'options'>>
 }
@@ -80,12 +80,15 @@ export interface Story<S extends SystemTypes = AnySystem> {
   /** True if the rule was enabled for the entire run. */
   follows(rule: RuleId<S>): boolean
   readonly history: readonly Operation[]
-  /** The observer's state at the end. */
+  /** The observer's state at the end of the run. */
   readonly truth: S['truth']
   readonly violations: readonly StoryViolation<S>[]
   readonly notes: readonly StoryNote<S>[]
   readonly endUs: number
-  /** Returns the first note with this code at or after `fromUs`. If `where` is given, the note must also satisfy it. */
+  /**
+   * Returns the first note with this code at or after `fromUs`. If the predicate `where` is given, the note must also
+   * match that predicate.
+   */
   first<Code extends NoteCode<S>>(
     code: Code,
     where?: Where<S, Code>,
@@ -93,20 +96,19 @@ export interface Story<S extends SystemTypes = AnySystem> {
   ): StoryNote<S, Code> | null
   last<Code extends NoteCode<S>>(code: Code, where?: Where<S, Code>): StoryNote<S, Code> | null
   count<Code extends NoteCode<S>>(code: Code, where?: Where<S, Code>): number
-  /** Row of the intervention with this id. */
   intervention(id: string): Row | null
   /** Row of the last event at or before this time. */
   at(us: number): Row
   /**
-   * Returns a node's state just after the event at `row`. If `process` is given, the node must run it. This replays the
-   * run, so avoid calling it in loops.
+   * Returns a node's state just after the event at `row`. If `process` is given, the node must run that process. This
+   * method replays the run, so avoid calling it in loops.
    */
   node<P extends ProcessName<S> = ProcessName<S>>(id: string, row: Row, process?: P): NodeOf<S, P>
 }
 
 /**
- * The moment that a caption describes. `node` and `fields` fill the caption's placeholders. Any `StoryNote` can serve
- * as one.
+ * The moment that a caption describes. `node` and `fields` fill the caption's placeholders. Any `StoryNote` can be used
+ * as a `NarratedMoment`.
  */
 export interface NarratedMoment {
   readonly row: Row
@@ -116,7 +118,9 @@ export interface NarratedMoment {
   readonly params?: readonly Scalar[]
 }
 
-/** The figure that the lesson view shows next to the stage for a step. `log` is the system's table. */
+/**
+ * The figure that the lesson view shows next to the stage for a step. `log` selects the system's table of stored data.
+ */
 export type StepFigure = 'log' | 'chart' | 'sequence'
 
 /** One step of a story. Its caption is shown only in runs where it applies. */
@@ -149,8 +153,8 @@ interface PredictionOption<S extends SystemTypes = AnySystem> {
 
 export interface Prediction<S extends SystemTypes = AnySystem> {
   /**
-   * The question appears when the playhead reaches this moment. Later events are hidden until it is answered or
-   * skipped.
+   * The question appears when the playhead reaches this moment. Later events are hidden until the question is answered
+   * or skipped.
    */
   readonly at: (story: Story<S>) => NarratedMoment | Row | null
   readonly question: string
@@ -205,8 +209,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly after?: string
   readonly seed: string
   /**
-   * The seed that the scenario had under random stream version 1, if it differs from the current seed. It is the
-   * default seed for links that use version 1.
+   * The seed that the scenario had under random stream version 1, if that seed differs from `seed`. Links that use
+   * version 1 default to this older seed.
    */
   readonly seedOfDice1?: string
   readonly topology: readonly ScenarioNode[]
@@ -225,7 +229,7 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly settings: SomeSettings<S>
   readonly rules: readonly RuleId<S>[]
   readonly interventions: readonly Intervention[]
-  /** The initial length of the run. Playing past the end extends it. */
+  /** The initial duration of the run. Playing past the end extends the run. */
   readonly durationUs: number
   /** Returns the row at which the scenario opens, paused. */
   readonly opensAt: (story: Story<S>) => Row | null
@@ -236,19 +240,19 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   readonly press: {
     readonly label: string
     readonly does: 'next' | ((nodes: readonly NodeOf<S>[]) => Command)
-    /** Whether the label applies to this run. If not, the button says "Next". */
+    /** Returns whether `label` applies to this run. If not, the button says "Next". */
     readonly when?: (story: Story<S>) => boolean
   }
   readonly beats: readonly Beat<S>[]
   readonly predict?: Prediction<S>
-  /** The variant: a run with the same seed and one change, and the claims that hold for it. */
+  /** The scenario's variant: a run with the same seed and one change, and the claims that hold for that run. */
   readonly contrast?: {
     readonly say: string
     readonly change: Change<S>
     readonly claims: readonly Claim<S>[]
     /**
-     * Set to false if the variant violates other guarantees besides the one that its disabled rule is declared to
-     * break. The rule switch then does not link to this scenario as an example.
+     * Set to false if the variant violates more guarantees than the one declared for its disabled rule. The rule switch
+     * then does not link to this scenario as an example.
      */
     readonly isRuleExample?: false
     readonly tradeoff?: Tradeoff<Story<S>>

@@ -3,7 +3,8 @@
 
 import { clone } from '../../engine/clone.ts'
 import type { Trace } from '../../engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../engine/world.ts'
+import { createWorld, type World } from '../../engine/world.ts'
+import type { WorldSpec } from '../../engine/worldSpec.ts'
 import { asProcess } from '../system/nodes.ts'
 import { nameFields } from '../system/notes.ts'
 import type { Row, Story, StoryNote } from './scenario.ts'

@@ -7,21 +7,24 @@ import type { RunOutcome } from '../outcome/outcome.ts'
 export interface Tradeoff<Story> {
   /** The conclusion: "2PC blocks. A saga exposes partial results." */
   readonly title: string
-  /** The lesson's own run, then the variant. */
+  /** The two columns: first the lesson's own run, then the variant. */
   readonly sides: readonly [TradeoffSide, TradeoffSide]
   /**
    * The rows of the table. Default: the outcome metrics that differ between the two runs. A row is always added for the
    * first violated guarantee of each run.
    */
   readonly rows?: readonly TradeoffRow<Story>[]
-  /** Returns the row of the event that each column's picture shows. Default: the last step. */
+  /** Returns the trace row of the event that each column's picture shows. Default: the row of the story's last step. */
   readonly pictureAt?: (story: Story) => number | null
 }
 
 export interface TradeoffSide {
   /** The column heading, such as "Async" or "Two-phase commit (2PC)". */
   readonly name: string
-  /** When to choose this side. Omit it if the variant only removes a safety rule, which is never a sensible choice. */
+  /**
+   * When to choose this side of the trade-off. Omit the field if the variant only removes a safety rule, which is never
+   * a sensible choice.
+   */
   readonly chooseWhen?: string
   /** Real systems that work this way, checked against their documentation. */
   readonly systems?: string

@@ -95,7 +95,6 @@ interface SettingOverrides {
   readonly help?: string
 }
 
-/** Returns a shared setting with this system's overrides applied. */
 export function commonSetting<Key extends keyof typeof COMMON>(
   key: Key,
   differing: SettingOverrides = {},
@@ -121,7 +120,6 @@ export function uniformNetwork(settings: Settings): {
   }
 }
 
-/** A disk that takes the same time for every sync. */
 export function constantLatencyDisk(settings: Settings): { readonly sync: Distribution } {
   return { sync: { kind: 'constant', us: numbersOf(settings).diskSyncUs! } }
 }

@@ -98,8 +98,8 @@ export interface SimInfo {
   readonly practice?: () => Promise<readonly Practice[]>
   readonly scenarios: readonly Scenario[]
   /**
-   * Additional stories. The registry adds them to `scenarios` when a link or file names one, or when all scenarios are
-   * requested.
+   * Additional stories. The registry adds them to `scenarios` when a link or file refers to one of them, or when all
+   * scenarios are requested.
    */
   readonly moreScenarios?: () => Promise<readonly Scenario[]>
 }
@@ -113,7 +113,6 @@ export interface SimProtocol<S extends SystemTypes = AnySystem> {
   readonly servers: readonly ProcessName<S>[]
   readonly settings: readonly SettingSpec<keyof SettingsOf<S> & string>[]
   readonly rules: readonly RuleSwitch<RuleId<S>, GuaranteeId<S>>[]
-  /** `network` and `disk` derive the network model and the disk model from the settings. */
   readonly network: (settings: SettingsOf<S>) => {
     readonly latency: Distribution
     readonly loss: number
@@ -136,11 +135,11 @@ export interface SimChecks<S extends SystemTypes = AnySystem> {
   /** Context that the history checkers need besides the client operations. */
   readonly judged?: HistoryCheckOptions
   /**
-   * Tests whether a finished operation counts as answered, for systems in which a refusal is a valid reply. Default:
-   * its outcome is "ok".
+   * Tests whether a finished operation counts as answered, for systems in which a refusal is a valid reply. By default,
+   * an operation counts only if its outcome is "ok".
    */
   readonly isAnswer?: IsAnswer
-  /** Extracts a key and the text of its true value from an observer note. Returns null for other notes. */
+  /** Extracts a key and the text of its ground-truth value from an observer note. Returns null for other notes. */
   readonly truth: (
     code: string,
     params: readonly Scalar[],
@@ -158,7 +157,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly randomDesigns?: RandomDesigns
   /** Settings that make clients generate operations automatically. Sweeps run with them. */
   readonly traffic: SomeSettings<S>
-  /** The candidate values of each setting in a chaos run. They should cover the extremes. */
+  /** The candidate values of each setting in a chaos run. The values should include the setting's extremes. */
   readonly swarm: IfTyped<S, Swarm<S['settings']>, Readonly<Record<string, readonly Settings[string][]>>>
   /**
    * Combinations of settings that only make sense together, such as short timeouts on a fast network. A chaos run picks
@@ -169,7 +168,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
    * The topologies that a chaos run picks from. Null means the first scenario's topology, which is also the default.
    */
   readonly chaosTopologies?: readonly (Scenario['topology'] | null)[]
-  /** Returns the extra nodes that a random run needs for the settings that it picked. Default: none. */
+  /** Returns the extra nodes that a chaos run needs under its randomly picked settings. Default: none. */
   readonly chaosNodes?: (settings: SettingsOf<S>) => readonly ScenarioNode[]
   /** Orders that a chaos run sends to random servers to provoke races. */
   readonly chaosOrders: readonly Order[]
@@ -225,8 +224,8 @@ export interface SimMessages {
     /** The text on the message's arrow in a lesson; null for background traffic. Default: the label. */
     readonly caption?: string | null
     /**
-     * Builds a caption from the complete message. `trigger` is the message that caused this one to be sent, if any, as
-     * recorded in the trace.
+     * Builds a caption from the complete message. `trigger` is the earlier message, if any, that caused this message to
+     * be sent, as recorded in the trace.
      */
     readonly fullCaption?: (completeMessage: Message, trigger?: Message) => string
   }
@@ -274,8 +273,8 @@ export interface SimView<S extends SystemTypes = AnySystem> {
   /** Returns an operation's label, such as "x=7" or "read x", and its reply text. */
   readonly operation: (operation: Operation) => { readonly label: string; readonly answer: string }
   /**
-   * Draws a node's local view from that node's history alone. If omitted, a generic view is derived from its messages.
-   * Loaded on demand.
+   * Draws a node's local view from that node's history alone. If omitted, a generic view is derived from the node's
+   * messages. Loaded on demand.
    */
   readonly knowing?: () => Promise<LocalViewRenderer>
   /** Answers what-if placement queries. Loaded on demand. */

@@ -1,5 +1,5 @@
-// The interface that a replication protocol implements so that a database in a design can use it. The host queues
-// requests, simulates their service time, and then submits them to the protocol's unmodified server process.
+// The interface that a replication protocol implements so that a database in a design can use the protocol. The host
+// queues requests, simulates their service time, and then submits them to the protocol's unmodified server process.
 
 import type { AnyProcess, Ctx, Message, NodeId, NodeState, Settings } from '../../engine/process.ts'
 import type { Sim } from './sim.ts'
@@ -35,7 +35,8 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
   isFailoverBlocked?(manager: NodeState<never, never>, nowUs: number): boolean
   readonly messageTypes: readonly string[]
   /**
-   * Returns the protocol's settings. Its timeouts must exceed `roundTripUs`, the round trip between the farthest nodes.
+   * Returns the protocol's settings. The timeouts in these settings must exceed `roundTripUs`, the round-trip time
+   * between the farthest nodes.
    */
   settings(roundTripUs: number): Settings
   toMessage(request: HostedRequest, ctx: Pick<Ctx, 'id' | 'settings'>): Message
@@ -61,7 +62,9 @@ interface HostedLog<Disk, Memory> {
   applied(memory: Memory): number
   /** Returns the latest write that the server has executed for this session. */
   session(memory: Memory, id: string): { readonly sequenceNum: number; readonly index: number } | undefined
-  /** Returns the term in which the server considers itself the leader; 0 if it does not. */
+  /**
+   * Returns the term in which the server considers itself the leader, or 0 if it does not consider itself the leader.
+   */
   leaderTerm(state: NodeState<Disk, Memory>, id: NodeId): number
   /** Whether a leader may serve requests now, for protocols that also require a lease. */
   canServe?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk>): boolean

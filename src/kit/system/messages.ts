@@ -1,6 +1,6 @@
 // Defines how messages are displayed, using a table with one row per message type. The trace records only a message's
-// scalar fields and the lengths of its lists. The functions in a row may therefore read only those values, except for
-// `fullCaption`, which gets the complete message.
+// scalar fields and the lengths of its lists. The functions in a row may therefore read only those values. The
+// exception is `fullCaption`, which gets the complete message.
 
 import type { Message, NodeId } from '../../engine/process.ts'
 import type { Hue, Mark } from '../pictures/picture.ts'
@@ -17,8 +17,8 @@ export interface MessageRow<M> {
   /** A caption for lessons, in at most 16 characters: "replicate x=2". Null or omitted for background traffic. */
   readonly caption?: string | ((message: M) => string | null)
   /**
-   * Replaces the caption on the stage, for example with "append x=5". It receives the complete message, including lists
-   * and records.
+   * Replaces `caption` on the stage, for example with "append x=5". This function receives the complete message,
+   * including lists and records.
    */
   readonly fullCaption?: (message: M, trigger?: Message) => string
   /**

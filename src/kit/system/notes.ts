@@ -51,7 +51,7 @@ export type NamedNote<Notes extends Signatures, Code extends keyof Notes = keyof
 
 /**
  * Compiles a system's text templates. Throws if a template uses a field that is not in its signature. A template in
- * `reasons` is declared with the same fields as the note that refers to it.
+ * `reasons` must be declared with the same fields as the note that refers to that template.
  */
 export function defineWords<Table extends Sentences>(declared: {
   readonly notes: Table

@@ -1,4 +1,4 @@
-// Formats a setting's value for display: times in milliseconds, shares as percentages, choices by name.
+// Formats a setting's value for display: durations in milliseconds, fractions as percentages, and choices by name.
 
 import type { SettingSpec } from './sim.ts'
 import { milliseconds } from './words.ts'

@@ -31,7 +31,7 @@ export type SettingSpec<Key extends string = string> = {
   readonly title: string
   readonly help: string
   /**
-   * The effective maximum of a count setting. It is the number of nodes that run `process`, less `minus`. If `setting`
+   * The effective maximum of a count setting: the number of nodes that run `process`, reduced by `minus`. If `setting`
    * is given, the value of that setting is also an upper bound.
    */
   readonly cap?: { readonly process: string; readonly minus?: number; readonly setting?: string }
@@ -131,8 +131,8 @@ export interface RetainedNote {
 export interface Electorate {
   readonly first: (plan: Plan, servers: readonly NodeId[]) => readonly NodeId[]
   /**
-   * Returns the voter groups that apply after this note. The server needs a majority in each group, and an empty list
-   * means that it is not a member. Returns null if the note changes nothing.
+   * Returns the voter groups that apply to the note's server from this note on. The server needs a majority in each
+   * group, and an empty list means that the server is not a cluster member. Returns null if the note changes nothing.
    */
   readonly after: (note: RetainedNote) => readonly (readonly NodeId[])[] | null
 }
@@ -149,7 +149,6 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
     /** What `ctx.now()` and `ctx.wallNow()` would return now. */
     readonly clock: { readonly monotonicUs: number; readonly wallUs: number }
   })[]
-  /** The observer's state. */
   readonly truth: S['truth']
   readonly history: readonly Operation[]
   readonly settings: SettingsOf<S>
@@ -166,7 +165,9 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
    * picture.
    */
   readonly isBrief?: boolean
-  /** The state of the current event's node just before the event. Null before the first event. */
+  /**
+   * The state of the node that handles the current event, as it was just before the event. Null before the first event.
+   */
   readonly before: NodeOf<S> | null
   readonly inFlight: readonly {
     readonly from: NodeId

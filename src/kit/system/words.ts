@@ -14,7 +14,6 @@ export interface Words {
    * no final period.
    */
   readonly notes: Readonly<Record<string, string>>
-  /** The names of a note's parameters, by its code. */
   readonly fields?: Readonly<Record<string, readonly string[]>>
   /** Templates for reason codes. `{1:reason}` looks up parameter 1 here. */
   readonly reasons: Readonly<Record<string, string>>

@@ -3,7 +3,7 @@
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Settings } from '../../engine/process.ts'
-import type { WorldSpec } from '../../engine/world.ts'
+import type { WorldSpec } from '../../engine/worldSpec.ts'
 import type { Scenario } from '../story/scenario.ts'
 import { formatThousands, quoted, type Result } from '../util/result.ts'
 import type { RuleSwitch, SettingSpec, Sim } from './sim.ts'

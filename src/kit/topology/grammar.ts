@@ -26,7 +26,7 @@ export function warning(text: string, component?: string): Notice {
 
 export class ParseError extends Error {
   readonly span: Span
-  /** Text that would fix the error if it replaced the span. */
+  /** Replacement text for `span` that would fix the error. */
   readonly replacement: string | null
   constructor(message: string, { from, to }: Span, replacement: string | null = null) {
     super(message)

@@ -28,7 +28,7 @@ export function isUnnamedZone(name: string): boolean {
 
 export const BETWEEN_ZONES_US = 2_000
 
-/** Returns the default one-way latency between two regions, for use when the text does not specify one. */
+/** Returns the default one-way latency between two regions, for use when the text does not specify a latency. */
 export function defaultDistanceUs(a: string, b: string, betweenRegionsUs: number): number {
   const regionOf = (zone: string) => /^[a-z]{2}-[a-z]+-?\d/i.exec(zone)?.[0]
   return ZONE.test(a) && ZONE.test(b) && regionOf(a) === regionOf(b) ? BETWEEN_ZONES_US : betweenRegionsUs

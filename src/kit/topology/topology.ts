@@ -53,7 +53,6 @@ export interface Topology {
   readonly distances: readonly Distance[]
 }
 
-/** A failed parse: an error message and the span of text that it refers to. */
 export interface Refusal extends Span {
   readonly ok: false
   readonly error: string
@@ -64,7 +63,6 @@ export interface Refusal extends Span {
 export type TextReading<T> = { readonly ok: true; readonly value: T } | Refusal
 export type TopologyReading = TextReading<Topology>
 
-/** The result of parsing a text into nodes. */
 export type NodesReading =
   | {
       readonly ok: true
@@ -164,8 +162,8 @@ class Reader {
     const { mentions, regions, distances } = this
     const boxes = [...this.boxes.values()]
     const nodes = boxes.reduce((sum, { count }) => sum + count, 0)
-    // Check the node count only for designs. The cluster parser does its own check, so that its error can name the
-    // first node over the limit.
+    // Check the node count only for designs. The cluster parser does a separate check, so that its error message can
+    // name the first node over the limit.
     if (this.parts === 'boxes' && nodes > MAX_NODES)
       this.fail(`This design has ${nodes} nodes; the limit is ${MAX_NODES}, users included`)
     return { boxes, mentions, regions, distances }
@@ -232,7 +230,7 @@ class Reader {
     return name
   }
 
-  /** Records a component, merging it with earlier mentions of the same name. Fails if they conflict. */
+  /** Records a component, merging it with earlier mentions of the same name. Fails if the mentions conflict. */
   private know(box: Box, isCounted: boolean): void {
     const key = this.parts === 'nodes' ? String(box.from) : box.name
     const known = this.boxes.get(key)
@@ -322,8 +320,6 @@ class Reader {
     this.advance()
     return text
   }
-
-  // Tokenizer state and helpers.
 
   private lastTo = 0
 

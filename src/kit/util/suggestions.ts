@@ -1,6 +1,6 @@
-// "Did you mean" suggestions: finds the names that are spelled most like the typed one.
+// "Did you mean" suggestions: finds the known names that are spelled most like the user's input.
 
-/** Only this many characters of the input are compared. No name is longer. */
+/** Only this many characters of the input are compared. No known name is longer than this limit. */
 const MAX_COMPARED_LENGTH = 60
 
 /** Returns up to `most` names, closest first by edit distance. Ties keep their original order. */

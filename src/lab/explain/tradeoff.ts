@@ -1,4 +1,4 @@
-// Measures a lesson and its variant side by side. A sandbox's comparison has the same picture.
+// Measures a lesson and its variant side by side. A sandbox comparison uses the same result type, `TradeoffPicture`.
 
 import { produce } from 'immer'
 import { type Metric, metricText } from '../../kit/metrics/metric.ts'
@@ -16,23 +16,23 @@ export interface TradeoffPicture {
   readonly title: string
   readonly sides: readonly (TradeoffSide & { readonly frame: Frame })[]
   readonly rows: readonly Row[]
-  /** How a sandbox's comparison was measured. */
+  /** For a sandbox comparison, text that explains how the values were measured. */
   readonly method?: string
-  /** True while seeds remain to be measured. No side is marked until then. */
+  /** True while some seeds have not been measured yet. Neither run is marked as better until all seeds are measured. */
   readonly isPartial?: boolean
 }
 
 interface Row {
   readonly title: string
   readonly cells: readonly TradeoffCell[]
-  /** How the difference held up on other seeds. */
+  /** Says whether the difference between the two runs also appears on other seeds. */
   readonly note?: string
 }
 
 export interface TradeoffCell {
   readonly text: string
   readonly verdict: 'better' | 'worse' | null
-  /** The value as a fraction of the larger of the two values. Null if it is not numeric. */
+  /** The cell's value as a fraction of the larger value in its table row. Null if the value is not numeric. */
   readonly bar: number | null
 }
 
@@ -55,7 +55,10 @@ interface Column {
 const MIN_RELATIVE_DIFFERENCE = 0.1
 export const MAX_DEFAULT_ROWS = 4
 
-/** Compares a lesson with its variant, or returns null if it has none. The user's own changes apply to both columns. */
+/**
+ * Compares a lesson with its variant, or returns null if the lesson has no variant. The user's own changes apply to
+ * both columns.
+ */
 export function measureTradeoff({ place, document }: Recording): TradeoffPicture | null {
   const { contrast } = place.scenario
   if (contrast === undefined) return null
@@ -65,7 +68,8 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
   }
   const base = withoutContrast(document, place.scenario)
   const variant = produce(base, (draft) => applyContrast(draft, contrast.change))
-  // Use the author's conclusion only for the unmodified lesson, because it may not hold after the user's changes.
+  // Use the author's conclusion only for the unmodified lesson, because the conclusion may not hold after the user's
+  // changes.
   const title = isStock(place, base)
     ? tradeoff.title
     : `${tradeoff.sides[0].name} vs ${tradeoff.sides[1].name}`

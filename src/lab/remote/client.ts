@@ -34,12 +34,14 @@ const SLOW_MS = 5_000
 /** Creates a lab client. `renew` replaces the current host with a new one. */
 export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   let state: LabState = emptyState()
-  /** The call that the host is executing. */
   let current: PendingCall | null = null
-  /** The run for which `recordOn` was last sent. If the run is still the same afterwards, the call made no progress. */
+  /**
+   * The run as it was when `recordOn` was last sent. If the run is unchanged after that call, the call made no
+   * progress.
+   */
   let partial: RunInfo | null = null
   let latest: Promise<unknown> = Promise.resolve()
-  /** The arguments of the last `open` call. A restart uses them if no session is open yet. */
+  /** The arguments of the last `open` call. A worker restart uses these arguments if no session is open yet. */
   let opened: Extract<Call, { verb: 'open' }>['args'] = ['']
   let queue: PendingCall[] = []
   const listeners = new Set<() => void>()
@@ -51,7 +53,8 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   function enqueue(call: Call, isMove: boolean): Promise<Answer> {
-    // A link is cheap and the address bar waits for it, so it overtakes the queries at the end of the queue.
+    // A `link` call is cheap and the address bar waits for its result, so the call is placed ahead of any queries at
+    // the end of the queue.
     const at = call.verb === 'link' ? queue.findLastIndex(isOrdered) + 1 : queue.length
     const overtaken = at < queue.length ? latest : null
     const answered = new Promise<Answer>((settle, fail) => {
@@ -127,7 +130,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     return value as VerbResult<V>
   }
 
-  /** Starts a new host and opens `args` in it. Queued queries then run against the newly opened run. */
+  /** Starts a new host and calls `open` on it with `args`. Queued queries then run against the newly opened run. */
   function beginAnew(args: typeof opened): Promise<LabState> {
     stop('The lab was started again before this was done.')
     renew()
@@ -200,7 +203,7 @@ export function connectLab(begin: () => Wire): Lab {
     return state
   }
   const onEnd = (ended: HostConnection) => {
-    // The lab detects a stopped worker only when a call fails. There might be no pending call, so make one now.
+    // The lab detects a stopped worker only when a call fails. There might be no pending call, so make a call now.
     if (ended === line) void lab.fingerprint()
   }
   let line = connectOverWire(begin(), told, onEnd)

@@ -1,6 +1,6 @@
 // The `Lab` methods that the client forwards to the session under the same name. Their signatures come from `Lab`, so
-// the compiler rejects a listed method if the session's version has different arguments or a different result. It also
-// rejects any `Lab` method that is neither listed here nor implemented in the client.
+// the compiler rejects a listed method if the session's method has different arguments or a different result. The
+// compiler also rejects any `Lab` method that is neither listed here nor implemented in the client.
 
 import type { LabState } from '../session/state.ts'
 import type { Verb, Verbs } from './host.ts'
@@ -49,7 +49,10 @@ export const UPDATES = [
   'saveAccountAsStory',
 ] as const satisfies readonly Command[]
 
-/** Queries resolve to a value. If the worker stops, they wait for its replacement, whereas commands are dropped. */
+/**
+ * Queries resolve to a value. If the worker stops, pending queries wait for the replacement worker, whereas pending
+ * commands are dropped.
+ */
 export const QUERIES = [
   'account',
   'candidateFile',

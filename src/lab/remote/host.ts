@@ -15,7 +15,7 @@ import { Session } from '../session/session.ts'
 import type { GallerySection, LabState } from '../session/state.ts'
 import type { StoredSession } from '../session/storedSession.ts'
 
-/** Calls that the host handles itself, because they need more than the current session. */
+/** Calls that the host handles itself, because they replace the current session or need to load other systems. */
 interface HostVerbs {
   open(text: string, kept?: StoredSession | null, isApart?: boolean): void
   practise(task: string): void
@@ -87,8 +87,8 @@ export class Host {
   }
 
   /**
-   * Returns the current session, creating the default one if there is none. If another session is opened while the
-   * default one is loading, that session takes precedence.
+   * Returns the current session, creating the default session if there is none. If another session is opened while the
+   * default session is loading, the newly opened session takes precedence.
    */
   private async sessionNow(): Promise<Session> {
     const begun = this.session ?? (await this.begin())
@@ -116,7 +116,7 @@ export class Host {
 
   /**
    * Loads all systems without blocking other calls. If a system fails to load, the error is reported later by the call
-   * that needs it.
+   * that needs that system.
    */
   private async fetchSystems(): Promise<Answer> {
     await this.registry.all().catch(() => {})
@@ -136,8 +136,8 @@ export class Host {
   }
 
   /**
-   * Reports an error on the session. A failed call leaves the session unchanged, but if its state cannot be computed,
-   * this falls back to a new default session.
+   * Reports an error on the session. A failed call leaves the session unchanged, but if the session's state cannot be
+   * computed, this method falls back to a new default session.
    */
   private async recover(session: Session, trouble: InputProblem): Promise<Answer> {
     try {
@@ -196,7 +196,7 @@ const VERBS_BLOCKED_UNTIL_ANSWERED: readonly Verb[] = [
 
 function isBlockedUntilAnswered(session: Session, { verb, args }: Call): boolean {
   if (session.curtain === null || !VERBS_BLOCKED_UNTIL_ANSWERED.includes(verb)) return false
-  // Allow the action that the story itself prompts for, because it leads up to the question.
+  // Allow the action that the story itself prompts for, because that action leads up to the question.
   return verb !== 'inject' || !isSameJson(args[0], session.state.press?.does)
 }
 

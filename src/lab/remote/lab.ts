@@ -27,9 +27,8 @@ import type { FeedLine, MenuItem } from '../run/frame.ts'
 import type { Target } from '../run/timeline/seek.ts'
 import type { ComparisonTarget } from '../session/comparison.ts'
 import type { PracticePicture } from '../session/practice/picture.ts'
-import type { LinkOptions } from '../session/queries.ts'
 import type { SandboxEdit, SandboxPicture } from '../session/sandbox/picture.ts'
-import type { GallerySection, LabState, LineEdit, LineProblem } from '../session/state.ts'
+import type { GallerySection, LabState, LineEdit, LineProblem, LinkOptions } from '../session/state.ts'
 import type { StoredSession } from '../session/storedSession.ts'
 import type { ProbeResult, Script } from '../session/story/script.ts'
 import type { Until } from '../session/until/until.ts'
@@ -44,11 +43,11 @@ export interface Lab {
   settled(): Promise<void>
   /**
    * Opens a link (`#/raft/two-leaders?seed=7`), a scenario id, or the text of a saved run. `kept` restores an earlier
-   * session of that scenario. With `isApart`, the run shares no branches or undo history with the runs opened before
-   * and after it.
+   * session of that scenario. With `isApart`, the new run shares no branches or undo history with runs that are opened
+   * earlier or later.
    */
   open(text: string, kept?: StoredSession | null, isApart?: boolean): Promise<LabState>
-  /** Replaces a stopped or unresponsive worker and restores the session in the new one. */
+  /** Replaces a stopped or unresponsive worker and restores the session in the new worker. */
   startAgain(): Promise<LabState>
   /**
    * Moves the playhead. With `asksFirst`, a forward seek stops at a prediction question that has not been shown yet.
@@ -92,17 +91,17 @@ export interface Lab {
     readonly broken?: readonly string[]
   }): Promise<LabState>
   /**
-   * Switches to the scenario's variant with the same seed and seeks to its opening, as one undoable action. `false`
-   * switches back.
+   * Switches to the scenario's variant with the same seed and seeks to the variant's opening event, as one undoable
+   * action. `false` switches back.
    */
   contrast(isOn?: boolean): Promise<LabState>
   predict(choice: number | 'skip'): Promise<LabState>
   /**
-   * Sets the run's story; null restores the scenario's own. With `isTyping`, consecutive edits with the same title form
-   * one undo step.
+   * Sets the run's story; null restores the scenario's own story. With `isTyping`, consecutive edits with the same
+   * title form one undo step.
    */
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
-  /** Seeks to the story's opening and resets its question to unanswered. */
+  /** Seeks to the story's opening event and resets the story's question to unanswered. */
   rehearse(): Promise<LabState>
   /** Evaluates a question's probe against the run. Returns null if the question has no probe. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
@@ -119,7 +118,7 @@ export interface Lab {
    * most relevant ones overall.
    */
   whyNot(node?: string | null): Promise<readonly WhyNotQuestion[]>
-  /** Returns the story's practice tasks and the current run's progress on the active one. */
+  /** Returns the story's practice tasks and the current run's progress on the active task. */
   practice(): Promise<PracticePicture>
   /** Starts a practice task in a new branch, with the playhead where the user should act. */
   practise(task: string): Promise<LabState>
@@ -139,14 +138,15 @@ export interface Lab {
   /** Returns the state of one node, or of all nodes, as plain JSON. */
   state(node?: string): Promise<unknown>
   /**
-   * A lesson and its variant, or a sandbox under two settings, side by side; null if there is no other side. A sandbox
-   * is measured on several seeds, and `seeds` stops after that many with a partial result.
+   * Compares two runs side by side: a lesson and its variant, or a sandbox under two settings. Returns null if there is
+   * nothing to compare with. A sandbox is measured on several seeds. If `seeds` is given, the measurement stops after
+   * that many seeds and returns a partial result.
    */
   tradeoff(alternative?: number, seeds?: number): Promise<TradeoffPicture | null>
   outcome(): Promise<RunOutcome>
   /**
-   * Lists each action with its consequences. The result includes lines beyond the playhead, so that Next can go to the
-   * following line.
+   * Lists each action with its consequences. The result includes lines beyond the playhead, so that the Next button can
+   * seek to the following line.
    */
   account(): Promise<Account>
   /** Replaces the story with the "What happened" account up to the playhead. This change can be undone. */
@@ -195,11 +195,10 @@ export interface Lab {
   tryLoad(perS: number): Promise<LoadPoint>
   /** Returns the run document, including the playhead. Monte Carlo runs start from this document. */
   moment(): Promise<RunDocument>
-  /** Lists every scenario that can be opened, grouped by system. */
   gallery(): Promise<readonly GallerySection[]>
   /**
    * Turns brief frames on or off. A brief frame omits the data that only the Inspect view shows, so the cost of
-   * building it does not grow with the length of the run.
+   * building the frame does not grow with the length of the run.
    */
   setBrief(isBrief: boolean): void
   /** Clears `LabState.trouble`. */

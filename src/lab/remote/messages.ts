@@ -15,7 +15,8 @@ export type Reply =
   | { readonly number: number; readonly error: string }
 
 /**
- * Collects the buffers of the typed arrays in a reply. They are allocated per reply, so it is safe to transfer them.
+ * Collects the buffers of the typed arrays in a reply. The buffers are allocated per reply, so it is safe to transfer
+ * them.
  */
 export function buffersOf(value: unknown): ArrayBuffer[] {
   if (ArrayBuffer.isView(value)) return [value.buffer as ArrayBuffer]

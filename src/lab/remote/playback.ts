@@ -60,7 +60,7 @@ export type PlaybackEvent =
   | { readonly type: 'TICK'; readonly elapsedMs: number }
   /** The cursor has reached the end of the run. */
   | { readonly type: 'END' }
-  /** The lab reports its position. */
+  /** The lab reports the playhead's current time. */
   | { readonly type: 'ARRIVED'; readonly us: number }
   /** The run has changed. Everything after `knownUs` is newly recorded. */
   | { readonly type: 'RUN'; readonly stops: readonly Stop[]; readonly knownUs: number }
@@ -162,14 +162,14 @@ function moveBy({ cursorUs }: PlaybackContext, byUs: number): Partial<PlaybackCo
 function nextStop(context: PlaybackContext, elapsedMs: number): Stop | null {
   const { cursorUs, stops, journey } = context
   const until = cursorUs + passedUs(context, elapsedMs)
-  // Playing to the next story step does not stop at violations, because that step explains them.
+  // Playback toward the next story step does not stop at violations, because that step explains the violations.
   const ahead = journey === null ? stops : [...stops.filter(({ why }) => why === 'prediction'), journey.goal]
   return firstOf(ahead.filter(({ us }) => us > cursorUs && us <= until))
 }
 
 /**
- * The cursor can run ahead of the recording. When more of the run has been recorded, this returns the first stop in the
- * new part that the cursor has already passed, or null.
+ * Returns the first stop that the cursor has already passed in the newly recorded part of the run, or null. Such a stop
+ * can exist because the cursor can run ahead of the recording.
  */
 function passedStop(
   { cursorUs }: PlaybackContext,
@@ -212,8 +212,8 @@ export interface ObservableFlag {
 const ALWAYS: ObservableFlag = { get: () => true, subscribe: () => () => {} }
 
 /**
- * Keeps the machine and the lab in sync, and returns a function that disconnects them.
- * The first violation pauses playback unless `stopsAtViolation` is off.
+ * Keeps the playback state machine and the lab in sync, and returns a function that disconnects them. The first
+ * violation pauses playback unless `stopsAtViolation` is off.
  */
 export function connectPlayback(
   playback: Playback,

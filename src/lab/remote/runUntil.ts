@@ -1,4 +1,4 @@
-// Drives a run-until search slice by slice until it finds a match, reaches its limit, or is cancelled.
+// Drives a run-until search in short slices, until the search finds a match, reaches its limit, or is cancelled.
 
 import { asSentence } from '../run/words/inputProblem.ts'
 import type { LabState } from '../session/state.ts'

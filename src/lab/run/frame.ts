@@ -1,5 +1,5 @@
 // A frame is one moment of a run, ready to draw. The worker sends a frame to the main thread after every seek. A frame
-// is computed entirely from its moment, so no view depends on playback history.
+// depends only on the run and the playhead position, so no view depends on playback history.
 
 import type { Command, FaultImpact, Intervention, Json } from '../../kit/engineTypes.ts'
 import type { Metric } from '../../kit/metrics/metric.ts'
@@ -33,7 +33,9 @@ export interface ClientStatus {
   readonly name: string
   /** Set if this entry represents a group of users. */
   readonly isGroup?: true
-  /** Recent history as `SLOTS` slots of `SLOT_US` each. The last slot contains the present. */
+  /**
+   * The client's recent history as `SLOTS` time slots of `SLOT_US` each. The last slot contains the playhead's time.
+   */
   readonly slots: readonly SlotState[]
   /**
    * Set while the client's requests keep going unanswered. The duration is measured from the first unanswered request.
@@ -45,7 +47,6 @@ export interface ClientStatus {
   readonly failure: string | null
 }
 
-/** One event in the feed. */
 export interface FeedLine {
   readonly row: number
   readonly atUs: number
@@ -59,7 +60,7 @@ export interface FeedLine {
   readonly also: readonly string[]
   /** The rule or paper section behind the event, such as "§5.4.1". */
   readonly rule: string | null
-  /** The one-line description of the event's message, if it has one. */
+  /** The one-line description of the event's message; null if the event involves no message. */
   readonly detail: string | null
   readonly hue: Hue
   readonly landmark: Landmark['kind'] | null
@@ -112,7 +113,6 @@ export interface InspectedNode {
 export interface Frame {
   /** The row of the event at the playhead; -1 before the first event. */
   readonly row: number
-  /** Events recorded so far in this run. */
   readonly rows: number
   /** The playhead's simulated time. It is at or after the time of `row`, and before the time of the next row. */
   readonly atUs: number
@@ -151,7 +151,7 @@ export interface Frame {
   readonly nodes: readonly InspectedNode[]
   readonly metrics: readonly Metric[]
   readonly settings: Readonly<Record<string, number | boolean | string>>
-  /** The rules that are disabled at this moment. If there are any, the run is unsafe. */
+  /** The rules that are disabled at this moment. If any rule is disabled, the run is marked as unsafe. */
   readonly brokenRules: readonly string[]
   /** The number of events that occur in the same microsecond as the current event, including that event itself. */
   readonly ties: number
@@ -171,7 +171,7 @@ export interface MenuItem {
 /** One entry in a run's intervention list. */
 export type ListedIntervention = Intervention & {
   readonly isPlanned: boolean
-  /** The intervention stays in the list but is not executed. */
+  /** True if the intervention stays in the list but is not executed. */
   readonly isDisabled: boolean
   /** The entry's label, such as "Crash n1". */
   readonly title: string
@@ -219,10 +219,9 @@ export interface RunInfo {
   } | null
   /** The story's takeaway; null if the run was modified. */
   readonly learnt: string | null
-  /** Events recorded so far. */
   readonly rows: number
   readonly endUs: number
-  /** True once the run is recorded to its end. Until then, the lab continues recording while it is idle. */
+  /** True once the run is recorded to its end. Until then, the lab continues recording in the background. */
   readonly isWhole: boolean
   /** Why the run cannot be extended past its end; null if it can. */
   readonly limit: string | null

@@ -26,7 +26,6 @@ const MAX_BRANCH_NAME_LENGTH = 60
 /** The size of the undo history. Older actions can still be edited, but can no longer be undone. */
 const MAX_UNDO_ENTRIES = 500
 
-/** Display data for one branch. */
 export interface BranchPicture {
   readonly id: string
   readonly name: string
@@ -129,7 +128,7 @@ export class Branches {
     return parent !== null && this.asideIds.has(parent.id) ? this.parentOf(parent) : parent
   }
 
-  /** Adds an external run as a branch. It is added to every version of the tree, so undo does not remove it. */
+  /** Adds an external run as a branch. The branch is added to every version of the tree, so undo does not remove it. */
   adopt(name: string, parent: Branch | null, madeUs: number, document: RunDocument): Branch {
     const branch = this.newBranch(name, parent?.id ?? MAIN, madeUs, document)
     const { versions } = this.tree
@@ -180,8 +179,8 @@ export class Branches {
   }
 
   /**
-   * Sets the story that all branches share. If `title` is null, the change is merged into the latest edit and is undone
-   * with it.
+   * Sets the story that all branches share. If `title` is null, the change is merged into the latest edit, and both are
+   * undone together.
    */
   tell(story: OwnStory | null, title: string | null): void {
     if (title !== null) this.did(title, this.all)
@@ -311,7 +310,7 @@ export class Branches {
 
   /**
    * Makes a branch current. The playhead defaults to its last position in that branch. Falls back to the main branch if
-   * the branch was dropped because of the branch limit.
+   * the requested branch was dropped because of the branch limit.
    */
   private show(branch: string, playhead = this.tree.visits[branch]!.playhead): Playhead {
     const id = this.named(branch) === null ? MAIN : branch

@@ -30,8 +30,8 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
 }
 
 /**
- * Returns the rule switches that a scenario demonstrates. Rules disabled by the variant are included only if they are
- * its only change, because any other change would obscure their effect.
+ * Returns the rule switches that a scenario demonstrates. Rules disabled by the variant are included only if the
+ * variant changes nothing else, because any other change would obscure the effect of those rules.
  */
 export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
   const { rules: contrasted = [], ...more } = contrast?.change ?? {}
@@ -41,8 +41,8 @@ export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
 }
 
 /**
- * Returns the scenario's variant as a side-by-side comparison, provided that it changes only initial settings and
- * rules, not interventions. Otherwise returns null.
+ * Returns the scenario's variant as a side-by-side comparison, provided that the variant changes only initial settings
+ * and rules, not interventions. Otherwise returns null.
  */
 function variantComparisonOf({ contrast, rules }: Scenario): ComparisonTarget | null {
   if (contrast === undefined) return null

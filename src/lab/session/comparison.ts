@@ -34,7 +34,6 @@ interface Consequence {
 }
 
 export interface ComparisonPicture {
-  /** The name of the other run. */
   readonly name: string
   readonly against: ComparisonTarget
   /** The other run at the same moment. */
@@ -89,7 +88,6 @@ export class Comparison {
     return this.other
   }
 
-  /** Builds the comparison at the playhead's time. */
   picture(mine: Recording, playhead: Playhead, here: Frame, branches: Branches): ComparisonPicture {
     this.keepUp(branches)
     const { other } = this
@@ -188,7 +186,9 @@ function otherDocument(
   }
 }
 
-/** Returns the first row at or after `from` at which the traces differ, or null if one is a prefix of the other. */
+/**
+ * Returns the first row at or after `from` at which the traces differ, or null if one trace is a prefix of the other.
+ */
 function firstDifference(a: Trace, b: Trace, from = 0): number | null {
   const rows = Math.min(a.rows, b.rows)
   for (let row = from; row < rows; row++) if (!isSameRow(a, b, row)) return row

@@ -35,7 +35,8 @@ export function composeLabState(parts: SessionParts): LabState {
   const { recording, branches, playhead, comparison, localView } = parts
   const { document } = branches
   const { telling } = recording
-  // Compute the prediction state before the frame, because doing so may replay the run to other moments.
+  // Compute the prediction state before the frame, because computing the prediction state may replay the run to other
+  // moments.
   const prediction = predictionState(parts.prediction, recording)
   // Do not suggest an action during a practice task, because finding the action is the exercise.
   const press =

@@ -56,7 +56,7 @@ export class Explainer {
 
   /**
    * Builds lesson steps from the user's actions and their consequences. If the story has no step for a later scripted
-   * action, the consequences of that action are included too.
+   * action, the consequences of that scripted action are included too.
    */
   experiment(recording: Recording, { ids, untilUs }: OwnActions): Experiment {
     const { actions } = this.accountUntil(recording, { row: Number.POSITIVE_INFINITY, us: untilUs })

@@ -1,6 +1,6 @@
 // The state machine for the phases of a lesson: story, takeaway, variant, trade-off, next lesson. Links, undo and
-// Inspect also move through a lesson, so the current phase is not stored. Each transition derives it from the state of
-// the run.
+// Inspect also move through a lesson, so the current phase is not stored. Each transition derives the phase from the
+// state of the run.
 
 import { createMachine, transition } from 'xstate'
 

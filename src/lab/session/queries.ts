@@ -52,23 +52,12 @@ import { horizonOf, UNANSWERED } from './prediction.ts'
 import { Recordings } from './recordings.ts'
 import { redactChain, redactState } from './redaction.ts'
 import type { SandboxPicture } from './sandbox/picture.ts'
-import type { LabState, LineProblem } from './state.ts'
+import type { LabState, LineProblem, LinkOptions } from './state.ts'
 import type { ProbeResult, Script } from './story/script.ts'
 import type { Search, SliceResult } from './until/search.ts'
 
 /** Maximum number of general "why not" questions to return when there are none about the selected node. */
 const MAX_GENERAL_QUESTIONS = 3
-
-export interface LinkOptions {
-  readonly at?: 'start' | 'playhead'
-  /** The views that are open on the page. */
-  readonly see?: readonly string[]
-  /**
-   * If set to 'audience', the link omits notes and branches, leaves the question unanswered, and by default opens at
-   * the start.
-   */
-  readonly for?: 'audience'
-}
 
 /** Every public method can be called by name from the main thread. */
 export class SessionQueries {
@@ -154,8 +143,8 @@ export class SessionQueries {
   }
 
   /**
-   * Explains why expected events have not happened. Returns the questions about `node`, or else the most relevant ones
-   * overall.
+   * Explains why expected events have not happened. Returns the "why not" questions about `node`, or else the most
+   * relevant questions about the whole run.
    */
   async whyNot(node: string | null = null): Promise<readonly WhyNotQuestion[]> {
     const whyNot = await this.recording.place.sim.whyNot()
@@ -199,7 +188,7 @@ export class SessionQueries {
     return judgementOf(this.recording.place.sim, this.world())
   }
 
-  /** Returns the story's practice tasks and the current run's progress on the active one. */
+  /** Returns the story's practice tasks and the current run's progress on the active task. */
   async practice(): Promise<PracticePicture> {
     const { practiceOf } = await import('./practice/practice.ts')
     return practiceOf(this.recording, this.branches.task)
@@ -254,7 +243,6 @@ export class SessionQueries {
     return loadsFor(this.recording.place)
   }
 
-  /** Measures the system at a load of `perS` req/s. */
   async tryLoad(perS: number): Promise<LoadPoint> {
     const { tryLoad } = await import('../explain/knee.ts')
     return tryLoad(this.recording.place, this.document, perS)

@@ -31,8 +31,8 @@ export class Recordings {
   }
 
   /**
-   * Returns the run for a document and makes it the current run. Its target duration is extended so that it is at least
-   * as long as the previous run.
+   * Returns the run for a document and makes it the current run. The run's target duration is extended to at least the
+   * recorded duration of the previous run.
    */
   of(document: RunDocument): Recording {
     const last = this.kept.at(-1)
@@ -43,7 +43,10 @@ export class Recordings {
     return found
   }
 
-  /** Returns the run of a document for comparison. If that is the current run, returns a separate copy. */
+  /**
+   * Returns the run of a document for comparison. If the document describes the current run, returns a separate copy of
+   * that run.
+   */
   beside(document: RunDocument): Recording {
     const known = this.known(document)
     return known === null || known === this.kept.at(-1) ? this.forkOf(document) : known

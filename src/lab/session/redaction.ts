@@ -21,7 +21,7 @@ export function redactState(state: LabState, curtain: OpenQuestion, recording: R
     effect: fault.effect.replace('on this run', 'yet'),
   }))
   const { hints } = frame.cluster
-  // A sandbox's hints do not depend on its run, so they can stay visible.
+  // A sandbox's hints do not depend on its run, so the hints can stay visible.
   const cluster =
     hints && !state.isSandbox ? { ...frame.cluster, hints: { ...hints, isHidden: true } } : frame.cluster
   return { ...state, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }

@@ -134,8 +134,8 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * Replaces the user-added interventions. If an entry has the id of one of the scenario's interventions, that
-   * intervention is moved. `without` lists the scenario's interventions to omit.
+   * Replaces the user-added interventions. If an entry has the id of one of the scenario's interventions, the
+   * scenario's intervention is moved. `without` lists the scenario's interventions to omit.
    */
   setInterventions(given: readonly Intervention[], without: readonly string[] = []): void {
     const { place } = this.recording
@@ -248,7 +248,7 @@ export class Session extends SessionQueries {
     if (read?.ok === false) return this.refuse(read.error, JSON.stringify(story))
     const goesOn = isTyping && branches.lastTitle === title && !branches.canRedo
     branches.tell(read?.value ?? null, goesOn ? null : title)
-    // Skip the question, so that the author is not interrupted by it while editing.
+    // Skip the question, so that it does not interrupt the author during editing.
     this.prediction = SKIPPED
     this.retell()
   }
@@ -371,7 +371,8 @@ export class Session extends SessionQueries {
   /** Restores the playhead, prediction and comparison of a stored session. */
   private goOn(kept: StoredSession, reading: LinkReadResult, original: string): void {
     const { playhead, seenUs, prediction, against } = kept
-    // The link may predate the latest intervention. Check its fingerprint only if it describes the restored run.
+    // The link may predate the latest intervention. Check the link's fingerprint only if the link describes the
+    // restored run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
     const reason = isOfThis ? resolveLinkPosition(this.recording, reading, playhead).reason : reading.problem
     this.prediction = prediction ?? UNANSWERED

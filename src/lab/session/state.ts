@@ -92,8 +92,8 @@ export interface LabState {
   /** True if no script is running, because the scenario has none or the user has left it. */
   readonly isSandbox: boolean
   /**
-   * True if the run was shared with a candidate or an audience. Events after its question stay hidden until it is
-   * answered.
+   * True if the run was shared with a candidate or an audience. Events after the story's question stay hidden until the
+   * question is answered.
    */
   readonly isHanded: boolean
   readonly seed: string
@@ -117,7 +117,7 @@ export interface LabState {
   readonly lastAction: string | null
   /** All runs of this session, starting with the main branch. */
   readonly branches: readonly BranchPicture[]
-  /** Branches evicted from `branches` to make room for newer ones, most recent first. */
+  /** Branches evicted from `branches` to make room for newer branches, most recent first. */
   readonly aside: readonly EvictedBranchPicture[]
   /** The session's branches and history, in the form stored outside the worker. Null until a run is open. */
   readonly tree: Tree | null
@@ -161,4 +161,15 @@ export interface LineEdit {
    * 2.
    */
   readonly grammar?: Grammar
+}
+
+export interface LinkOptions {
+  readonly at?: 'start' | 'playhead'
+  /** The views that are open on the page. */
+  readonly see?: readonly string[]
+  /**
+   * If set to 'audience', the link omits notes and branches, leaves the question unanswered, and by default opens at
+   * the start.
+   */
+  readonly for?: 'audience'
 }

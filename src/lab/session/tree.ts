@@ -16,7 +16,7 @@ const MAX_STORED_BRANCHES = 200
 export interface Branch {
   readonly id: string
   readonly name: string
-  /** True if the user chose the name. */
+  /** True if the user chose the branch's name. */
   readonly isNamed: boolean
   /** Id of the parent branch. Null for the main branch. */
   readonly parent: string | null
@@ -33,7 +33,6 @@ export interface Branch {
  */
 export type BranchEditKind = 'run' | 'list'
 
-/** A branch and a playhead position in it. */
 export interface BranchPosition {
   readonly branch: string
   readonly playhead: Playhead
@@ -45,7 +44,7 @@ export interface Version {
   readonly branches: readonly Branch[]
   /** The user-written story, shared by all branches. */
   readonly story?: OwnStory | null
-  /** Title of the edit: "Crash n1". */
+  /** Title of the edit, such as "Crash n1". */
   readonly title: string
   /** Null if the edit changed no run, such as renaming a branch. */
   readonly of: BranchEditKind | null
@@ -68,7 +67,6 @@ export interface Tree {
   readonly versions: readonly Version[]
   /** Index of the current version. Later versions have been undone. */
   readonly at: number
-  /** Id of the current branch. */
   readonly current: string
   /** Number of branches created so far. `turns` counts both creations and branch switches. */
   readonly made: number
@@ -86,7 +84,6 @@ export function createTree(document: RunDocument, story: OwnStory | null = null,
   return { versions: [version], at: 0, current: MAIN, made: 0, turns: 0, visits, isHanded }
 }
 
-/** Replaces the branch that has the same id as `branch`. */
 export function withBranchReplaced(branches: readonly Branch[], branch: Branch): readonly Branch[] {
   return branches.map((one) => (one.id === branch.id ? branch : one))
 }

@@ -5,7 +5,7 @@ export interface Wire {
   /** Buffers listed in `transfer` are moved, not copied, and become unusable for the sender. */
   postMessage(message: unknown, options?: { transfer?: ArrayBuffer[] }): void
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void
-  /** Message ports deliver nothing until this is called. */
+  /** Message ports deliver nothing until this method is called. */
   start?(): void
   /** Registers a callback that is called with the reason when the connection ends. */
   onEnd?(tell: (why: string) => void): void

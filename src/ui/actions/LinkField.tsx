@@ -46,8 +46,8 @@ export function LinkField({ label, link, isFirst = false, what = 'link' }: LinkF
 }
 
 /**
- * Copies a field's text. Pages served over plain HTTP have no Clipboard API, so it falls back to copying the selection,
- * which most browsers allow.
+ * Copies a field's text. Pages served over plain HTTP have no Clipboard API, so this function falls back to copying the
+ * selection, which most browsers allow.
  */
 async function copyFrom(field: HTMLInputElement): Promise<boolean> {
   try {

@@ -58,6 +58,6 @@ export function reviewLink({ lab, view }: Workspace): string {
 
 export function showDesignAs(workspace: Workspace, designView: DesignView): void {
   workspace.view.set({ designView, selection: null })
-  // Start after this render, because the previous page pauses the run when it unmounts.
+  // Start the sandbox after this render, because the previous page pauses the run when that page unmounts.
   setTimeout(() => startSandbox(workspace))
 }

@@ -22,8 +22,8 @@ export function contrastAction({ lab, player }: Workspace): Action | null {
 }
 
 /**
- * Returns the action that shows the variant next to the original run. Null if that is unavailable or a comparison is
- * already shown.
+ * Returns the action that shows the variant next to the original run. Null if the variant cannot be shown side by side,
+ * or if a comparison is already shown.
  */
 export function sideBySideAction({ lab }: Workspace): Action | null {
   const { scenario, isContrast, compare, task } = lab.getState()

@@ -24,7 +24,6 @@ import { changeRun } from './playback.ts'
 import { everyRegionAction } from './regions.ts'
 import { whyAction } from './why.ts'
 
-/** Injects a command at the playhead. */
 export function inject(workspace: Workspace, command: Command): void {
   changeRun(workspace, () => workspace.lab.inject(command))
 }
@@ -268,7 +267,6 @@ export function worldActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Lists the actions of every server, for the palette. */
 export function everyNodeAction(workspace: Workspace): readonly Action[] {
   return servers(workspace.lab.getState().frame).flatMap((node) => nodeActions(workspace, node.id, []))
 }

@@ -58,7 +58,6 @@ export async function saveCandidateFile(workspace: Workspace): Promise<void> {
   download(workspace, name, new Blob([text], { type: 'text/plain' }))
 }
 
-/** Starts a browser download of the content. */
 export function download({ view }: Workspace, name: string, content: Blob): void {
   const url = URL.createObjectURL(content)
   const anchor = document.createElement('a')

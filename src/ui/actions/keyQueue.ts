@@ -8,8 +8,8 @@ export interface KeyQueueHost {
   /** True if no call is pending and the available actions are up to date. */
   readonly isSettled: () => boolean
   /**
-   * True if a lesson step is queued but has not been sent to the lab yet. In that case even a seek must wait, or it
-   * would run before the step.
+   * True if a lesson step is queued but has not been sent to the lab yet. In that case even a seek must wait, or the
+   * seek would run before the step.
    */
   readonly isStepping: () => boolean
   /** Waits for all pending calls, and resolves to the system actions available at that point. */

@@ -25,7 +25,6 @@ export function localViewActions(workspace: Workspace): readonly Action[] {
   return node === undefined ? [] : [seeAsNodeAction(workspace, node, ['Shift+v'])]
 }
 
-/** Returns the action that shows one node's local view. */
 export function seeAsNodeAction(
   { lab, player }: Workspace,
   node: string,

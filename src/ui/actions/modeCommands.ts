@@ -1,5 +1,5 @@
 // Commands that are specific to one workspace mode, such as a lesson or the cluster editor. While that mode is active,
-// its commands override any common command with the same id or key.
+// its commands override any common command with the same id or keyboard shortcut.
 
 import { useEffect } from 'react'
 import { useWorkspace, type Workspace } from '../state/workspace.ts'

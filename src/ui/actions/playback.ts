@@ -3,7 +3,7 @@
 import { opened } from '../state/openLink.ts'
 import type { Workspace } from '../state/workspace.ts'
 
-/** Pauses playback and returns a function that resumes it if a sandbox was running. */
+/** Pauses playback. Returns a function that resumes playback if a sandbox was running. */
 export function holdPlayback(workspace: Workspace): () => void {
   const { lab, player, view } = workspace
   const { isPlaying, isOnJourney, direction } = player.getPlaying()

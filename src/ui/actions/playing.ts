@@ -41,7 +41,7 @@ export function playingActions(workspace: Workspace): readonly Action[] {
 export function startOver({ lab, player, view }: Workspace): void {
   const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line } = lab.getState()
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
-  // Call this only after the playhead has been rewound. Otherwise the later events would be marked as viewed again.
+  // Call `asNew` only after the playhead has been rewound. Otherwise the later events would be marked as viewed again.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
   if (isHanded || isOwnStory || line?.isOwn) {

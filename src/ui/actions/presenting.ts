@@ -28,7 +28,7 @@ export function presentAction(workspace: Workspace): Action {
   return action({
     id: 'page.present',
     title: isOn ? 'Stop presenting' : 'Present in two windows',
-    // Escape is not used, because many presentation clickers send it.
+    // Escape does not stop the presentation, because many presentation clickers send that key.
     keys: isOn ? ['Shift+q'] : [],
     also: 'speaker notes audience lecture interview clicker',
     group: 'Page',

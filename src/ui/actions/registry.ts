@@ -25,7 +25,7 @@ import { enlargeAction, presentAction } from './presenting.ts'
 import { stopSearchActions, untilAction } from './search.ts'
 import { whyActions } from './why.ts'
 
-/** Lists all current actions in display order. If several share a key, the first one wins. */
+/** Lists all current actions in display order. If several actions share a keyboard shortcut, the first action wins. */
 export function listCurrentActions(workspace: Workspace, offers: Offers): readonly Action[] {
   const ofMode = modeCommands.get(workspace)?.()
   const common = commonActions(workspace, offers)

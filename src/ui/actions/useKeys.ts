@@ -38,7 +38,7 @@ export function useKeys(workspace: Workspace): void {
 
 function run(workspace: Workspace, { id, title, why, run }: Action): void {
   // Shortcuts are blocked while any overlay other than the palette is open. The palette is exempt because it opens
-  // without waiting in the key queue, so any key that is still queued was pressed before it opened.
+  // without waiting in the key queue, so any key that is still queued was pressed before the palette opened.
   if (isOverlayOpen(workspace) && workspace.view.get().dialog?.kind !== 'palette') return
   if (isStopped(workspace)) return workspace.view.set({ notice: `${title}: start the lab again first` })
   if (why === null || id.startsWith('need.')) run()

@@ -13,7 +13,8 @@ export function usePrefetchedOffers(): void {
   const { isPlaying } = usePlaying(workspace.player)
   const of = offersKeyOf(workspace)
 
-  // `of` is a deliberate extra dependency: the actions must be refetched when the playhead or selection changes.
+  // The cache key `of` is a deliberate extra dependency: the actions must be refetched when the playhead or selection
+  // changes.
   useEffect(() => {
     if (isPlaying || status === 'loading') return
     let isStale = false

@@ -96,8 +96,8 @@ async function goToCause(workspace: Workspace): Promise<void> {
 }
 
 /**
- * Moves one step along the displayed causal chain, toward the event that the user asked about. If the playhead is
- * already on that event, moves to its first effect.
+ * Moves the playhead one step along the displayed causal chain, toward the event that the user asked about. If the
+ * playhead is already on that event, moves to the first event that it caused.
  */
 async function goToEffect(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace

@@ -9,7 +9,6 @@ export function formatSimTime(us: number): string {
   return `${milliseconds(us)} ms`
 }
 
-/** Formats an integer with thousands separators: "12,345". */
 export function formatGroupedInteger(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 }
@@ -24,7 +23,7 @@ export function fieldName(path: string): string {
     .join(' ')
 }
 
-/** Formats a field's value. Fields whose names end in `Us` are times, for which −1 means "none". */
+/** Formats a field's value. Fields whose names end in `Us` hold a time or duration in µs, for which −1 means "none". */
 export function fieldValue(path: string, json: Json): string {
   if (path.endsWith('Us') && json === -1) return 'none'
   return path.endsWith('Us') && typeof json === 'number' ? formatSimTime(json) : formatJsonValue(json, 28)

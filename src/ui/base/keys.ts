@@ -53,7 +53,7 @@ export function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && !['radio', 'checkbox', 'button', 'range'].includes(target.type)
 }
 
-/** Composite widgets handle their own navigation keys. Those that scroll also handle Page Up and Page Down. */
+/** Composite widgets handle their own navigation keys. Widgets that scroll also handle Page Up and Page Down. */
 const SCROLLS = '[role=menu],[role=listbox],[role=tree],[role=treegrid],[role=grid],input[type=range]'
 const COMPOSITES = `${SCROLLS},[role=slider],[role=separator],[role=tablist],[role=radiogroup],[role=toolbar],[aria-roledescription]:not([data-pointed] *, [data-pointed]),input[type=radio]`
 const PRESSED =

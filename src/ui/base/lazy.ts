@@ -1,5 +1,6 @@
-// Lazy loading for the large views. Each view loads on first use, or is prefetched once the page is idle so that it
-// works offline. Suspense is not used, because it shows its fallback for 300 ms even when the module is already cached.
+// Lazy loading for the large views. Each view loads on first use, or is prefetched once the page is idle so that the
+// view works offline. Suspense is not used, because it shows its fallback for 300 ms even when the module is already
+// cached.
 
 import { type ComponentType, createElement, useEffect, useState } from 'react'
 import { createStore, useStore } from './store.ts'
@@ -55,7 +56,7 @@ function savesData(): boolean {
   return connection?.saveData === true
 }
 
-/** True once the page has been idle. Use it for enhancements that must not delay the first render. */
+/** True once the page has been idle. Use this hook for enhancements that must not delay the first render. */
 export function useHasIdled(): boolean {
   return useStore(idle).isReached
 }

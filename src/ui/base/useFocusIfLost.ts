@@ -1,5 +1,5 @@
-// Moves focus to a newly mounted element if the focused button was just removed. Screen readers then announce it, and
-// keyboard navigation continues from there.
+// Moves focus to a newly mounted element if the focused button was just removed. Screen readers then announce the new
+// element, and keyboard navigation continues from there.
 
 import { type RefObject, useEffect } from 'react'
 

@@ -1,4 +1,4 @@
-// Chooses one of three page layouts from the window width, so that components need not measure it themselves.
+// Chooses one of three page layouts from the window width, so that components need not measure the width themselves.
 
 import { useSyncExternalStore } from 'react'
 

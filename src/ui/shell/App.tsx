@@ -50,7 +50,7 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
 
 /**
  * Renders the page for the current route. The audience window and incident pages omit the lab's shortcuts, menus and
- * dialogs. A replay page provides its own.
+ * dialogs. A replay page renders those itself.
  */
 function Routed({ home }: { home: string }) {
   const route = useRoute(useWorkspace(), home)
@@ -106,7 +106,10 @@ function Page({ route, isHome }: { route: Route; isHome: boolean }) {
   )
 }
 
-/** Runs the hooks that react to every step. It is a separate component so that they do not re-render the page. */
+/**
+ * Runs the hooks that react to every change in the lab's state. They are in a separate component so that their updates
+ * do not re-render the page.
+ */
 function BackgroundEffects({ isLab }: { isLab: boolean }) {
   const workspace = useWorkspace()
   useAddress(workspace, isLab)
@@ -125,7 +128,7 @@ function usePrefetch(workspace: Workspace): void {
   useEffect(() => (isDue ? prefetchWhenIdle(() => fetchCatalogue(workspace)) : undefined), [workspace, isDue])
 }
 
-/** Shows a notice when a branch is evicted from the visible list to make room for a new one. */
+/** Shows a notice when a branch is evicted from the visible list to make room for a new branch. */
 function useSetAsideNotice({ view }: Workspace): void {
   const scenario = useLabPart((state) => state.scenario)
   const aside = useLabPart((state) => state.aside)
@@ -133,8 +136,8 @@ function useSetAsideNotice({ view }: Workspace): void {
   useEffect(() => {
     const before = known.current
     known.current = { scenario, aside }
-    // A different scenario means a different session. Its evicted branches were not evicted just now, so show no
-    // notice.
+    // A different scenario means a different session. That session's branches were evicted earlier, not just now, so
+    // show no notice.
     if (before.scenario !== scenario) return
     const one = aside.find(({ id }) => before.aside.every((other) => other.id !== id))
     const where = 'Find it in the branch menu, under “Rename, remove or compare…”'

@@ -9,7 +9,7 @@ const PAPER = { width: 900, height: 480 }
 
 export function Printed() {
   const [link, setLink] = useState('')
-  // The link is not printed for a story's author, because it contains their private notes.
+  // The link is not printed for a story's author, because the link contains the author's private notes.
   const isAuthor = useLabPart(({ story }) => story !== null)
   useEffect(() => {
     let undress = () => {}

@@ -85,7 +85,7 @@ export function Shell(props: Props) {
 
 const CROWD_NODES = 18
 
-/** Identifies the figures that need extra height on a phone. Undefined for all others. */
+/** Identifies the kinds of figure that need extra height on a phone. Returns undefined for any other figure. */
 function findFigureKind({ frame: { database, flow, cluster } }: LabState): 'database' | 'crowd' | undefined {
   if (database !== undefined) return 'database'
   return flow === null && cluster.nodes.length >= CROWD_NODES ? 'crowd' : undefined

@@ -1,5 +1,5 @@
-// The alert for invalid input. It shows an error message and the original text, so that the user can copy it. A valid
-// run stays on screen behind the alert. The alert for an unresponsive lab takes priority over this one.
+// The alert for invalid input. It shows an error message and the original input, so that the user can copy the input. A
+// valid run stays on screen behind the alert. The alert for an unresponsive lab takes priority over this alert.
 
 import { X } from 'lucide-react'
 import { useLabPart, useWorkspace } from '../state/workspace.ts'

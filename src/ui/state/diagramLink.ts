@@ -1,6 +1,6 @@
 // Encodes the diagram settings in a link: "time,380..720ms", "event,120..480,-heartbeat,-n3,each,list". The parts are
 // the time axis mode, the visible range in ms or columns, the hidden message types and nodes, whether local events are
-// expanded ("each"), and whether the list is open.
+// expanded ("each"), and whether the event list is open.
 
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { LabState } from '../../lab/session/state.ts'

@@ -3,10 +3,12 @@
 import type { MenuItem } from '../../lab/run/frame.ts'
 
 export interface Offers {
-  /** Identifies the moment and the selection that these actions apply to. */
+  /** Identifies the playhead position and the selection that these actions apply to. */
   readonly of: string
   readonly onSelection: readonly MenuItem[]
-  /** The actions of the first client, so that a write takes one key press regardless of the selection. */
+  /**
+   * The actions of the first client, so that the user can send a write with one key press, regardless of the selection.
+   */
   readonly onClient: { readonly id: string; readonly items: readonly MenuItem[] } | null
   readonly onAnything: readonly MenuItem[]
 }

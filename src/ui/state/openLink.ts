@@ -11,7 +11,7 @@ import { canEditCluster, isDesigning, OPENING_VIEW } from './view.ts'
 import { readView, writeView } from './viewParts.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Counts calls to `openLink`, so that a call superseded by a later one does not update the view. */
+/** Counts calls to `openLink`, so that a call superseded by a later call does not update the view. */
 let latest = 0
 
 /** Matches the link of a custom cluster that has not been edited yet. */
@@ -37,7 +37,7 @@ export function openHome(workspace: Workspace, scenario: string): Promise<LabSta
   return openLink(workspace, scenario, null, { isHome })
 }
 
-/** Opens `text` in the lab. `kept` is the session stored for this URL, if any, and is restored in full. */
+/** Opens `text` in the lab. `kept` is the session stored for this URL, if any. That session is restored in full. */
 export async function openLink(
   { lab, view, player, prefs }: Workspace,
   text: string,

@@ -48,7 +48,9 @@ const STEP_ANIMATION_MS = 1_200
 
 const PREDICTION_PENDING_NOTICE = 'What do you expect? Choose, or step again to skip'
 
-/** `say` displays a notice that explains why a seek had no effect. An empty string clears the notice. */
+/**
+ * `say` displays a notice that explains why a seek had no effect. Calling `say` with an empty string clears the notice.
+ */
 export function createPlayer(
   lab: Lab,
   say: (notice: string) => void,

@@ -28,8 +28,8 @@ export function findPredictionResult({ prediction, run }: LabState): PredictionR
 }
 
 /**
- * Returns the options with their stored indices. Most stories list the correct answer second, so the order is rotated
- * by a hash of the story's id. A custom story (`storyId` is null) keeps its author's order.
+ * Returns the options with their stored indices. Most stories list the correct answer as the second option, so the
+ * order is rotated by a hash of the story's id. A custom story (`storyId` is null) keeps its author's order.
  */
 export function orderOptions(options: readonly string[], storyId: string | null) {
   const hash = [...(storyId ?? '')].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 65_521, 0)

@@ -15,7 +15,7 @@ export interface Prefs {
   /** Whether the Inspect drawer is open when a run is opened. */
   readonly isInspecting: boolean
   readonly isPresenting: boolean
-  /** The height of the drawer, or null for the default. */
+  /** The height of the Inspect drawer in pixels, or null for the default. */
   readonly drawerPx: number | null
 }
 

@@ -14,20 +14,23 @@ let pendingOrigin: string | null = null
 
 interface SaferCheck {
   readonly running: { readonly share: number; readonly cancel: () => void } | null
-  /** The links of the replay whose check finished last. */
+  /** The links of the replay whose safer-setting check finished most recently. */
   readonly finished: ReplayLinks | null
 }
 
-/** The check of a safer setting, which continues if the user opens the replay before it has finished. */
+/**
+ * The state of the safer-setting check. The check keeps running if the user opens the replay before the check has
+ * finished.
+ */
 export const saferCheck = createStore<SaferCheck>({ running: null, finished: null })
 
-/** `origin` completes "Back to …". */
+/** `origin` is the name of the page to return to, which is shown as "Back to …". */
 export function openReplay(links: ReplayLinks, origin: string): void {
   pendingOrigin = origin
   goTo(formatReplay(links))
 }
 
-/** Adds the safer run to the open replay and to its address, without restarting the replay. */
+/** Adds the run with the safer setting to the open replay and to the replay's URL, without restarting the replay. */
 export function finishSaferCheck(finished: ReplayLinks): void {
   saferCheck.set({ running: null, finished })
   try {
@@ -51,8 +54,8 @@ export function parseReplay(query: string): ReplayLinks {
 }
 
 /**
- * The name of the page that Back leads to, or null. It is stored in the history entry, so it survives a reload but is
- * not part of a shared link.
+ * The name of the page that Back leads to, or null. The name is stored in the history entry, so it survives a reload
+ * but is not part of a shared link.
  */
 export function recallOrigin(): string | null {
   const origin = pendingOrigin ?? (history.state as { readonly origin?: string } | null)?.origin ?? null

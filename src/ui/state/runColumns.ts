@@ -4,7 +4,7 @@
 import type { Lab } from '../../lab/remote/lab.ts'
 import { RunColumns } from '../../lab/run/diagram/columns.ts'
 
-/** Keyed by the scenario card, which is a new object for every opened run. */
+/** Keyed by the `ScenarioCard` object, which is created anew for every opened run. */
 const columnsCache = new WeakMap<object, RunColumns>()
 
 export function getCachedColumns(scenario: object): RunColumns {

@@ -1,5 +1,5 @@
-// Detects the start and end of a story. The last step is shown like any other, and advancing from it shows the
-// takeaway.
+// Detects the start and end of a story. The last step is shown like any other step, and advancing past the last step
+// shows the story's takeaway.
 
 import { NEXT } from '../../lab/run/words/next.ts'
 import type { LabState } from '../../lab/session/state.ts'

@@ -10,7 +10,7 @@ import type { DrillResult } from '../../lab/tools/grade/drillAccount.ts'
 import type { StageItem } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
 
-/** Anything that can be pointed at on the stage can be selected. */
+/** Any node, link or message on the stage can be selected. */
 export type Selection = StageItem
 
 export type InspectTab =
@@ -51,7 +51,9 @@ export type OpenDialog =
   | { readonly kind: 'fault'; readonly form: FaultForm }
   | { readonly kind: 'sheet'; readonly target: Selection }
 
-/** A causal chain that the user requested. It stays visible while the playhead moves along it. */
+/**
+ * A causal chain that the user requested. The chain stays visible while the playhead moves between the chain's events.
+ */
 export interface RequestedChain {
   /** The subject of the chain, such as "n2 voted for: n1". Null if the subject is an event. */
   readonly title: string | null
@@ -64,7 +66,7 @@ export interface RequestedChain {
 
 /** A grading run that the user is watching in place of the design. */
 export interface WatchedDrill extends DrillResult {
-  /** Identifies the run as it was graded. */
+  /** Identifies the run as it was when graded, so that later changes to the run can be detected. */
   readonly runKey: string
   /** The design's session, saved so that it can be restored. */
   readonly design: { readonly link: string; readonly kept: StoredSession | null }
@@ -107,7 +109,7 @@ export interface View {
   readonly isComparing: boolean
   /** If true, two compared runs are overlaid in one picture. */
   readonly isFolded: boolean
-  /** The time range that the lanes show. */
+  /** The duration that the time pane's lanes show. */
   readonly spanUs: number
   readonly asked: RequestedChain | null
   /** Requests focus for the events filter. The filter takes the focus once it is mounted, and then resets this flag. */
@@ -117,12 +119,12 @@ export interface View {
   readonly diagram: DiagramSettings
   /** The selected placement view, or null for the placement scheme's default view. */
   readonly placement: PlacementView | null
-  /** The placement key whose lookup path is shown. */
+  /** The data key whose lookup path is shown in the placement view. */
   readonly key: string | null
   /** The measure shown by the bars in the middle of the ring. */
   readonly bars: Measure
   readonly isEditingCluster: boolean
-  /** Which page shows an editable design, or null for the scenario's default. */
+  /** Whether an editable design is shown in the design editor or in the sandbox, or null for the scenario's default. */
   readonly designView: DesignView | null
   /** The text of an edited design that cannot run yet. The run still uses the last valid design. */
   readonly draft: string | null
@@ -144,7 +146,7 @@ export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
 }
 
 /**
- * Whether the design canvas is available. It is also available to an interview candidate, unless the design was shared
+ * Whether the design canvas is available. An interview candidate also gets the canvas, unless the design was shared
  * together with a custom story.
  */
 export function hasCanvas({ sim, line, isHanded, isOwnStory }: LabState): boolean {
@@ -171,7 +173,7 @@ export function isDesigning({ designView }: Pick<View, 'designView'>, state: Lab
   return hasCanvas(state) && (designView ?? defaultDesignView(state)) === 'design'
 }
 
-/** The minimum and maximum time range of the lanes. */
+/** The minimum and maximum duration that the time pane's lanes can show. */
 export const MIN_LANE_SPAN_US = 25_000
 export const MAX_LANE_SPAN_US = 12_800_000
 

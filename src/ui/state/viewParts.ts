@@ -1,5 +1,6 @@
-// The view state that a link carries alongside the run. Each part of that state has one table entry, which serializes
-// and parses it. Default values are omitted, so that links to plain runs stay short. To carry more state, add an entry.
+// The view state that a link carries alongside the run. Each part of that state has one entry in `VIEW_PARTS`, which
+// serializes and parses that part. Default values are omitted, so that links to plain runs stay short. To carry more
+// state, add an entry.
 
 import { quoted, type Result } from '../../kit/util/result.ts'
 import type { LabState } from '../../lab/session/state.ts'

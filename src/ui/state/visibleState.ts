@@ -1,4 +1,4 @@
-// The state to display: the global state, or one node's local view of it. Commands use the global state. Figures and
+// The state to display: either the global state or one node's local view. Commands use the global state. Figures and
 // panels use the displayed state, so that a local view reveals nothing that the node does not know.
 
 import type { LabState } from '../../lab/session/state.ts'

@@ -66,7 +66,7 @@ export function useWorkspace(): Workspace {
   return workspace
 }
 
-/** The lab state to display. While a node's local view is on, it contains only that view. */
+/** The lab state to display. While a node's local view is on, the returned state contains only what that node knows. */
 export function useLab(): LabState {
   const { lab } = useWorkspace()
   return visibleStateOf(useSyncExternalStore(lab.subscribe, lab.getState))

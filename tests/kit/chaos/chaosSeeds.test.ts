@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
-import type { WorldSpec } from '../../../src/engine/world.ts'
+import type { WorldSpec } from '../../../src/engine/worldSpec.ts'
 import type { Sim } from '../../../src/kit/system/sim.ts'
 import { defaultSettings } from '../../../src/kit/system/worldSpec.ts'
 import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'

@@ -75,8 +75,8 @@ function take(hand: MemberLoad): string {
 }
 
 /**
- * Brings a member to its fair share, by taking partitions from the most loaded members or giving them to the least
- * loaded ones.
+ * Brings a member to its fair share, by taking partitions from the most loaded members or giving partitions to the
+ * least loaded members.
  */
 function moveToFairShare(hand: MemberLoad, hands: readonly MemberLoad[], owners: string[]): void {
   const others = hands.filter((other) => other !== hand)

@@ -66,8 +66,8 @@ export function loadLimitsOf(members: readonly Member[], count: number, epsilon:
 }
 
 /**
- * A tolerance for floating-point error (0.1 is inexact in binary). Without it, a limit that should be a whole number
- * could be rounded up.
+ * A tolerance for floating-point error (0.1 is inexact in binary). Without the tolerance, a load limit that should be a
+ * whole number could be rounded up.
  */
 const ROUNDING = 1e-9
 

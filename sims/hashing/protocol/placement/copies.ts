@@ -1,6 +1,7 @@
 // Replica placement. A key's replicas are the first nodes in its preference list that are in different failure domains.
-// In Dynamo (SOSP 2007, §4.3), the list skips further tokens of nodes that it already contains. Here it also skips
-// nodes on the same host, rack or zone, as HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's topology strategy do.
+// In Dynamo (SOSP 2007, §4.3), the preference list skips further tokens of nodes that are already in the list. Here the
+// list also skips nodes on the same host, rack or zone, as HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's
+// topology strategy do.
 
 import type { Placement } from './placement.ts'
 

@@ -57,7 +57,7 @@ export function jumpHash(high: number, low: number, buckets: number): number {
   return bucket
 }
 
-/** The halves of 2862933555777941757. */
+/** The high and low 32-bit halves of the multiplier 2862933555777941757. */
 const HIGH = 0x27bb2ee6
 const LOW = 0x87b0b0fd
 const LOW_TOP = LOW >>> 16

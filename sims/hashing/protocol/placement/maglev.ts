@@ -1,9 +1,9 @@
 // Maglev hashing. Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, §3.4.
 //
 // Each node has its own permutation of the lookup table's entries, and the nodes take turns claiming their next free
-// entry. The table size is a prime much larger than the number of nodes, so shares differ by at most 1%. A lookup is
-// one table access. A change also moves a few entries between unchanged nodes: Maglev favours balance over minimal
-// movement.
+// entry. The table size is a prime much larger than the number of nodes, so the nodes' shares of the table differ by at
+// most 1%. A lookup is one table access. A membership change also moves a few entries between unchanged nodes: Maglev
+// favours balance over minimal movement.
 
 import { murmur3 } from './hash.ts'
 import { assertMembers, type Member, type PlacementOptions, type Scheme } from './placement.ts'

@@ -4,7 +4,7 @@
 import { murmur3 } from './hash.ts'
 import type { Member, Placement } from './placement.ts'
 
-/** Keys with their hashes, seeded with the cluster's salt. */
+/** Keys and their hashes. The hash function is seeded with the cluster's salt. */
 export interface Keys {
   readonly texts: readonly string[]
   readonly hashes: Uint32Array
@@ -61,7 +61,6 @@ export interface Moves {
   readonly flows: readonly Flow[]
 }
 
-/** Counts the keys whose owner differs between two placements. */
 export function movesBetween(a: Placement, b: Placement, keys: Keys): Moves {
   const [before, after] = [ownersOf(a, keys), ownersOf(b, keys)]
   return movesOf(

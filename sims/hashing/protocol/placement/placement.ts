@@ -24,7 +24,7 @@ export interface PlacementOptions {
   readonly tableSize: number
   /** Seeds every hash, so that each cluster has a different ring. */
   readonly salt: number
-  /** The start keys of the initial ranges. The first is ''. */
+  /** The start keys of the initial ranges. The first range starts at the empty string. */
   readonly starts: readonly string[]
 }
 
@@ -81,7 +81,6 @@ export interface Scheme {
    * `most`: nearly all keys.
    */
   readonly moves: 'least' | 'atEnd' | 'few' | 'most'
-  /** Whether the scheme honours weights. */
   readonly isWeighted: boolean
   /**
    * Computes the partition assignment from the previous one. Null for stateless schemes, where ids and weights alone
@@ -106,12 +105,11 @@ export interface Scheme {
   ): Placement
 }
 
-/** Throws if there are no members, which indicates a bug in the caller. */
+/** An empty member list indicates a bug in the caller. */
 export function assertMembers(members: readonly Member[]): void {
   if (members.length === 0) throw new Error('assertion failed: keys are placed on at least one node')
 }
 
-/** The indices 0 to `count - 1`, rotated to start at `first`. */
 export function rotatedIndices(first: number, count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => (first + i) % count)
 }

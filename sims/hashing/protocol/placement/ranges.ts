@@ -1,8 +1,8 @@
 // Range partitions, like the tablets of Chang et al., "Bigtable", OSDI 2006, §5.
 //
-// Keys stay sorted, and each partition covers the keys from its start key up to the next partition's. Adjacent keys
-// share a node, so a range query touches few nodes. But sequential keys all go to the last partition, because no hash
-// spreads them. A hot partition can be split.
+// Keys stay sorted, and each partition covers the keys from its start key up to the next partition's start key.
+// Adjacent keys share a node, so a range query touches few nodes. But sequential keys all go to the last partition,
+// because no hash spreads them. A hot partition can be split.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
 import { rebalanceAssignment, weightsOf } from './assignment.ts'

@@ -1,9 +1,10 @@
 // The hash ring with virtual nodes. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; virtual nodes as
 // in DeCandia et al., "Dynamo", SOSP 2007, §4.2.
 //
-// Each node has many tokens on the ring, at hashes of its name. A key belongs to the node with the first token at or
-// after the key's hash. A joining node takes the arcs that end at its tokens, and no other keys move. With v tokens per
-// node, the standard deviation of the shares of n nodes is sqrt((n - 1) / (nv + 1)) times their mean.
+// Each node has many tokens on the ring, at hashes of the node's name. A key belongs to the node with the first token
+// at or after the key's hash. A joining node takes the arcs that end at its tokens, and no other keys move. With n
+// nodes and v tokens per node, the standard deviation of the nodes' shares of the ring is sqrt((n - 1) / (nv + 1))
+// times the mean share.
 
 import { mix32, murmur3 } from './hash.ts'
 import {
@@ -28,7 +29,6 @@ import {
 /** A placement on a ring. It exposes its tokens so that the ring can be drawn. */
 export interface Ring extends Placement {
   readonly tokens: Tokens
-  /** The options that the tokens were generated with. */
   readonly options: Pick<PlacementOptions, 'tokens' | 'salt'>
 }
 
@@ -123,7 +123,6 @@ function tokensOf(
   return tokensFromPacked(order)
 }
 
-/** The number of tokens for a node of this weight, at least one. */
 function pointsOf(weight: number, tokens: number): number {
   return Math.max(1, Math.round(tokens * weight))
 }

@@ -5,7 +5,7 @@
 export interface Tokens {
   readonly at: Uint32Array
   readonly of: Uint16Array
-  /** For each bucket, the index of the first token in or after it. */
+  /** For each bucket, the index of the first token in or after that bucket. */
   readonly firstIn: Int32Array
   /** `hash >>> shift` is the hash's bucket. */
   readonly shift: number
@@ -98,7 +98,10 @@ export function renumberTokens(tokens: Tokens, newIndex: readonly number[]): Tok
   return { at: left, of: of.subarray(0, count), ...buildBucketIndex(left) }
 }
 
-/** Returns each member's share of the ring, which is the total length of the arcs that end at its tokens. */
+/**
+ * Returns the fraction of the ring that each member owns, based on the total length of the arcs that end at that
+ * member's tokens.
+ */
 export function sharesOf({ at, of }: Tokens, members: number): number[] {
   const lengths = new Array<number>(members).fill(0)
   for (let i = 0; i < at.length; i++) {

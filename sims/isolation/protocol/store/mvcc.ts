@@ -33,7 +33,7 @@ export interface Transaction {
   readonly level: Level
   /** The number of the session's latest request in this transaction. */
   request: number
-  /** Null before the first statement. Under read committed, it is set only while a statement is running. */
+  /** Null before the first statement. Under read committed, the snapshot is set only while a statement is running. */
   snapshot: Snapshot | null
   /** Predicate (SIREAD) locks, used at the serializable level. They never block. */
   readonly reads: Range[]
@@ -54,7 +54,7 @@ interface Waiter {
 /** A committed serializable transaction, retained while it overlaps an active one. */
 export interface Committed extends Pick<Transaction, 'xid' | 'reads' | 'writes'> {
   readonly snapshot: Snapshot
-  /** Whether this transaction missed a write by a transaction that committed before it. */
+  /** Whether this transaction missed a write by another transaction that committed earlier than this one. */
   readonly hasConflictOut: boolean
 }
 
@@ -76,7 +76,7 @@ export interface Store {
   /** Sorted by key. */
   readonly rows: VersionedRow[]
   active: Transaction[]
-  /** First come, first served. */
+  /** Waiters are served in FIFO order. */
   waiters: Waiter[]
   /** In commit order. */
   readonly committed: Committed[]

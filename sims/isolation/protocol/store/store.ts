@@ -1,6 +1,7 @@
 // Executes statements with the semantics of PostgreSQL (chapter 13 of its manual). Readers use a snapshot and never
 // wait. Writers hold a row lock until their transaction ends. The isolation levels differ in two ways: when the
-// snapshot is taken, and how a writer handles a row that has changed since then. Serializable adds the SSI check.
+// snapshot is taken, and how a writer handles a row that has changed since the snapshot. Serializable adds the SSI
+// check.
 
 import type { Rules } from '../../system.ts'
 import { covers, isWrite, type Level, type Row, type SqlError, type Statement } from '../sql.ts'
@@ -85,8 +86,8 @@ function modify(store: Store, transaction: Transaction, statement: Statement, ru
   let index = row?.versions.findIndex((version) => isVisible(version, snapshot!, xid)) ?? -1
   if (row === undefined || index < 0) return []
   for (; isSuperseded(store, row.versions[index]!, xid); index++) {
-    // The first updater wins, so this transaction aborts. Under read committed, it continues with the newer version
-    // instead.
+    // The first updater wins, so this transaction aborts. Under read committed, the transaction continues with the
+    // newer version instead.
     if (level !== 'read-committed' && !rules.noWriteConflictCheck) return 'writeConflict'
     if (row.versions[index]!.isDeleted) return []
   }

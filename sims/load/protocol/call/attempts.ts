@@ -6,18 +6,21 @@ import type { Resend } from '../../parts/resends.ts'
 
 export interface CallAttempt {
   /**
-   * The call number. It encodes the slot and the number of times the slot has been reused, so a late reply cannot match
-   * a newer call.
+   * The call number. It encodes the attempt's slot in the table and the number of times that the slot has been reused,
+   * so a late reply cannot match a newer call.
    */
   readonly c: number
-  /** The indexes of the call and of the job that this attempt belongs to. */
+  /**
+   * `call` is the index of the dependency that this attempt calls, and `job` is the index of the job that made the
+   * attempt.
+   */
   readonly call: number
   readonly job: number
   /** The attempt number, starting at 1. */
   readonly number: number
   /** The index of the server that the attempt was sent to. */
   server: number
-  /** True if the server is not the leader and the call is waiting for a leader to be found. */
+  /** True if the server turned out not to be the leader, so the attempt is waiting for a leader to be found. */
   isParked: boolean
   readonly sentUs: number
   readonly dueUs: number

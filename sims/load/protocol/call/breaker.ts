@@ -42,13 +42,13 @@ export function tryAcquirePermit(
 
 /**
  * Releases the permit of a canceled probe. A canceled probe has no outcome, so the breaker would stay half-open forever
- * unless another call could take its place.
+ * unless another call could be sent as a probe instead.
  */
 export function releaseProbe(breaker: Breaker, sentUs: number): void {
   if (breaker.state === 'half' && sentUs >= breaker.halfOpenUs) breaker.probes--
 }
 
-/** Records the outcome of a call. Returns the breaker's new state, or null if it is unchanged. */
+/** Records the outcome of a call. Returns the breaker's new state, or null if the state is unchanged. */
 export function recordBreakerOutcome(
   breaker: Breaker,
   { breakAt, breakOf, openUs, probes }: CallPlan,

@@ -21,8 +21,8 @@ export function cacheKeyOf(about: RequestMetadata | null, plan: CallPlan): Reque
 
 /**
  * Returns the error to report for a finished call, or '' if the caller can bypass the cache. A timeout from a healthy
- * inline cache is still reported as an error. It means that the origin is slow, and calling the origin directly would
- * double its load.
+ * inline cache is still reported as an error. Such a timeout means that the origin is slow, and calling the origin
+ * directly would double the origin's load.
  */
 export function onCacheEnd(
   job: Job,

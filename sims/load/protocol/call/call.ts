@@ -76,7 +76,7 @@ function startAttempt<Memory extends CallerMemory>(
   const why = failFastReason(memory, call, plan, server, ctx)
   if (why !== '') return settle(memory, at, onCacheEnd(job, call, plan, why, true, ctx), plan, ctx, done)
   const c = send(memory, index, at, number, server, ctx)
-  // Only one shard has the key, so there is no second server to hedge to.
+  // Calls to a sharded callee are not hedged, because only one server has the key.
   if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null)
     addToAgenda(memory, plan.hedgeUs, c, HEDGE, ctx)
 }

@@ -26,7 +26,10 @@ export interface Call extends ListEnds {
   turn: number
   /** The remaining retry budget, in thousandths of a retry. */
   tokens: number
-  /** The total retry budget earned so far, in thousandths of a retry. Unlike `tokens`, it is never spent or capped. */
+  /**
+   * The total retry budget earned so far, in thousandths of a retry. Unlike `tokens`, this total is never reduced or
+   * capped.
+   */
   earned: number
   breakers: Breaker[]
   /** The health check interval, or 0 if health checks are off. */
@@ -40,7 +43,7 @@ export interface Call extends ListEnds {
    * replica.
    */
   driver: Driver | null
-  // Running totals of attempts: all, retries, successes and failures.
+  // Running totals: all attempts (`asked`), retries (`again`), successes (`good`) and failures (`bad`).
   asked: number
   again: number
   good: number

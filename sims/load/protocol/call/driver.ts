@@ -72,7 +72,7 @@ function probeShard({ driver }: Call, plan: CallPlan, member: number, ctx: LoadC
   }
 }
 
-/** If `server` is the shard's leader, marks it as suspect. Returns true if this call changed its status. */
+/** If `server` is the shard's leader, marks it as suspect. Returns true if it was newly marked. */
 function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean {
   const { first } = shardOf(plan, server)!
   if (driver!.leaders[first] !== server || driver!.terms[first] === -1) return false

@@ -6,7 +6,7 @@ import type { CallPlan } from '../../../../src/design/plan.ts'
 export interface Health {
   /** The number of open calls, used by the least-connections policy. */
   active: number
-  // Running totals of requests to this server: all, retries, and failures.
+  // Running totals for this server: all requests (`asked`), retries (`again`) and failures (`bad`).
   asked: number
   again: number
   bad: number
@@ -19,8 +19,8 @@ export interface Health {
   isAsked: boolean
   errors: number
   /**
-   * The multiplier for the ejection time. It is incremented on each ejection, and decremented on each sweep during
-   * which the server is not ejected.
+   * The multiplier for the ejection duration. The multiplier is incremented on each ejection, and decremented on each
+   * sweep during which the server is not ejected.
    */
   ejections: number
   /** The time at which the server's ejection ends, or 0 if it is not ejected. */
@@ -69,7 +69,10 @@ export function recordHealthCheck(health: Health, { fall, rise }: CallPlan, isAn
 
 /** The maximum fraction of servers that can be ejected at once. One server can always be ejected. */
 const MAX_EJECTED = 0.1
-/** Envoy's default `max_ejection_time`. A longer base ejection time overrides it. */
+/**
+ * Envoy's default `max_ejection_time`. If the base ejection duration is longer than this limit, the base duration is
+ * used.
+ */
 const MAX_EJECTION_US = 300_000_000
 
 /** Records the result of a call for outlier detection. Returns true if the server is ejected. */

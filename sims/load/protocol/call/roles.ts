@@ -4,8 +4,8 @@ import type { CallPlan, GroupPlan } from '../../../../src/design/plan.ts'
 import { MAX_OPEN } from './attempts.ts'
 
 /**
- * The state of a role-aware client. The lists are indexed by server, and a shard's entry is at the index of its first
- * server.
+ * The state of a role-aware client. The lists are indexed by server. Per-shard values are stored at the index of the
+ * shard's first server.
  */
 export interface Driver {
   readonly leaders: number[]
@@ -58,8 +58,8 @@ export function needsLeader({ routing }: GroupPlan, isRead: boolean): boolean {
 }
 
 /**
- * Returns the leader if the request needs it. Otherwise uses round robin among the nearest responsive servers. Replica
- * reads avoid the primary if possible.
+ * Returns the shard's leader if the request must go to the leader. Otherwise uses round robin among the nearest
+ * responsive servers. Replica reads avoid the primary if possible.
  */
 export function pickMember(driver: Driver, plan: CallPlan, { group, first }: Shard, isRead: boolean): number {
   const leader = driver.leaders[first]!

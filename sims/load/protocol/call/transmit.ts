@@ -26,7 +26,7 @@ export interface CallerMemory {
 
 /**
  * Returns the routing key for a request. Requests to a shared rate limit counter are routed by the limit key, so that
- * they all reach the shard that holds the counter.
+ * all requests with the same limit key reach the shard that holds their counter.
  */
 export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
   const limit = sharedLimit(job, plan, ctx)
@@ -52,7 +52,7 @@ export function transmit(memory: CallerMemory, one: CallAttempt, ctx: LoadCtx): 
   if (nth > 1) health.again++
   const leftUs = !plan.deadline ? 0 : Math.min(one.dueUs, job.dueUs || one.dueUs) - nowUs
   const plain: Ask = { type: 'Ask', n: job.n, c: one.c, try: nth, size: job.size, leftUs }
-  // A rate limit counter must not read or write the request's key, or apply its job.
+  // A server that acts as a rate limit counter must not read or write the request's key, or apply the request's job.
   const hasData = job.about?.key !== undefined || job.about?.job !== undefined
   const about = plan.counts && hasData ? null : cacheKeyOf(job.about, plan)
   const request = stamp(withMetadata(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))

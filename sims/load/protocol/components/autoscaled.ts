@@ -39,8 +39,8 @@ export function withAutoscaling<Memory extends ServiceMemory>(
 }
 
 /**
- * Handles autoscaler messages, and rejects or drops all others while the server is off or starting. Returns false if
- * the base process should handle the message.
+ * Handles autoscaler messages, and rejects or drops all other messages while the server is off or starting. Returns
+ * false if the base process should handle the message.
  */
 function interceptMessage(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
   if (m.type === 'Measure') reportLoad(memory, from, m.round, ctx)

@@ -53,7 +53,10 @@ export interface CacheMemory extends ServiceMemory {
   misses: number
   /** If a hit rate is configured, this is the number of misses still needed to match that rate. */
   missesDue?: number
-  /** The last value served from the cache, or null if that value had not been flushed. */
+  /**
+   * The key and version of the last cache hit, or null if the hit returned a write-back value that had not been
+   * flushed.
+   */
   told: { readonly key: number; readonly version: number } | null
   /** The last read that missed. */
   missed: { readonly n: number; readonly key: number; readonly why: MissReason } | null
@@ -153,8 +156,8 @@ function reportMiss(memory: CacheMemory, at: number, key: number, why: MissReaso
 
 /**
  * Stores a value that a caller read from the origin. The TTL is measured from the miss, so a delayed fill does not
- * extend it. A fill is ignored if the cache has restarted since the miss, because the cache has forgotten any
- * invalidations from before the restart.
+ * extend the entry's lifetime. A fill is ignored if the cache has restarted since the miss, because the cache has
+ * forgotten any invalidations from before the restart.
  */
 function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ctx: LoadCtx): void {
   if (missedUs < memory.sinceUs) return
@@ -226,7 +229,7 @@ function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCt
   fill(memory, key, entry, ctx)
 }
 
-// Updating the cache from origin replies, whether or not a request is still waiting for them.
+// Updating the cache from origin replies, whether or not a request is still waiting for the reply.
 
 function onOriginReply(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   const found = foundVersionOf(m)
@@ -306,7 +309,10 @@ function afterWrite(
   else if (entryOf(memory.entries, key)?.isUnsaved !== true) drop(memory.entries, key)
 }
 
-/** Write-back: the write is acknowledged before any store has it, so a crash of the cache loses it. */
+/**
+ * Handles a write under write-back. The write is acknowledged before any store has it, so it is lost if the cache
+ * crashes.
+ */
 function bufferWrite(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
   const version = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   const entry = { version, asOfUs: ctx.now(), tookUs: 0, isUnsaved: true }

@@ -1,7 +1,7 @@
 // Leader election using a lease stored in one of the design's databases, as Kubernetes controllers do (client-go's
-// leaderelection). The lease is a single number that is changed only by compare-and-set. The holder renews the lease by
-// changing the number. A standby takes over once it has seen the same number for a full lease duration, so clocks need
-// not agree. The number at acquisition is the fencing token.
+// leaderelection). The lease is a single integer that is changed only by compare-and-set. The holder renews the lease
+// by changing that value. A standby takes over once it has seen the value stay unchanged for a full lease duration, so
+// clocks need not agree. The value that a server writes to acquire the lease is its fencing token.
 //
 // The lease is checked when a request arrives. A holder that pauses after that check still finishes the request.
 
@@ -20,7 +20,7 @@ import { finishRequest, type ServiceMemory } from './service.ts'
 const LEASE_KEY = -1
 const RENEWALS_PER_LEASE = 5
 /**
- * The holder treats the lease as valid for only this fraction of its duration, because the holder's clock may run
+ * The holder treats the lease as valid for only this fraction of the lease duration, because the holder's clock may run
  * slower than a standby's.
  */
 const VALID_SHARE = 0.8
@@ -104,8 +104,8 @@ function renew(memory: ServiceMemory, ctx: LoadCtx): void {
 }
 
 /**
- * Returns the node's term after this reply, or 0 if it is not the leader. The lease is timed from when the renewal was
- * sent.
+ * Returns the node's term after this reply, or 0 if the node is not the leader. The lease duration is measured from
+ * when the renewal was sent.
  */
 function onLeaseAnswer(lease: Lease, { version }: Answer, ctx: LoadCtx): number {
   const { leaseUs, members } = boxPlan(ctx).election!

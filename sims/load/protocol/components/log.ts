@@ -150,7 +150,10 @@ function onLeave(state: State, group: Group, from: NodeId, m: Leave, ctx: LogCtx
   leave(group, from, ctx.now(), REBALANCE_US)
 }
 
-/** Ignores commits from former members and from earlier generations, because their partitions have been reassigned. */
+/**
+ * Commits a member's offsets. Commits from former members and from earlier generations are ignored, because the
+ * sender's partitions have been reassigned.
+ */
 function commit(
   { disk }: State,
   group: Group,

@@ -124,7 +124,7 @@ function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ct
   taker.askedUs = ctx.now()
 }
 
-/** Returns false if the job was lost from disk, even if a newer job has reused its id. */
+/** Returns false if the job was lost from disk, even if a newer job has reused the lost job's id. */
 function isOnDisk({ jobs }: QueueDisk, m: JobDone | Extend, ctx: QueueCtx): boolean {
   const stored = jobs[jobIndexOf(queuesOf(ctx), m.job)]
   return stored !== undefined && jobEpoch(stored) === jobEpoch(m)

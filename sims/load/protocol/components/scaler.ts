@@ -27,7 +27,6 @@ export interface ScalerMemory {
   /** The recommendations within the stabilization window, oldest first. */
   wishes: Recommendation[]
   round: number
-  /** The latest sample of each server. */
   samples: (Sample | null)[]
   /** For each server, whether it has replied in this round. */
   heard: boolean[]
@@ -52,7 +51,8 @@ export const scaler: Process<ScalerDisk, ScalerMemory> = {
     ctx.setTimer('look', lookUs)
     return {
       servers,
-      // Treat the current count as a recommendation, so that a restart does not cause an immediate scale-down.
+      // Treat the current server count as a recommendation, so that restarting the autoscaler does not cause an
+      // immediate scale-down.
       wishes: [newRecommendation(ctx.now(), servers)],
       round: 0,
       samples: to.map(() => null),

@@ -1,6 +1,6 @@
-// A component that serves requests. A request passes the rate limiter, waits in the queue, occupies a worker, and then
-// calls its dependencies. The reply is sent when those calls have completed. A load balancer is such a component with
-// no work of its own.
+// A component that serves requests. A request passes the rate limiter, waits in the queue and occupies a worker. The
+// server then calls its dependencies, and replies when those calls have completed. A load balancer is such a component
+// with no processing time of its own.
 
 import { mergeWithSharedShape } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'

@@ -40,14 +40,14 @@ export const store = defineService<StoreMemory>(
   }),
 )
 
-/** The record field for a key. The prefix keeps field names from being numeric. */
+/** The name of the disk field that stores a key's version. The prefix keeps field names from being numeric. */
 export function keyField(key: number): string {
   return `k${key}`
 }
 
 /**
- * Handles a request to a shared rate limit counter, which a store can hold. Counts the request against its limit.
- * Returns false for any other kind of request.
+ * Handles a request to a shared rate limit counter, which a store can hold. Counts the request against the limit
+ * specified in the request. Returns false for any other kind of request.
  */
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
   const counted = job.about === null ? null : sharedLimitRequestOf(job.about)
@@ -135,8 +135,8 @@ const FIELDS_PER_FAN_OUT = 1024
 const TWO_32 = 4294967296
 
 /**
- * Records the request's idempotency key. Returns false if the key was already recorded. Keys are kept in short frozen
- * lists, which checkpoints can share.
+ * Records the request's idempotency key. Returns false if the key was already recorded. Idempotency keys are stored in
+ * short frozen lists, so that checkpoints can share the lists instead of copying them.
  */
 function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: LoadCtx): boolean {
   const lineage = about!.tags?.lineage ?? 0

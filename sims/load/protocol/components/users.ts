@@ -25,7 +25,10 @@ export interface UsersMemory extends CallerMemory {
   nextUs: number
   /** The closed-loop users that are currently thinking, ordered by when their think time ends. */
   thinking: Entry[]
-  /** For each job slot, whether the job belongs to a closed-loop user, who sends another request once it completes. */
+  /**
+   * For each job slot, whether the job belongs to a closed-loop user. Such a user sends another request after the job
+   * completes.
+   */
   isClosedLoop: boolean[]
   // Running totals: requests, their outcomes and their latencies, including those of failed requests.
   wanted: number
@@ -33,7 +36,7 @@ export interface UsersMemory extends CallerMemory {
   failed: number
   waitedUs: number
   latencies: number[]
-  /** The latest request sampled for the client history. At most one is sampled every `KEEP_EVERY_US`. */
+  /** The latest request sampled for the client history. At most one request is sampled every `KEEP_EVERY_US`. */
   kept: { job: number; operation: number; sinceUs: number }
   receipts: Receipts<UserReceipt>
 }

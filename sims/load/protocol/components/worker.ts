@@ -1,6 +1,6 @@
-// A service that consumes jobs from queues, in addition to or instead of serving requests. It tells the queue how many
-// jobs it can accept, processes each like a request, and acknowledges it when done. It consumes a log as a member of a
-// consumer group.
+// A service that consumes jobs from queues, in addition to or instead of serving requests. The worker tells the queue
+// how many jobs it can accept, processes each job like a request, and acknowledges the job when done. To consume a log,
+// the worker joins a consumer group.
 
 import { workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'

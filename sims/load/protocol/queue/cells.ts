@@ -1,6 +1,6 @@
 // The unfinished jobs of a queue, following the rules of SQS. A delivered job is hidden from other consumers for the
-// visibility timeout, and becomes visible again unless it is deleted by then. A job that was delivered too often is
-// dead-lettered.
+// visibility timeout, and becomes visible again unless it is deleted by then. A job that was delivered too many times
+// is dead-lettered.
 
 import { emptyFifo, type Fifo, lengthOf, push, takeOldest } from '../../parts/fifo.ts'
 
@@ -38,7 +38,10 @@ export function noCells(): Cells {
   return { list: [], first: 0, over: 0, visible: emptyFifo(), taken: emptyFifo(), waiting: 0, inFlight: 0 }
 }
 
-/** Appends a visible job. After a restart, `receives` is the number of times that it was delivered before. */
+/**
+ * Appends a visible job. After a restart, `receives` is the number of times that the job was delivered before the
+ * restart.
+ */
 export function addCell(cells: Cells, receives = 0): void {
   const cell = { at: cells.first + cells.list.length, receives, dueUs: 0, by: -1 }
   cells.list.push(null)

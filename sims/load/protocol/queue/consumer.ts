@@ -37,9 +37,9 @@ export interface Consumer {
   isAhead: boolean
 }
 
-/** The consumers of one worker, which share its capacity. */
+/** The consumer state of one worker. All of the worker's consumers share the worker's capacity. */
 export interface Consuming {
-  /** One per log. */
+  /** One consumer for each log that the worker reads. */
   consumers: Consumer[]
   /**
    * The time since which several partitions have had records waiting for this worker, or null if the worker is keeping
@@ -61,8 +61,8 @@ function takePlan(box: string, ctx: LoadCtx): TakePlan {
 }
 
 /**
- * The heartbeat interval. If the session timeout is too short for the default interval, a third of the timeout is used
- * instead.
+ * The heartbeat interval. If the session timeout is too short for the default interval, a third of the session timeout
+ * is used instead.
  */
 function heartbeatUs(box: string, ctx: LoadCtx): number {
   const { logSessionUs: sessionUs } = takePlan(box, ctx)
@@ -90,7 +90,10 @@ export function consumersOf(ctx: LoadCtx): Consumer[] {
 const isBusy = ({ at }: AssignedPartition): boolean => at !== null
 const processedOffsetOf = ({ part, next }: AssignedPartition) => [part, next] as const
 
-/** Runs after every event and joins, leaves or fetches as needed. A stopped server leaves its group. */
+/**
+ * Runs after every event. The consumer joins its group, leaves the group or fetches records, as needed. A stopped
+ * server leaves its group.
+ */
 export function advanceConsumer(consumer: Consumer, isOn: boolean, ctx: LoadCtx): void {
   if (!isOn) revokeAll(consumer)
   if (consumer.lanes.some((lane) => lane.isRevoked && isBusy(lane))) return

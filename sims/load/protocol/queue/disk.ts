@@ -7,7 +7,7 @@ import type { RequestMetadata } from '../../parts/messages.ts'
 import { addCell, type Cells, noCells, skipCell } from './cells.ts'
 
 export interface Stored extends Stamped {
-  /** The number of the user's request. */
+  /** The request number of the user request that created the job. */
   readonly n: number
   readonly size: number
   readonly atUs: number
@@ -23,9 +23,9 @@ export function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): 
 }
 
 export interface QueueDisk {
-  /** Every job ever enqueued, in order. The other lists hold indexes into this one. */
+  /** Every job ever enqueued, in order. The other lists hold indexes into `jobs`. */
   readonly jobs: readonly Stored[]
-  /** One entry per delivery. */
+  /** The index of each delivered job, repeated once per delivery. */
   readonly taken: readonly number[]
   readonly done: readonly number[]
   readonly dead: readonly number[]

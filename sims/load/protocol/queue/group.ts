@@ -47,7 +47,8 @@ export function join(
 }
 
 /**
- * Records a heartbeat. Returns true if the member must rejoin, because it is unknown or a rebalance is waiting for it.
+ * Records a heartbeat. Returns true if the member must rejoin, because the group does not know the member or a
+ * rebalance is waiting for the member to join.
  */
 export function recordHeartbeat(group: Group, id: NodeId, generation: number, nowUs: number): boolean {
   const member = group.members.find((one) => one.id === id)

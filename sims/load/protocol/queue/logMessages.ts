@@ -2,10 +2,9 @@
 
 import type { JobDelivery } from './messages.ts'
 
-/** An offset for each listed partition. */
 export type Offsets = readonly (readonly [part: number, offset: number])[]
 
-/** A request to join the group. In a rebalance, every member sends it again. */
+/** A request to join the group. In a rebalance, every member sends this request again. */
 export interface Join {
   readonly type: 'Join'
   readonly generation: number

@@ -16,10 +16,9 @@ export interface Take {
   readonly more: number
 }
 
-/** A job delivered to a consumer. */
 export interface JobDelivery extends RequestMetadata {
   readonly type: 'Job'
-  /** The number of the user's request that created the job. */
+  /** The request number of the user request that created the job. */
   readonly n: number
   /** The job id, unique across all queues. */
   readonly job: number
@@ -28,7 +27,6 @@ export interface JobDelivery extends RequestMetadata {
   readonly size: number
 }
 
-/** Builds the delivery message for a stored job. */
 export function jobDeliveryOf(
   { n, size, about, lineage, $meta }: Stored,
   job: number,
@@ -64,8 +62,8 @@ export interface JobDone extends Stamped {
 }
 
 /**
- * The long-poll duration, after which a consumer polls again. SQS allows 20 s. With a shorter time, a consumer notices
- * a restarted queue sooner, and a queue notices a lost consumer sooner.
+ * The long-poll duration, after which a consumer polls again. SQS allows 20 s. With a shorter duration, a consumer
+ * notices a restarted queue sooner, and a queue notices a lost consumer sooner.
  */
 export const POLL_US = 1_000_000
 

@@ -1,6 +1,6 @@
 // The messages between an autoscaler, its servers and their callers.
 
-/** A request for a server's utilization. The server replies at once, without queueing it or using a worker. */
+/** A request for a server's utilization. The server replies at once, without queueing the request or using a worker. */
 interface Measure {
   readonly type: 'Measure'
   readonly round: number

@@ -22,12 +22,12 @@ export interface Bounds {
 }
 
 const TOLERANCE = 0.1
-/** One step adds at most this many servers, or doubles the count if that is more. */
+/** One scale-up adds at most this many servers, or doubles the server count if doubling adds more. */
 const MAX_SCALE_UP_STEP = 4
 
 /**
- * The recommended server count: ceil(now × metric / target). Servers without a measurement are counted conservatively,
- * so that they dampen the change.
+ * The recommended server count: ceil(current count × utilization / target). Servers without a measurement are counted
+ * conservatively, so that they dampen the change.
  */
 export function recommendCount(now: number, measured: Measured, target: number): number {
   const { busy, starting, missing } = measured

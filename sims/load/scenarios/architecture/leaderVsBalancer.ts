@@ -20,7 +20,9 @@ const END = 12
 /** Requests sent after the crash hit their timeout during this window. */
 const OUTAGE = [CRASH + 1.2, CRASH + 2.2] as const
 
-/** Switches these nodes to their configuration from the design with leader election. */
+/**
+ * Builds an intervention that gives these nodes the configuration that they have in the design with leader election.
+ */
 function enableElection(name: string, ids: readonly string[]) {
   const node = designNodes(design(', leader election, lease 3s')).find(({ id }) => id === ids[0])!
   return plan(name, 0, name, ids, node.plan!)

@@ -17,7 +17,10 @@ const END = 20
 const STALL_US = 120 * MS
 const DOWN_US = (END * S) / 100
 
-/** Faults occur between two requests, so that the seed does not determine which request a fault hits. */
+/**
+ * This offset places each fault midway between two requests, so that the seed does not determine which request a fault
+ * hits.
+ */
 const OFFSET_US = 10 * MS
 
 function faultsOf(node: string, position: number): Intervention[] {

@@ -1,5 +1,5 @@
 // Lesson: traffic has grown so much that the system depends on its cache. After a restart the cache is empty, and the
-// overloaded database replies too late to fill it, so it stays empty.
+// overloaded database replies too late to fill it, so the cache stays empty.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, share } from '../../../../src/kit/index.ts'

@@ -1,5 +1,5 @@
 // Lesson: a key is written while the database's reply to an earlier read is in flight. The cache invalidates the old
-// value, and then the late reply restores it.
+// value, and then the late reply puts the old value back in the cache.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold, type Intervention, MS, tell } from '../../../../src/kit/index.ts'

@@ -9,7 +9,7 @@ import { captionMoment, nodeAt, plan, requestStatsOf, serverStatsOf } from '../m
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5
 const END = 9
-/** The peak occurs after this delay, shortly before the first query returns. */
+/** The time from the first cache miss to the peak of the stampede, which is shortly before the first query returns. */
 const PEAK_AFTER_US = 450_000
 
 /**

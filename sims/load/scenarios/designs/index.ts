@@ -1,4 +1,5 @@
-// Turns every interview prompt into a scenario. It opens with a minimal design, which the user can change freely.
+// Turns every interview prompt into a scenario. Each scenario opens with a minimal design, which the user can change
+// freely.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { type NarratedMoment, nodesRunning, withFields } from '../../../../src/kit/index.ts'

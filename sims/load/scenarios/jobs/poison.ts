@@ -1,5 +1,5 @@
-// Lesson: the same poison message goes into a log and into a job queue. The log preserves order, so everything behind
-// it in its partition is blocked.
+// Lesson: the same poison message goes into a log and into a job queue. The log preserves order, so the poison message
+// blocks all later records in its partition.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold } from '../../../../src/kit/index.ts'

@@ -1,5 +1,5 @@
-// Lesson: a queue cannot tell a slow worker from a dead one. When the visibility timeout expires, it redelivers the job
-// to another worker.
+// Lesson: a queue cannot tell a slow worker from a dead one. When the visibility timeout expires, the queue redelivers
+// the job to another worker.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold } from '../../../../src/kit/index.ts'

@@ -13,7 +13,7 @@ const FROM = 3
 const END = 10
 const GATES = ['gate1', 'gate2', 'gate3'] as const
 
-/** The request rate at the service behind the gateways. */
+/** The request rate at the service behind the gateways, in req/s. */
 function perS(story: Story): number {
   return Math.round((serverStatsOf(story, 'api', FROM, END)?.came ?? 0) / (END - FROM))
 }

@@ -1,5 +1,5 @@
-// Lesson: health checks mistake a busy server for a dead one. Each removed server shifts its load to the others, until
-// they are removed as well.
+// Lesson: health checks mistake a busy server for a dead one. The load of each removed server shifts to the remaining
+// servers, until those are removed as well.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, guaranteesHold, percent } from '../../../../src/kit/index.ts'
@@ -31,8 +31,8 @@ function isFlapping(story: Story): boolean {
 }
 
 /**
- * Returns a predicate for `takenOut` notes. It matches if the server still had health checks in its queue when it was
- * marked unhealthy.
+ * Returns a predicate for `takenOut` notes. The predicate matches if the server still had health checks in its queue
+ * when it was marked unhealthy.
  */
 const hasQueuedChecks =
   (story: Story) =>

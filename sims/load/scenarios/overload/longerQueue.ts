@@ -12,7 +12,7 @@ const END = 45
 const FULL = LONGER + 12
 
 interface Queue {
-  /** The share of requests that were rejected. */
+  /** The fraction of requests that were rejected. */
   readonly refused: number
   readonly meanUs: number
 }

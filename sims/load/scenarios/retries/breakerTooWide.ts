@@ -1,5 +1,5 @@
 // Lesson: one circuit breaker covers all ten shards. A failed shard causes a 10% error rate. A breaker with a high
-// threshold ignores it, and one with a low threshold also cuts off the nine healthy shards.
+// threshold ignores the failed shard, and a breaker with a low threshold also cuts off the nine healthy shards.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'

@@ -1,5 +1,5 @@
 // Lesson: without deadline propagation, downstream services do not learn that a client has timed out. They keep
-// processing its request, which delays other requests until those time out too.
+// processing the abandoned request, which delays other requests until those time out too.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'

@@ -1,4 +1,5 @@
-// Lesson: an optional dependency hangs and takes its caller down, because all threads wait for it.
+// Lesson: an optional dependency hangs and takes its caller down, because all of the caller's threads wait for the
+// dependency.
 
 import { nodesFromLine } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'

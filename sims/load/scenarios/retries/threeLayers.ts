@@ -11,7 +11,6 @@ import { captionMoment, degrade, nodeAt, plan } from '../measure.ts'
 const LINE =
   'users(0/s, 10s timeout) -> web(1ms) -> orders(1ms, 4 tries) -> stock(1ms, 4 tries) -> db(1ms, 4 tries)'
 
-/** The number of requests that a server received in the whole run. */
 function requestsReceived(story: Story, box: string): number {
   const memory = story.nodes.filter(isServer).find(({ id }) => id === box)?.memory ?? null
   return memory?.came ?? 0

@@ -1,5 +1,6 @@
 // Explains why a client has no reply: its coordinator is down or unreachable, the coordinator is waiting for replicas
-// (§4.5, §4.6), or a message was lost. Also reports what the coordinator will do at its next timeout, and when.
+// (§4.5, §4.6), or a message was lost. Also reports when the coordinator's next timeout is due and what the coordinator
+// will do then.
 
 import {
   type Fact,

@@ -1,5 +1,5 @@
-// Explains why a replica is stale (it was down, or the write was lost), and which mechanism will update it: the write
-// itself, a hint (§4.6), read repair (§5) or anti-entropy (§4.7).
+// Explains why a replica is stale (the replica was down, or the write message was lost), and which mechanism will
+// update the replica: the write itself, a hint (§4.6), read repair (§5) or anti-entropy (§4.7).
 
 import {
   type Fact,

@@ -1,4 +1,4 @@
-// Explains why something has not happened, based on the paper's rules and the current state.
+// Explains why something has not happened, based on the rules in the Dynamo paper and the current state.
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'

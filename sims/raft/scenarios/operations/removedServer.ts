@@ -1,5 +1,5 @@
-// A server is removed while it is partitioned, so it never learns of its removal. After the heal, it requests votes in
-// ever higher terms.
+// A server is removed while it is partitioned, so it never learns of its removal. After the partition heals, the server
+// requests votes in ever higher terms.
 
 import {
   by,
@@ -34,7 +34,7 @@ function removal(story: Story): StoryNote | null {
   )
 }
 
-/** The moment of the heal, if the removed n4 is then in a higher term than the leader n1. */
+/** The moment at which the partition heals, if the removed n4 is then in a higher term than the leader n1. */
 function n4ReturnsWithHigherTerm(story: Story): NarratedMoment | null {
   const row = onLeader(story, 'heal', 'n1')
   if (row === null || removal(story) === null) return null

@@ -1,5 +1,5 @@
-// n4 replaces n3, and n2 crashes between the add and the remove. Whether the cluster stays available depends on the
-// order of those two steps.
+// n4 replaces n3, and n2 crashes between the two membership changes (adding n4 and removing n3). Whether the cluster
+// stays available depends on the order of those two changes.
 
 import { crash, guaranteesHold, MS, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'

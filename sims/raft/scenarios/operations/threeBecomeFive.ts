@@ -16,7 +16,9 @@ const OPENS_MS = 590
 const NOTICEABLE_US = 250 * MS
 const disk = diskWith(1, Array(160).fill(1))
 
-/** The longest time without a commit, from the lesson's opening to the end of the run. */
+/**
+ * The longest interval without a commit, from the time at which the lesson opens (`OPENS_MS`) to the end of the run.
+ */
 function longestPauseUs(story: Story): number {
   const commits = story.notes.filter(({ code, atUs }) => code === 'committed' && atUs > OPENS_MS * MS)
   const times = [OPENS_MS * MS, ...commits.map(({ atUs }) => atUs), story.endUs]

@@ -1,4 +1,4 @@
-// Implementation pitfalls in leadership transfer, and in reads just after one.
+// Implementation pitfalls in leadership transfer, and in reads just after a transfer.
 
 import { topology } from '../cluster.ts'
 import { adminRequest, at, cut, cutOneWay, during, read, write } from './schedule.ts'

@@ -43,7 +43,7 @@ export interface Trap {
   readonly right: readonly TrapCaption[]
   /** The captions that follow in the run with the bug. */
   readonly wrong: readonly TrapCaption[]
-  /** The claim about the correct run. The events in `right` are the evidence for it. */
+  /** The claim about the correct run. The events captioned in `right` are the evidence for this claim. */
   readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
@@ -72,8 +72,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 
 const OPENS_US = 240 * MS
 /**
- * n1's vote requests arrive at 150 ms. No other election timeout can have expired yet, and the servers have just
- * stopped ignoring candidates, which leader stickiness makes them do after startup.
+ * n1's vote requests arrive at 150 ms. No other election timeout can have expired by then. Leader stickiness makes
+ * servers ignore candidates for a period after startup, and that period has just ended.
  */
 const N1_CAMPAIGNS = at(139, timeout('n1'))
 

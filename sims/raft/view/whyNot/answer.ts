@@ -30,7 +30,6 @@ import {
   unresponsiveReason,
 } from './scene.ts'
 
-/** A client's pending request. */
 interface Request {
   readonly client: string
   readonly memory: ClientMemory
@@ -142,7 +141,9 @@ function numberOf(message: Message): number {
   return (message as unknown as ClientReply | ClientRequest | ClientQuery).sequenceNum
 }
 
-/** Explains a write that the server has appended but not yet replied to. Null if there is none. */
+/**
+ * Explains why the server has not yet replied to a client's write that it has appended. Null if there is no such write.
+ */
 function writeAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
   const isMine = (each: { readonly clientId: string; readonly sequenceNum: number }) =>
     each.clientId === (memory.session ?? memory.clientId) && each.sequenceNum === memory.sequenceNum
@@ -180,7 +181,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   )
 }
 
-/** Explains a read that is waiting for the leader to confirm its leadership. Null if there is none. */
+/** Explains a read that is waiting for the leader to confirm its leadership. Null if there is no such read. */
 function readAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
   const read = server.memory?.reads.find(
     (each) => each.client === client && each.sequenceNum === memory.sequenceNum,

@@ -210,7 +210,9 @@ function carries(message: Message, index: number): boolean {
   return prevLogIndex < index && index <= prevLogIndex + entries.length
 }
 
-/** Finds the first entry in this server's log that the leader lacks, and explains why it will be overwritten. */
+/**
+ * Finds the first entry in this server's log that the leader lacks, and explains why that entry will be overwritten.
+ */
 function conflictingEntryQuestions(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []

@@ -151,7 +151,10 @@ function voteGiven({ id, disk }: UpServer): readonly Fact[] {
     : [{ holds: false, text: `It voted for ${votedFor} in term ${currentTerm}` }]
 }
 
-/** If this server was the most recent leader and stepped down on seeing a higher term, returns a fact that says so. */
+/**
+ * If this server was the most recent leader and stepped down on seeing a higher term, returns a fact that describes the
+ * step-down.
+ */
 function termsLed({ view, servers }: Scene, { id, disk }: UpServer): readonly Fact[] {
   const leaders: Readonly<Record<string, string>> = view.truth.leaders
   const highest = Math.max(...servers.map((server) => server.disk.currentTerm))

@@ -1,5 +1,6 @@
-// Explains why a client has not received a reply: its replica is down, paused, partitioned or not the primary, its
-// write is waiting for acks, its read is waiting for the replica to catch up, or a message was lost.
+// Explains why a client has not received a reply. The replica that it contacted may be down, paused, partitioned or not
+// the primary; a write may be waiting for acks; a read may be waiting for the replica to catch up; or a message was
+// lost.
 
 import {
   type Fact,

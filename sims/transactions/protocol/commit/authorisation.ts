@@ -10,7 +10,8 @@ import type { SiteCtx, State } from '../state.ts'
 import { castVote, voteNo } from './participant.ts'
 
 /**
- * Handles a provider timeout. For an authorization the outcome is now unknown; a capture or release is simply retried.
+ * Handles a provider timeout. If the request was an authorization, its outcome is now unknown. A capture or a release
+ * of the hold is simply retried.
  */
 export function onHoldDue(state: State, hold: Hold, ctx: SiteCtx): void {
   if (hold.wants !== 'hold') return sendHoldRequest(state, hold, ctx)
@@ -29,7 +30,8 @@ export function onHoldReply(state: State, from: NodeId, m: ProviderReply, ctx: S
   if (hold.wants !== 'hold') return settle(state, hold, ctx)
   if (m.standing === 'onHold') return onHeld(state, hold, ctx)
   if (m.standing !== 'none') return dropHoldAndVoteNo(state, hold, null, 'declined', ctx)
-  // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
+  // The provider has no record of the charge, but the charge request may still be in flight. Only a retry with the same
+  // idempotency key gives a definite result.
   if (ctx.broken.lookupIsFinal === true)
     return dropHoldAndVoteNo(state, hold, 'takesForNever', 'unheard', ctx)
   sendHoldRequest(state, hold, ctx)

@@ -1,6 +1,6 @@
 // The two-phase commit coordinator. It distributes the work, asks every participant to prepare, and decides: commit if
-// all vote yes, otherwise abort. The decision takes effect only once its record is on disk. The coordinator then
-// resends it until all required acks have arrived, and only then forgets the transaction.
+// all vote yes, otherwise abort. The decision takes effect only once the decision record is on disk. The coordinator
+// then resends the decision until all required acks have arrived, and only then forgets the transaction.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
@@ -101,7 +101,7 @@ export function onVote(state: State, from: NodeId, m: Vote, ctx: SiteCtx): void 
 
 // Phase two.
 
-/** Called once the decision is on disk. Starts sending it to the participants. */
+/** Called once the decision is on disk. Starts sending the decision to the participants. */
 export function onLogged(state: State, tx: string, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]
   if (transaction === undefined || transaction.phase !== 'decides') return

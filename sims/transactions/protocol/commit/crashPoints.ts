@@ -14,7 +14,7 @@ export interface CrashPoint {
   readonly afterUs: number
   /** The outcome under presumed abort, once the crashed node has restarted. */
   readonly outcome: Outcome
-  /** Which participants are in doubt while the node is down. */
+  /** Which participants are in doubt while the crashed node is down. */
   readonly inDoubt: 'nobody' | 'itself' | 'others' | 'all'
 }
 

@@ -1,5 +1,5 @@
-// The decision rule of the two-phase commit coordinator: commit if all participants voted yes, and abort as soon as one
-// does not. The decision takes effect only once its record is on disk.
+// The decision rule of the two-phase commit coordinator: commit if all participants voted yes, and abort as soon as any
+// participant does not. The decision takes effect only once the decision record is on disk.
 
 import { isPaxosCommit, isReplicated } from '../phases/protocol.ts'
 import { recordOf, settle } from '../phases/transaction.ts'

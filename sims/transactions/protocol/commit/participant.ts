@@ -205,8 +205,8 @@ export function onAbort(state: State, from: NodeId, m: Abort, ctx: SiteCtx): voi
 }
 
 /**
- * Returns the recipient of the ack. This is the coordinator, even if a peer relayed the outcome. Under Paxos Commit, it
- * is the leader that sent the outcome.
+ * Returns the recipient of the ack. The recipient is normally the coordinator, even if a peer relayed the outcome.
+ * Under Paxos Commit, the recipient is the leader that sent the outcome.
  */
 function ackRecipient(task: Task | undefined, from: NodeId): NodeId {
   if (task?.council?.acceptors.includes(from)) return from

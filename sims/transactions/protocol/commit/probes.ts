@@ -65,7 +65,10 @@ function forwardProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void 
   }
 }
 
-/** The wait that began later. Site clocks may differ, but each wait has a single timestamp, so all probes agree. */
+/**
+ * Returns whichever of the two waits began later. Site clocks may differ, but each wait has a single timestamp, so all
+ * probes agree.
+ */
 function laterOf({ last, lastAt, lastUs }: Wait, other: Wait): Wait {
   const isLater = other.lastUs > lastUs || (other.lastUs === lastUs && other.last > last)
   return isLater ? other : { last, lastAt, lastUs }

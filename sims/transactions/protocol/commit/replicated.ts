@@ -22,7 +22,7 @@ const ABORT = 'abort'
 const MAX_PROPOSALS = 1_000_000
 
 /**
- * The key of a transaction's decision cell. All attempts at a request share one cell, so at most one of them commits.
+ * The key of a transaction's decision cell. All attempts at a request share one cell, so at most one attempt commits.
  */
 function cellOf(tx: string): string {
   return tx.split(/[@+]/)[0]!
@@ -34,8 +34,8 @@ export function proposeCommit(state: State, tx: string, ctx: SiteCtx): void {
 }
 
 /**
- * Handles an inquiry about an unknown transaction by proposing abort, which fails if the transaction has already
- * committed. A repeated inquiry waits for the same proposal.
+ * Handles an inquiry about an unknown transaction by proposing abort. The proposal fails if the transaction has already
+ * committed. A repeated inquiry waits for the proposal that is already in progress.
  */
 export function proposeAbort(state: State, from: NodeId, { tx, presumption }: Inquiry, ctx: SiteCtx): void {
   const underWay = Object.values(state.memory.proposals)
@@ -100,7 +100,7 @@ function send(state: State, proposal: Proposal, ctx: SiteCtx): void {
   ctx.send(server, request)
 }
 
-/** After a timeout, retries the proposal at the next server with the same sequence number. */
+/** After a timeout, retries the proposal at the next Raft server. The retry keeps the proposal's sequence number. */
 export function onProposalDue(state: State, proposal: Proposal, ctx: SiteCtx): void {
   const servers = ctx.group('server')
   proposal.server = servers[(servers.indexOf(proposal.server) + 1) % servers.length]!
@@ -133,7 +133,7 @@ function onRedirect(
   send(state, proposal, ctx)
 }
 
-/** Acts on the result of a compare-and-set. `isTaken` is true if it succeeded. */
+/** Acts on the result of a compare-and-set. `isTaken` is true if the compare-and-set succeeded. */
 function actOn(state: State, proposal: Proposal, isTaken: boolean, ctx: SiteCtx): void {
   const { tx, purpose } = proposal
   if (purpose === 'commit' && isTaken) return onDecided(state, tx, 'commit', 'commit', ctx)

@@ -1,6 +1,7 @@
 // Participant timeouts and termination. Before voting, a participant may abort unilaterally. After voting yes, it can
-// only ask the coordinator or, in cooperative termination, the other participants (Bernstein, Hadzilacos and Goodman,
-// section 7.4). If all reachable nodes are also in doubt, the participant blocks. No protocol can avoid this.
+// only request the outcome from the coordinator or, in cooperative termination, from the other participants (Bernstein,
+// Hadzilacos and Goodman, section 7.4). If all reachable nodes are also in doubt, the participant blocks. No protocol
+// can avoid this blocking.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Inquiry, TransactionMessage, Unsure } from '../messages.ts'
@@ -40,7 +41,7 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
   const coordinator = coordinatorToAsk(task, ctx)
   ctx.note('inquires', task.tx, cooperative ? 'everybody' : coordinator)
   sendInquiry(state, task, coordinator, 'coordinator', ctx)
-  // Resend the vote to all acceptors. The original may have been lost, and was sent to only some of them.
+  // Resend the vote to all acceptors. The original vote was sent to only some acceptors, and may have been lost.
   if (task.council !== undefined) proposeOwn(state, task.tx, task.council, 'yes', task.council.acceptors, ctx)
   if (cooperative)
     for (const peer of task.writers) if (peer !== ctx.id) sendInquiry(state, task, peer, 'peer', ctx)
@@ -48,7 +49,7 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
 
 /**
  * Picks the coordinator for the next inquiry. If the protocol lets any coordinator or acceptor determine the outcome,
- * they are tried in rotation.
+ * those nodes are tried round robin.
  */
 function coordinatorToAsk(task: Task, ctx: SiteCtx): NodeId {
   const all = ctx.group('coordinator')

@@ -50,7 +50,9 @@ export function onLearned(state: State, from: NodeId, tx: string, outcome: Outco
   return true
 }
 
-/** Logs an outcome determined during recovery, then sends it to all participants that may still be in doubt. */
+/**
+ * Logs an outcome determined during recovery, then sends the outcome to all participants that may still be in doubt.
+ */
 function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx: SiteCtx): void {
   transaction.phase = 'decides'
   transaction.dueUs = -1

@@ -13,7 +13,6 @@ function acceptanceOf({ memory }: State, tx: string, council: AcceptorGroup): Ac
   return memory.acceptances[tx]
 }
 
-/** Handles a phase 2a proposal. */
 export function onPropose(state: State, from: NodeId, m: Propose, ctx: SiteCtx): void {
   const acceptance = acceptanceOf(state, m.tx, m.council)
   touch(state, m.tx)
@@ -101,7 +100,6 @@ function logAcceptance(
   acceptance.after = state.memory.syncs + state.memory.pending
 }
 
-/** Sends the phase 2b message. */
 function sendAccepted(state: State, acceptance: Acceptance, to: NodeId, ctx: SiteCtx): void {
   const { tx, whole } = acceptance
   const message: Accepted = { type: 'Accepted', tx, ballot: whole, kept: acceptedVotesOf(acceptance) }

@@ -39,7 +39,7 @@ export function acceptorGroupFor(parts: readonly Part[], ctx: SiteCtx): Acceptor
   return { members: parts.map(({ site }) => site), acceptors: acceptorsFor(ctx) }
 }
 
-/** Picks an odd number of acceptors, at most 2F+1, starting with this node. */
+/** Picks the acceptors, starting with this node. The number of acceptors is odd and at most 2F+1. */
 function acceptorsFor(ctx: SiteCtx): readonly NodeId[] {
   const { place, survives } = ctx.settings
   const all = ctx.group(place === 'beside' ? 'participant' : 'coordinator')
@@ -52,7 +52,7 @@ export function majorityOf({ acceptors }: AcceptorGroup): number {
   return majoritySize(acceptors.length)
 }
 
-/** The acceptors that votes are initially sent to. They form a bare majority. */
+/** The acceptors that votes are initially sent to. These acceptors form a bare majority. */
 export function firstAcceptors(council: AcceptorGroup): readonly NodeId[] {
   return council.acceptors.slice(0, majorityOf(council))
 }

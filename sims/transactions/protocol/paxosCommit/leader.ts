@@ -28,8 +28,8 @@ import { type OpenTransaction, openTransaction } from './earlyVotes.ts'
 
 /**
  * Handles a "no" vote, which bypasses the acceptors. If the participant has writes, its vote is logged and final, so
- * the leader aborts immediately. A read-only participant logs nothing, so its "no" must be chosen by consensus in a
- * higher ballot.
+ * the leader aborts immediately. A read-only participant logs nothing, so that participant's "no" must be chosen by
+ * consensus in a higher ballot.
  */
 export function onRefusal(
   state: State,
@@ -66,8 +66,8 @@ export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx
 }
 
 /**
- * In faster Paxos Commit, participants learn of a commit first and the leader learns of it from their ack. Returns
- * false if the transaction is not open.
+ * In faster Paxos Commit, participants learn of a commit first, and the leader learns of the commit from a
+ * participant's ack. Returns false if the transaction is not an undecided Paxos Commit transaction.
  */
 export function learnCommitFromAck(
   state: State,
@@ -111,8 +111,8 @@ function takeOver(state: State, from: NodeId, tx: string, council: AcceptorGroup
 }
 
 /**
- * Starts phase 1a. The leader's own promise is on disk before any message is sent, so it never reuses a ballot after a
- * crash.
+ * Starts phase 1a. The leader's own promise is on disk before any message is sent, so the leader never reuses a ballot
+ * after a crash.
  */
 export function startBallot(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction as OpenTransaction
@@ -139,7 +139,9 @@ export function startBallot(state: State, transaction: Transaction, ctx: SiteCtx
 
 const BACKOFF_FACTORS = [1, 2, 4]
 
-/** The ballot timeout. To avoid dueling leaders, it grows with each attempt and is different for each acceptor. */
+/**
+ * The ballot timeout. To avoid dueling leaders, the timeout grows with each attempt and is different for each acceptor.
+ */
 function ballotTimeoutUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
   const base = ctx.settings.resendUs * BACKOFF_FACTORS[Math.min(tries, BACKOFF_FACTORS.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
@@ -206,7 +208,10 @@ export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, 
   decide(state, transaction, outcome, outcome === 'commit' ? '' : 'noVote', ctx)
 }
 
-/** Acts on an outcome that is already determined. The record is not forced, because the outcome can be recovered. */
+/**
+ * Acts on an outcome that is already determined. The outcome's log record is not forced to disk, because the outcome
+ * can be recovered from the acceptors.
+ */
 function decide(
   state: State,
   transaction: OpenTransaction,

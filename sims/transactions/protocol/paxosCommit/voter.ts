@@ -23,7 +23,7 @@ export function proposeOwn(
 
 /**
  * Faster Paxos Commit: commits once a majority of acceptors has accepted all votes. The leader learns the outcome from
- * the ack.
+ * this participant's ack.
  */
 export function onAcceptedHere(state: State, from: NodeId, { tx, ballot }: Accepted, ctx: SiteCtx): void {
   const task = state.memory.tasks[tx]

@@ -75,7 +75,6 @@ export function sendPaymentRequest(state: State, pendingStep: PendingStep, ctx: 
   send(state, pendingStep, message, ctx)
 }
 
-/** Asks the provider for the status of the charge. */
 export function lookUp(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const key = keyOf(pendingStep, pendingStep.payment!, ctx)
   ctx.note('asksProvider', key)

@@ -1,7 +1,7 @@
 // Payment authorization under two-phase commit. A provider cannot vote, so the site uses authorize and capture: the
-// provider holds the money before the site votes, and the site captures it on commit or voids it on abort. The site
-// logs its intent first, votes yes only once the hold is confirmed, and retries the capture or void until it succeeds.
-// While the hold's outcome is unknown, the site has not voted and its rows stay locked.
+// provider places a hold on the money before the site votes, and the site captures the hold on commit or voids the hold
+// on abort. The site logs its intent first, votes yes only once the hold is confirmed, and retries the capture or void
+// until that call succeeds. While the hold's outcome is unknown, the site has not voted and its rows stay locked.
 
 import { log, setDeadline, touch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
@@ -52,7 +52,6 @@ export function sendHoldRequest(state: State, hold: Hold, ctx: SiteCtx): void {
 
 const NOTE_OF = { hold: 'holds', capture: 'captures', void: 'voids' } as const
 
-/** Asks the provider for the status of the hold. */
 export function lookUp(state: State, hold: Hold, ctx: SiteCtx): void {
   ctx.note('asksProvider', hold.key)
   send(state, hold, { type: 'Lookup', key: hold.key }, ctx)
@@ -64,7 +63,9 @@ function send(state: State, hold: Hold, message: Parameters<SiteCtx['send']>[1],
   ctx.send(ctx.group('provider')[0]!, message)
 }
 
-/** Marks the hold as settled. The record is not forced, because the provider call can safely be repeated. */
+/**
+ * Marks the hold as settled. The log record is not forced to disk, because the provider call can safely be repeated.
+ */
 export function settle(state: State, { tx, card, amount }: Hold, ctx: SiteCtx): void {
   delete state.memory.holds[tx]
   log(state, { role: 'payment', kind: 'settled', tx, isForced: false, name: tx, card, amount }, ctx)

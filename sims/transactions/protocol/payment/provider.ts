@@ -1,13 +1,12 @@
 // The payment provider: an external company with its own ledger on its own disk. It charges and refunds cards under
-// idempotency keys chosen by the caller, so requests with the same key result in a single charge. It knows nothing
-// about orders and does not take part in any commit protocol. Any of its replies may be lost, leaving the caller unsure
-// of the result.
+// idempotency keys chosen by the caller, so requests with the same key result in a single charge. The provider knows
+// nothing about orders and does not take part in any commit protocol. Any of its replies may be lost, leaving the
+// caller unsure of the result.
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { Capture, Charge, ChargeStatus, Lookup, ProviderReply, Refund } from './providerMessages.ts'
 
-/** An entry in the provider's ledger. */
 export interface ProviderRecord {
   readonly key: string
   readonly card: string
@@ -30,7 +29,7 @@ export interface ProviderMemory {
   charges: Record<string, ProviderRecord>
   /** Maps each card to the totals of its ledger entries. */
   cards: Record<string, Card>
-  /** For the observer: the key that the latest event changed, or empty if none. */
+  /** For the observer: the idempotency key whose charge the latest event changed, or empty if no charge changed. */
   touched: string
 }
 
@@ -108,7 +107,7 @@ function onLookup({ memory }: State, from: NodeId, { key }: Lookup, ctx: Provide
   sendStatus(from, key, 'lookup', standing, ctx)
 }
 
-/** Appends a ledger entry. Messages sent afterwards wait until it is on disk. */
+/** Appends a ledger entry. Messages sent afterwards are held until the entry is on disk. */
 function appendLedgerEntry({ memory }: State, record: ProviderRecord, ctx: ProviderCtx): void {
   applyLedgerEntry(memory, record)
   memory.touched = record.key

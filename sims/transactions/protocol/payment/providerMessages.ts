@@ -7,7 +7,7 @@
  */
 export type ChargeStatus = 'onHold' | 'captured' | 'refunded' | 'voided' | 'declined' | 'cancelled'
 
-/** Charges a card. A repeated key refers to the same charge. */
+/** Charges a card. Requests with the same idempotency key refer to the same charge. */
 export interface Charge {
   readonly type: 'Charge'
   readonly key: string
@@ -17,15 +17,15 @@ export interface Charge {
   readonly isHold?: true
 }
 
-/** Captures the amount on hold under this key. */
+/** Captures the amount on hold under this idempotency key. */
 export interface Capture {
   readonly type: 'Capture'
   readonly key: string
 }
 
 /**
- * Refunds the charge with this key. If the charge is only on hold, it is voided. If it has not arrived yet, it is
- * canceled in advance.
+ * Refunds the charge with this idempotency key. A charge that is only on hold is voided. A charge that has not arrived
+ * yet is canceled in advance.
  */
 export interface Refund {
   readonly type: 'Refund'
@@ -37,7 +37,7 @@ export interface Lookup {
   readonly key: string
 }
 
-/** The provider's reply to any request: the current status of the key. */
+/** The provider's reply to any request: the current status of the charge under the request's idempotency key. */
 export interface ProviderReply {
   readonly type: 'Told'
   readonly key: string

@@ -51,7 +51,7 @@ export function drop(state: State, { tx, ops }: Task, ctx: SiteCtx): void {
   closeHold(state, tx, state.memory.decided[tx], ctx)
 }
 
-/** Builds a log record from copies, so that it shares no mutable state with the task. */
+/** Builds a log record from copies of the task's fields, so that the record shares no mutable state with the task. */
 export function recordOf(task: Task, kind: ParticipantRecord['kind'], isForced: boolean): ParticipantRecord {
   const { tx, presumption, coordinator, council } = task
   const effects = task.effects.map(({ key, value }) => ({ key, value }))

@@ -6,8 +6,8 @@ import { copyOfAcceptorGroup } from '../requests.ts'
 import type { CoordinatorRecord, Outcome, SiteCtx, State, Transaction } from '../state.ts'
 
 /**
- * Creates a transaction in the work phase. It is built as a single object literal for speed, because this runs for
- * every transaction.
+ * Creates a transaction in the work phase. The transaction is built as a single object literal for speed, because this
+ * function runs for every transaction.
  */
 export function freshTransaction(
   {

@@ -15,7 +15,7 @@ export function isOptimistic(ctx: Pick<SiteCtx, 'settings'>): boolean {
 }
 
 /**
- * Maps each row to the transaction that wrote its current value. No transaction writes a row twice, so the writer
+ * Maps each row to the transaction that wrote the row's current value. No transaction writes a row twice, so the writer
  * identifies the version.
  */
 export function versionsOf({ rows }: Memory, ops: readonly Op[]): Readonly<Record<string, string>> {
@@ -61,7 +61,7 @@ export function mayLeaveAtVote({ effects, writers, versions }: Task, ctx: SiteCt
 
 /**
  * Whether the read-only optimization applies, so that read-only participants drop out after voting and skip phase two.
- * `isFree` means that they worked without locks.
+ * `isFree` means that the participants worked without locks (optimistic concurrency control).
  */
 export function readersLeave(writers: readonly NodeId[], isFree: boolean, ctx: SiteCtx): boolean {
   return ctx.settings.readOnly && (!isFree || writers.length === 0)

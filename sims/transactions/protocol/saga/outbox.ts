@@ -1,6 +1,6 @@
 // Choreographed sagas, with a transactional outbox. Each event tells a site what to do and determines the next event.
-// The next event is stored in the same log record as the site's change, so that both are written atomically, and is
-// resent until it is acknowledged.
+// The next event is stored in the same log record as the site's change, so that both are written atomically. The site
+// resends that event until it is acknowledged.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Got, Order, ReadValue } from '../messages.ts'
@@ -28,7 +28,7 @@ export function outboxKey({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'
   return `${tx} ${kind} ${step}`
 }
 
-/** Adds an event to the outbox. It is sent once its log record is on disk. */
+/** Adds an event to the outbox. The event is sent once its log record is on disk. */
 export function addToOutbox({ memory }: State, event: Event): void {
   memory.outbox[outboxKey(event)] = { to: event.parts[event.step]!.site, event, dueUs: -1 }
 }

@@ -1,8 +1,8 @@
-// The saga orchestrator. It runs the steps in order, each committing locally. If one fails, it compensates the earlier
-// ones in reverse order. It logs its progress and resumes after a crash. A crash between a step and its log record
-// repeats the step, so steps must be idempotent.
-// Based on Garcia-Molina and Salem 1987, and Richardson, "Microservices Patterns", chapter 4: steps before the pivot
-// can be compensated, and steps after it can only be retried.
+// The saga orchestrator. It runs the steps in order, and each step commits locally. If a step fails, the orchestrator
+// compensates the earlier steps in reverse order. The orchestrator logs its progress and resumes after a crash. A crash
+// between a step and its log record repeats the step, so steps must be idempotent. Based on Garcia-Molina and Salem
+// 1987, and Richardson, "Microservices Patterns", chapter 4: steps before the pivot can be compensated, and steps after
+// the pivot can only be retried.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionSettings } from '../../settings.ts'
@@ -13,7 +13,7 @@ import { log, post, setDeadline, touch } from '../site/siteLog.ts'
 import { withReadValues } from '../site/step.ts'
 import type { Outcome, Saga, SagaRecord, SiteCtx, State } from '../state.ts'
 
-/** The maximum backoff, as a multiple of the initial one. */
+/** The maximum backoff, as a multiple of the initial backoff. */
 const MAX_BACKOFF_FACTOR = 8
 /** The index of the pivot step, which charges the card. */
 const PIVOT = 1
@@ -44,7 +44,7 @@ export function onSagaOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx):
   sendCurrentStep(state, saga, ctx)
 }
 
-/** Removes the minimum-value checks from steps after the pivot, which must not be rejected. */
+/** Removes the minimum-value checks from steps after the pivot, because those steps must not be rejected. */
 function partsFor(parts: readonly Part[], ctx: SiteCtx): readonly Part[] {
   if (ctx.settings.pivot === 'none') return parts
   return parts.map((part, i) =>
@@ -73,7 +73,7 @@ function sendCurrentStep(state: State, saga: Saga, ctx: SiteCtx): void {
   post(state, site, { type, tx, step, ops: withReadValues(ops, saga.values) }, ctx)
 }
 
-/** The timeout for a step's reply. It grows with each attempt, and is always longer than the lock timeout. */
+/** The timeout for a step's reply. This timeout grows with each attempt, and is always longer than the lock timeout. */
 export function retryAfterUs(attempts: number, settings: TransactionSettings): number {
   return settings.lockTimeoutUs + backoffUs(attempts, settings)
 }

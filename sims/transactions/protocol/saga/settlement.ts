@@ -45,7 +45,8 @@ export function onChargeReply(state: State, from: NodeId, m: ProviderReply, ctx:
   ctx.note(isUnknown ? 'reconciles' : 'heardProvider', from, m.key, m.standing)
   if (wants === 'refund' || m.standing === 'captured') return settle(state, pendingStep, ctx)
   if (m.standing !== 'none') return turnDown(state, pendingStep, 'declined', ctx)
-  // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
+  // The provider has no record of the charge, but the charge request may still be in flight. Only a retry with the same
+  // idempotency key gives a definite result.
   if (ctx.broken.lookupIsFinal === true) return giveUp(state, pendingStep, 'takesForNever', ctx)
   sendPaymentRequest(state, pendingStep, ctx)
 }

@@ -36,7 +36,7 @@ export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx
   if (memory.errands[name] !== undefined) return ctx.note('stepAgain', from, name, 'underWay')
   if (known !== undefined && !(known === 'done' && ctx.broken.noStepKey === true)) {
     ctx.note('stepAgain', from, name, known)
-    // Reading again is safe: rows under this saga's semantic lock have not changed.
+    // For a retried step, reading the rows again is safe: rows under this saga's semantic lock have not changed.
     return answerFor(state, from, m, known === 'done' ? '' : known, readIn(state, opsOf(m)), ctx)
   }
   begin(state, name, from, m, ctx)
@@ -117,7 +117,10 @@ function onSemanticLockConflict(state: State, pendingStep: PendingStep, ctx: Sit
   if (message.type !== 'Event') answerFor(state, from, message, 'held', [], ctx)
 }
 
-/** Whether the step fails at random. With a pivot, steps without minimum-value checks are retriable and never fail. */
+/**
+ * Whether the step fails at random. If the saga has a pivot step, steps without minimum-value checks are retriable and
+ * never fail.
+ */
 function failsAtRandom(ops: readonly Op[], ctx: SiteCtx): boolean {
   const { stepFails } = ctx.settings
   const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)

@@ -53,12 +53,11 @@ function dropStaleDeadlines(memory: Memory): void {
   agenda.most = Math.max(MIN_COMPACTION_LENGTH, 2 * agenda.appointments.length)
 }
 
-/** Whether the entry is still current, meaning that its time matches the item's `dueUs`. */
 function isCurrentDeadline(memory: Memory, { of, id, atUs }: DeadlineEntry): boolean {
   return memory[of][id]?.dueUs === atUs
 }
 
-/** The index of the first deadline after `atUs`. New deadlines are usually the latest. */
+/** The index of the first deadline after `atUs`. A new deadline usually belongs at the end of the list. */
 function placeAfter(appointments: readonly DeadlineEntry[], atUs: number): number {
   return firstWhere(appointments.length, (place) => appointments[place]!.atUs > atUs)
 }
@@ -102,7 +101,7 @@ function inOrderOf(all: Readonly<Record<string, unknown>>, due: readonly string[
   return Object.keys(all).filter((id) => wanted.has(id))
 }
 
-/** The time of the next deadline, or null if there is none. Drops stale entries before it. */
+/** The time of the next deadline, or null if there is none. Drops the stale entries that precede that deadline. */
 export function nextDeadlineUs(memory: Memory): number | null {
   const { appointments } = memory.agenda
   const first = appointments.findIndex((one) => isCurrentDeadline(memory, one))

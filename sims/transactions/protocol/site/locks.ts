@@ -6,7 +6,7 @@ export type Mode = 'shared' | 'exclusive'
 export interface Lock {
   readonly tx: string
   readonly mode: Mode
-  /** When the lock was granted or, if it is still queued, when it was requested. Measured on the site's clock. */
+  /** When the lock was granted or, if the lock is still queued, when it was requested. Measured on the site's clock. */
   readonly sinceUs: number
 }
 
@@ -18,7 +18,10 @@ interface RowLocks {
 /** Maps each row to its locks. Rows with no holders and no waiters have no entry. */
 export type LockTable = Record<string, RowLocks>
 
-/** Whether `mode` is compatible with the current holders. They all share one mode, so checking the first is enough. */
+/**
+ * Whether `mode` is compatible with the row's current lock holders. All holders have the same mode, so checking the
+ * first holder is enough.
+ */
 function isFree({ holders }: RowLocks, mode: Mode): boolean {
   const [holder] = holders
   return holder === undefined || (mode === 'shared' && holder.mode === 'shared')
@@ -67,8 +70,8 @@ export function release(
 }
 
 /**
- * Removes the transaction's lock from a list and returns whether there was one. A transaction has at most one lock per
- * row, held or queued.
+ * Removes the transaction's lock from a list and returns whether a lock was removed. A transaction has at most one lock
+ * per row, held or queued.
  */
 function takeOut(locks: Lock[], tx: string, only: Mode | undefined): boolean {
   const place = locks.findIndex((lock) => lock.tx === tx)

@@ -37,8 +37,8 @@ export function replyToClient(state: State, client: NodeId, request: string, ctx
 }
 
 /**
- * Returns an unused transaction id for the request. This is the request id, plus a suffix if the coordinator has
- * restarted or this is a repeated attempt.
+ * Returns an unused transaction id for the request. The transaction id is the request id, plus a suffix if the
+ * coordinator has restarted or the request has been attempted before.
  */
 export function freshName({ disk, memory }: State, request: string): string {
   const base = disk.epoch === 1 ? request : `${request}@${disk.epoch}`

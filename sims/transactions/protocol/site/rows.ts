@@ -16,7 +16,10 @@ export function modeOf(ops: readonly Op[], key: string): 'shared' | 'exclusive' 
   return ops.some((op) => op.key === key && op.kind !== 'read') ? 'exclusive' : 'shared'
 }
 
-/** The new row values after applying these operations. `sign` -1 computes their compensation. */
+/**
+ * The new row values after applying these operations. If `sign` is -1, returns the values after compensating the
+ * operations instead.
+ */
 export function effectsOf(
   state: State,
   ops: readonly Op[],
@@ -51,8 +54,8 @@ export function rowOf({ value, holder }: Effect, by: string): Row {
 }
 
 /**
- * Among the rows to be written, returns the first on which another saga holds a semantic lock, or null if there is
- * none.
+ * Returns the first row that the operations write and on which another saga holds a semantic lock, or null if there is
+ * no such row.
  */
 export function firstReservedRow({ memory }: State, ops: readonly Op[], tx: string): string | null {
   const isHeld = ({ key, kind }: Op) => kind !== 'read' && (memory.rows[key]?.holder ?? tx) !== tx
@@ -66,7 +69,7 @@ export function firstRowBelowMinimum(ops: readonly Op[], effects: readonly Effec
   return effects.find(isOver)?.key ?? null
 }
 
-/** Whether the operation is checked against the row's minimum. This applies to debits and reservations. */
+/** Whether the operation is checked against the row's minimum value. Only debits and reservations are checked. */
 function mayFallShort({ kind, add }: Op): boolean {
   return kind === 'hold' || (kind === 'add' && add < 0)
 }

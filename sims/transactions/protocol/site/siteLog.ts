@@ -6,7 +6,10 @@ import type { TransactionMessage } from '../messages.ts'
 import type { LogRecord, SiteCtx, State } from '../state.ts'
 import { addDeadline, type Watched } from './deadlines.ts'
 
-/** Appends a record. A forced record starts a disk sync, and messages sent afterwards wait for it. */
+/**
+ * Appends a log record. A forced record starts a disk sync, and messages sent afterwards are held until that sync
+ * finishes.
+ */
 export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
   ctx.append('log', record)
   state.memory.writes++
@@ -38,7 +41,9 @@ export function post(state: State, to: NodeId, message: TransactionMessage, ctx:
   memory.own.push({ message, after: memory.syncs + memory.pending })
 }
 
-/** Dequeues the next local message if all writes made before it are on disk. Otherwise returns null. */
+/**
+ * Dequeues the next local message if all writes made before that message was sent are on disk. Otherwise returns null.
+ */
 export function nextLocalMessage({ memory }: State): TransactionMessage | null {
   const next = memory.own[0]
   if (next === undefined || next.after > memory.syncs) return null
@@ -46,7 +51,10 @@ export function nextLocalMessage({ memory }: State): TransactionMessage | null {
   return next.message
 }
 
-/** Registers a deadline and returns it. The caller stores it as `dueUs`, which supersedes any earlier deadline. */
+/**
+ * Registers a deadline and returns its time. The caller stores that time as the item's `dueUs`, which supersedes the
+ * item's previous deadline.
+ */
 export function setDeadline(state: State, of: Watched, id: string, dueUs: number, ctx: SiteCtx): number {
   addDeadline(state.memory, { atUs: dueUs, of, id })
   wakeAt(state, dueUs, ctx)
@@ -61,8 +69,8 @@ export function wakeAt({ memory }: State, dueUs: number, ctx: SiteCtx): void {
 }
 
 export function touch({ memory }: State, tx: string): void {
-  // Use an array literal for the first entry. There is usually only one, and a push onto an empty array would allocate
-  // room for many.
+  // Use an array literal for the first transaction. An event usually touches only one transaction, and a push onto an
+  // empty array would allocate room for many.
   if (memory.touched.length === 0) memory.touched = [tx]
   else if (!memory.touched.includes(tx)) memory.touched.push(tx)
 }

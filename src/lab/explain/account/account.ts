@@ -3,7 +3,8 @@
 
 import { MAX_RUN_TIME_US } from '../../../document/schema.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
-import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
@@ -23,7 +24,7 @@ import type { System } from './requestWatch.ts'
 import { StartPoints } from './startPoints.ts'
 import { findVerdict, isContradicted, lowerFirst, type Verdict } from './verdict.ts'
 
-/** How far the account looks ahead of the playhead. Under heavy load it stops sooner. */
+/** How far the account looks ahead of the playhead. Under heavy load, `MAX_ROWS_AHEAD` ends the lookahead sooner. */
 const LOOKAHEAD_US = 3_000_000
 const MAX_ROWS_AHEAD = 8_000
 
@@ -191,8 +192,8 @@ export class AccountBuilder {
 }
 
 /**
- * Moves a consequence to `row` if it would otherwise come earlier. An action is listed at the row of its last
- * intervention, but its first intervention may already have had consequences by then.
+ * Moves a consequence to `row` if the consequence would otherwise come earlier. An action is listed at the row of its
+ * last intervention, but its first intervention may already have had consequences by then.
  */
 function notBefore(line: Consequence, row: number): Consequence {
   if (line.row >= row) return line
@@ -200,7 +201,10 @@ function notBefore(line: Consequence, row: number): Consequence {
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
 }
 
-/** Resolves the `[present|past]` alternatives in a line. A condition uses the present tense while it lasts. */
+/**
+ * Resolves the `[present|past]` alternatives in a line. The present tense is used while the condition that the line
+ * describes still holds.
+ */
 function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Consequence {
   const text = line.text.replace(/\[([a-z ]+)\|([a-z ]+)\]/g, isPresent ? '$1' : '$2')
   if (text === line.text) return line

@@ -1,6 +1,6 @@
 // Describes an action as a sentence in the past tense: "You crashed the leader, n1".
 
-import type { WorldSpec } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Command, Order } from '../../../kit/engineTypes.ts'

@@ -2,7 +2,7 @@
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { type ActiveFault, type Intervention, sortInterventions } from '../../../engine/intervention.ts'
-import type { WorldSpec } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../../kit/client/workload.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -17,7 +17,10 @@ export interface Action {
   readonly isPlanned: boolean
   /** True for a client request. Requests are part of the workload, so they are never blamed for a harm. */
   readonly isRequest: boolean
-  /** The action starts a sandbox's workload. It counts as a request and is not listed. */
+  /**
+   * True if the action starts a sandbox's workload. Such an action counts as a request and is not listed in the
+   * account.
+   */
   readonly isSetup: boolean
   /** True if the action targets a client, which may shift the timing of that client's later requests. */
   readonly isOnClient: boolean

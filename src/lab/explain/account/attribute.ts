@@ -1,5 +1,5 @@
-// Extends a causal chain to the action that is responsible for it. The trace records only each event's immediate
-// trigger. Showing that a fault caused a timeout or a full queue requires a rerun without the fault.
+// Extends a causal chain back to the action that is responsible for the chain. The trace records only each event's
+// immediate trigger. Showing that a fault caused a timeout or a full queue requires a rerun without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'

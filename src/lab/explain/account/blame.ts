@@ -1,5 +1,5 @@
-// Attributes each finding of the actual run to the action that caused it. The analysis is incremental: it resumes where
-// it stopped, and after an edit of the run it discards only the results that the edit can affect.
+// Attributes each finding of the actual run to the action that caused the finding. The analysis is incremental: it
+// resumes where it stopped, and after an edit of the run it discards only the results that the edit can affect.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
@@ -37,7 +37,7 @@ export const NO_FAULT = ' no fault'
 export const UNTRACED = ' untraced'
 
 interface Suspects {
-  /** `recent` holds the suspects from `startUs` on, and `older` those before it. */
+  /** `recent` holds the suspects from `startUs` on, and `older` holds the suspects from before `startUs`. */
   readonly recent: readonly Action[]
   readonly older: readonly Action[]
   readonly startUs: number
@@ -84,7 +84,7 @@ export class Blame {
     const changeUs =
       spec === subject.spec ? null : firstChangeUs(spec.interventions, subject.spec.interventions)
     // Reruns keep the client requests and run up to `TOLERANCE_US` past each finding. A change therefore also
-    // invalidates the verdicts for that period before it.
+    // invalidates the verdicts in the `TOLERANCE_US` before the change.
     const staleUs = changeUs === null ? Number.POSITIVE_INFINITY : changeUs - TOLERANCE_US - 1
     const before = this.watched
     this.subject = subject
@@ -247,9 +247,9 @@ export class Blame {
   }
 
   /**
-   * Attributes a finding to the same action as the previous finding of its topic. This applies only if that action is
-   * too old to remove from a rerun and the two findings are close in time. It avoids repeated reruns during a long
-   * outage.
+   * Attributes a finding to the same action as the previous finding with the same topic. This applies only if that
+   * action is too old to remove from a rerun and the two findings are close in time. The shortcut avoids repeated
+   * reruns during a long outage.
    */
   private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
     const cause = this.causeOf(topic, index - 1)

@@ -16,20 +16,20 @@ export interface Finding extends EventRef, AccountEvent {
   readonly seenUs: number
   readonly count: number
   /**
-   * If the finding is about a request, this is its client. If it is a condition, this is the node at which requests are
-   * waiting.
+   * For a finding about a request, the client that sent the request. For a finding about a condition, the node at which
+   * requests are waiting.
    */
   readonly node?: string | undefined
   /**
-   * For a request, the rows that it spans. All findings of the request share this object, and `endRow` is set when the
-   * request ends.
+   * For a finding about a request, the range of rows during which the request was pending. All findings about the
+   * request share this object, and `endRow` is set when the request ends.
    */
   readonly wait?: Wait
   readonly isCondition?: boolean
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined
-  /** For a request, why it had no reply. */
+  /** For a finding about a request, the reason why the request had no reply. */
   readonly mechanism?: string
   /** The request that was harmed, if the system can identify it. */
   readonly harmed?: Request | undefined
@@ -37,7 +37,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly isUnknown?: boolean
 }
 
-/** The fields that identify an operation in a rerun, where its id may differ. */
+/** The fields that identify an operation in a rerun, where the operation's id may differ. */
 export type Request = Pick<Operation, 'client' | 'invokedUs'>
 
 export function isSameRequest(a: Request | undefined, b: Request): boolean {
@@ -47,7 +47,7 @@ export function isSameRequest(a: Request | undefined, b: Request): boolean {
 export interface Wait {
   readonly startRow: number
   endRow?: number
-  /** How the request ended, if a fault began while it was in progress. */
+  /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
 }
 
@@ -80,7 +80,7 @@ export function isSafetyHarm(finding: Finding): boolean {
   return isViolation(finding) || (finding.counted !== undefined && requestHarmOf(finding) === null)
 }
 
-/** A time series with prefix sums of its counts. Items must be added in time order. */
+/** A time series with prefix sums of its items' counts. Items must be added in time order. */
 export class Series<Item extends { readonly seenUs: number; readonly count: number } = Finding> {
   readonly items: Item[] = []
   private readonly totals: number[] = [0]
@@ -139,11 +139,10 @@ interface Retraction extends EventRef {
   readonly count: number
 }
 
-/** An intervention as it occurred in the replay. */
 export interface Occurrence extends EventRef {
   /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
-  /** For an order, the reason why the node did not start it immediately; otherwise null. */
+  /** For an order, the reason why the node did not start executing the order immediately; otherwise null. */
   readonly obstacle: 'down' | 'paused' | 'unsupported' | 'busy' | null
 }
 
@@ -167,9 +166,9 @@ export class FindingLog {
 
   /** Keyed by operation id. Holds only the requests that have a finding. */
   readonly waits = new Map<number, Wait>()
-  /** Keyed by operation id. Holds only the requests that waited for long. */
+  /** Keyed by operation id. Holds only the requests that waited a long time for a reply. */
   readonly delays = new Map<number, readonly Delay[]>()
-  /** When a fault first began during a request, by operation id. */
+  /** For each operation id, the time of the first fault that began while the operation was pending. */
   readonly interruptedUs = new Map<number, number>()
 
   add(finding: Finding): void {

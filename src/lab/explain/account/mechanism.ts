@@ -1,5 +1,6 @@
-// Says why a request had no reply, and how a request that a fault interrupted ended. The reasons are the system's own
-// "Why not?" answers. They are sampled while the request waits, because its client has moved on once it times out.
+// Explains why a request had no reply, and describes how a request ended after a fault interrupted it. The reasons are
+// the system's own "Why not?" answers. They are sampled while the request is pending, because the client moves on to
+// its next request after a timeout.
 
 import type { World } from '../../../engine/world.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
@@ -8,7 +9,10 @@ import { pictureView } from '../../run/frame/clusterOf.ts'
 import type { Delay, Series, Wait } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
-/** A fate is less important than the system's own events, but more important than their repeats. */
+/**
+ * The rank of the line that says how an interrupted request ended. That line is less important than the system's own
+ * events, but more important than the follow-up lines about repeated events.
+ */
 const FATE_RANK = 4.5
 
 /** Returns the current reason why each pending operation has no reply, by operation id. */
@@ -22,7 +26,10 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
   return delays
 }
 
-/** Explains a wait by the reason that held for longest. Ties go to a reason that blocks the reply, then to the first. */
+/**
+ * Explains a request's wait, using the reason that applied for the longest time. Ties go to a reason that blocks the
+ * reply, and then to the earliest reason.
+ */
 export function explainDelays(client: string, delays: readonly Delay[]): string | undefined {
   const weigh = ({ text, isBlocked }: Delay) =>
     2 * delays.filter((each) => each.text === text).length + Number(isBlocked)
@@ -35,7 +42,10 @@ function lower(word: string): string {
   return word.toLowerCase()
 }
 
-/** Returns a line about the first of the harmed requests that was in progress when a fault began, once it has ended. */
+/**
+ * Returns a line that says how a harmed request ended after a fault interrupted it. If there are several such requests,
+ * the line is about the request that ended first.
+ */
 export function describeFate(
   requests: readonly Series[],
   horizon: { readonly lastRow: number; readonly lastUs: number },

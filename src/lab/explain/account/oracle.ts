@@ -1,7 +1,7 @@
 // Finds the action that caused a finding by rerunning without that action. Actions are removed one by one, latest
-// first, until the finding no longer occurs. If the finding needs several actions together, the last of them is blamed
-// (for example, the crash that leaves the cluster without a majority). If any one of them would be enough, the first is
-// blamed. No action is blamed for something that would have happened anyway.
+// first, until the finding no longer occurs. If the finding needs several actions together, the last of those actions
+// is blamed (for example, the crash that leaves the cluster without a majority). If any one action would be enough, the
+// earliest action is blamed. No action is blamed for something that would have happened anyway.
 
 import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type FindingLog, isSameRequest, type Request } from './findings.ts'
@@ -57,7 +57,7 @@ export class Oracle {
 
   /**
    * Returns the action that caused the finding, or null. `suspects` must be in time order. Removing a suspect from a
-   * rerun also removes the actions after it.
+   * rerun also removes the actions after that suspect.
    */
   findCause(question: Question, suspects: readonly Action[]): Action | null {
     let excused: readonly Action[] = []
@@ -80,7 +80,7 @@ export class Oracle {
     return null
   }
 
-  /** Returns the findings of a rerun without this action and the later ones. */
+  /** Returns the findings of a rerun that omits this action and the later actions. */
   logWithout(suspect: Action, untilUs: number): FindingLog {
     return this.reruns.run({ suspect, excused: [], startUs: 0, salt: null, detail: 'events' }, untilUs)
   }
@@ -133,8 +133,8 @@ export class Oracle {
   ): boolean {
     const { seenUs } = question
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
-    // Random events can occur at any time, so count them over the whole period. The effects of an earlier, non-random
-    // fault occur at a specific time, so count them only in the recent window.
+    // Random events can occur at any time, so count them over the whole period since the suspect action. The effects of
+    // an earlier, non-random fault occur at a specific time, so count those effects only from `recentUs` on.
     const faults = this.faultsBefore(suspect)
     const isRandom = faults.length === 0 || faults.some(isRandomFault)
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs

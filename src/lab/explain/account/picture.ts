@@ -3,7 +3,6 @@
 import type { CommandKind } from '../../../engine/intervention.ts'
 
 export interface Account {
-  /** The actions in time order. */
   readonly actions: readonly ActionAccount[]
   /** The harms that are listed under no action, in time order. Absent if there are none, or if there is no action. */
   readonly otherHarms?: readonly Consequence[]
@@ -38,13 +37,16 @@ export interface Consequence extends AccountLine {
   readonly tone: 'event' | 'harm' | 'safe' | 'stuck'
   /** The line's topic: either a kind of harm from the outcome, or a system-specific topic. */
   readonly topic?: string
-  /** True if the line describes a state, not an event. Its row only marks the moment, so "Why?" cannot explain it. */
+  /**
+   * True if the line describes a state, not an event. The line's row then only marks a point in time, so "Why?" cannot
+   * explain the line.
+   */
   readonly isState?: boolean
-  /** If the line summarizes several events, this is the last of them up to the playhead. */
+  /** If the line summarizes several events, this is the last of those events up to the playhead. */
   readonly until?: { readonly row: number; readonly atUs: number }
   /** Why a harm was possible: "Async replication does not protect against this." */
   readonly explanation?: string
-  /** Why the first of the late or failed requests had no reply, in the words of “Why not?”. */
+  /** The reason why the first late or failed request had no reply, taken from the system's “Why not?” answer. */
   readonly mechanism?: string
   /** The number of the outcome's harms that this line accounts for. No harm is counted in two lines. */
   readonly count?: number

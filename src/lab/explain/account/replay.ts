@@ -4,7 +4,8 @@
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import { ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
 import { type AccountView, FAILED_REQUEST } from '../../../kit/account/words.ts'
 import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
@@ -36,7 +37,10 @@ export interface ReplayPlan {
   readonly isAuditDue: ((us: number) => boolean) | null
   /** Logs every note under the topic `noteTopic(code)`. */
   readonly logsEveryNote?: boolean
-  /** Samples why requests wait. Reruns skip this, because only their counts are compared. */
+  /**
+   * If set, the replay samples the reasons why requests are waiting. Reruns skip the sampling, because only their
+   * finding counts are compared.
+   */
   readonly explainsWaits?: boolean
 }
 

@@ -21,7 +21,7 @@ export function describeReply(
   return { tone: isAnswered ? 'event' : 'harm', text }
 }
 
-/** Describes how a request ended that was in progress when a fault began. */
+/** Describes how a request ended after a fault began while the request was in progress. */
 export function describeInterrupted(
   system: { readonly sim: Sim; readonly words: AccountWords },
   operation: Operation,

@@ -1,4 +1,4 @@
-// Matches each action that sends a client request to the operation that it started, and describes the result.
+// Matches each action that sends a client request to the resulting operation, and describes the operation's result.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Order } from '../../../kit/engineTypes.ts'
@@ -11,7 +11,10 @@ import { describeRetried } from './replyText.ts'
 /** Shorter waits in the client's queue are not reported. */
 const QUEUED_US = 300_000
 
-/** Returns the consequence lines of each request, and of each command that its node never ran, by action id. */
+/**
+ * Returns the consequence lines, by action id, for each request and for each command that its target node never
+ * executed.
+ */
 export function listRequestLines(
   actions: readonly Action[],
   blame: Blame,
@@ -70,7 +73,10 @@ export function listRequestLines(
   return lines
 }
 
-/** Tells the retries in the reply line. A redirect is routine, unless the user chose the server or the request was late. */
+/**
+ * Adds the client's retries to the reply line. Redirects are routine, so they are mentioned only if the user chose the
+ * server or the request was late.
+ */
 function mergeRetries(order: Order, { operation, lines }: OrderedOperation): readonly Consequence[] {
   const servers = lines.filter(({ topic }) => topic === 'retry').map(({ text }) => text)
   const others = lines.filter(({ topic }) => topic !== 'retry')
@@ -100,8 +106,8 @@ function listBurst(log: FindingLog, client: string, row: number, isPaused: boole
 }
 
 /**
- * If a write was lost without any fault being the cause, lists the loss under the request that made the write. This
- * happens, for example, when a concurrent write overwrites it.
+ * If a write was lost and no fault is to blame, lists the loss under the request that made the write. This happens, for
+ * example, when a concurrent write overwrites the value.
  */
 function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonly Consequence[] {
   const losses = blame.log.topics.get('lostWrites')?.items ?? []

@@ -12,14 +12,20 @@ import { explainDelays, sampleDelays } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 import { describeInterrupted, describeReply } from './replyText.ts'
 
-/** The reasons for a wait are sampled once it has lasted this long, and at most `MAX_SAMPLES` times. */
+/**
+ * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
+ * `MAX_SAMPLES` times per request.
+ */
 const NOTABLE_WAIT_US = 200_000
 const MAX_SAMPLES = 24
 
 interface Pending {
   readonly operation: Operation
   isLate: boolean
-  /** The server that the client last tried. Tracked only for ordered operations. */
+  /**
+   * The server that the client last tried. Tracked only for operations in `FindingLog.ordered`, which may have been
+   * started by an explicit order.
+   */
   contact: string | undefined
 }
 
@@ -57,7 +63,6 @@ export class RequestWatch {
     this.isStalled = this.silenceUs() >= STALL_MARGIN_US
   }
 
-  /** How long the oldest pending request has waited. */
   longestWaitUs(): number {
     return this.world.nowUs - (this.pending[0]?.operation.invokedUs ?? this.world.nowUs)
   }
@@ -82,7 +87,7 @@ export class RequestWatch {
       if (!isLate && !interruptedUs.has(operation.id)) interruptedUs.set(operation.id, this.world.nowUs)
   }
 
-  /** Records why each request that has waited for long has no reply yet. */
+  /** For each request that has been pending for at least `NOTABLE_WAIT_US`, records why it has no reply yet. */
   sample(seenUs: number): void {
     const { system, world, log } = this
     const ids = this.pending
@@ -149,7 +154,10 @@ export class RequestWatch {
       wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
   }
 
-  /** Logs a move to another server as a line whose text is that server. `listRequestLines` merges these lines. */
+  /**
+   * If the client has switched to another server, logs a line whose text is that server's id. `listRequestLines` merges
+   * these lines into the reply line.
+   */
   private followRetry(pending: Pending, lines: Consequence[]): void {
     const contact = this.contactOf(pending.operation)
     if (contact === undefined || contact === pending.contact) return

@@ -11,7 +11,6 @@ import type { StartPoints } from './startPoints.ts'
 
 const MAX_CACHED_RERUNS = 64
 
-/** The level of detail that a rerun must log. */
 export type Detail = 'events' | 'outcome' | 'notes'
 
 /** The actual run that is being explained. */

@@ -6,7 +6,10 @@ import type { World } from '../../../engine/world.ts'
 import type { Checkpoint } from '../../run/timeline/timeline.ts'
 
 const MAX_SNAPSHOTS = 24
-/** Larger states are not snapshotted, because replaying from a checkpoint costs no more than copying them. */
+/**
+ * States larger than this are not snapshotted, because replaying from a checkpoint costs no more than copying such a
+ * state.
+ */
 const MAX_MUTABLE_BYTES = 2_000_000
 
 export class StartPoints {

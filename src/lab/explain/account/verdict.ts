@@ -1,7 +1,7 @@
 // Builds the closing line for an action that caused no harm. The line either explains why the system kept working, or
-// says that it was already stuck.
+// says that the system was already stuck.
 
-import type { WorldSpec } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isRepair } from './actions.ts'
@@ -32,13 +32,18 @@ const MIN_LATENCY_CHANGE_US = 10_000
 
 export interface Verdict {
   readonly line: Consequence
-  /** True if the next action occurred before the settling time of this action had passed. */
+  /**
+   * True if the next action occurred before this action's waiting period (`SETTLE_US`, possibly extended) had passed.
+   */
   readonly isEarly: boolean
   /** The verdict depends on the run up to this time. */
   readonly knownUs: number
 }
 
-/** Returns the verdict on an action, or null if there is none yet. `next` is the next action that is not a request. */
+/**
+ * Returns the verdict on an action, or null if there is no verdict yet. `next` is the next action that is not a
+ * request.
+ */
 export function findVerdict(
   blame: Blame,
   action: Action,
@@ -173,7 +178,8 @@ function listUnserved(log: FindingLog, harms: readonly Finding[], { atUs }: Acti
 }
 
 /**
- * Describes the change in p50 latency since the action, compared with a rerun without it; null if the change is small.
+ * Describes the change in p50 latency since the action, compared with a rerun without the action. Returns null if the
+ * change is small.
  */
 function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tick): string | null {
   const medianUs = ({ successes }: FindingLog) => {

@@ -1,7 +1,7 @@
 // Exports the client history for Knossos, which checks a single register. The per-key histories are concatenated, each
-// starting with a write of the key's initial value. This is valid because a store is linearizable if and only if each
-// key is. Values are tagged with their key, so that Knossos cannot use an unfinished write to one key to explain a read
-// of another key.
+// starting with a write of the key's initial value. This is valid because a store's history is linearizable if and only
+// if each key's history is linearizable. Values are tagged with their key, so that Knossos cannot use an unfinished
+// write to one key to explain a read of another key.
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'

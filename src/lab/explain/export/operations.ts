@@ -115,7 +115,7 @@ function completionValue({ key, value, result }: Operation): JepsenOp['value'] {
   return [key, value ?? result]
 }
 
-/** Returns the `answer` field. Only a successful operation with both an argument and a result has one. */
+/** Returns the `answer` field, which is set only for a successful operation that has both an argument and a result. */
 function answerOf({ value, outcome, result }: Operation): { readonly answer?: Json } {
   return outcome === 'ok' && value !== null && result !== null ? { answer: result } : {}
 }

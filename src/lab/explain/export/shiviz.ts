@@ -1,6 +1,7 @@
-// Exports the trace as a ShiViz log. It contains what a real system could have logged: each node's events, sends and
-// receives, with its vector clock. ShiViz infers messages from the clocks alone, so a lost message has no arrow. The
-// first two lines configure ShiViz: its default parser expression, and an empty delimiter for a single execution.
+// Exports the trace as a ShiViz log. The log contains what a real system could have logged: each node's events, sends
+// and receives, with the node's vector clock. ShiViz infers messages from the clocks alone, so a lost message has no
+// arrow. The first two lines configure ShiViz: they give ShiViz's default parser expression, and an empty delimiter for
+// a single execution.
 
 import type { NodeId } from '../../../engine/process.ts'
 import type { ExportSource } from '../../run/recording/exportSource.ts'
@@ -49,8 +50,8 @@ function* sendEvent(narrated: NarrationContext, id: number, clocks: VectorClocks
 }
 
 /**
- * Formats one event as two lines: a description, and then the host and its clock. The description begins with the time,
- * so that ShiViz cannot mistake it for the second line.
+ * Formats one event as two lines: a description, and then the host and its vector clock. The description begins with
+ * the time, so that ShiViz cannot mistake the description for a host line.
  */
 function* entry(atUs: number, what: string, host: NodeId, clock: string): Generator<string> {
   yield `${(atUs / 1000).toFixed(3)} ms ${what.replace(/\s+/g, ' ')}`
@@ -61,7 +62,10 @@ function nameOf({ from, to, nth }: { from: NodeId; to: NodeId; nth: number }): s
   return `${from}→${to} ${nth}`
 }
 
-/** One vector clock per host. A crash does not reset it, because it counts all of the host's past events. */
+/**
+ * One vector clock per host. A crash does not reset a host's clock, because the clock counts all of the host's past
+ * events.
+ */
 class VectorClocks {
   private readonly hosts: readonly NodeId[]
   private readonly now: readonly number[][]

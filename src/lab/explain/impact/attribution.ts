@@ -55,8 +55,8 @@ export class OperationAttribution {
   }
 
   /**
-   * Returns the pending operations that a node is processing at `row`. These are the operations that it invoked or has
-   * received a message about.
+   * Returns the pending operations that a node is processing at `row`. These are the operations that the node invoked
+   * or has received a message about.
    */
   atWork(node: number, row: number): readonly number[] {
     const { trace, history } = this

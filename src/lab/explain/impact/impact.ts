@@ -1,6 +1,6 @@
-// Lists the impact of a fault: every message, timer, write and operation that it affected, each with the row that shows
-// the effect. An operation counts as affected if the fault affected one of its messages, or crashed a node that was
-// processing it.
+// Lists the impact of a fault: every message, timer, write and operation that the fault affected, each with the row
+// that shows the effect. An operation counts as affected if the fault affected one of the operation's messages, or
+// crashed a node that was processing the operation.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -24,7 +24,7 @@ interface FaultContext {
   readonly touched: AffectedItems
 }
 
-/** Returns the impact of intervention `id`, or null if it is not a fault or has not happened yet. */
+/** Returns the impact of intervention `id`, or null if the intervention is not a fault or has not happened yet. */
 export function impactOf(timeline: Timeline, run: VisibleRun, id: string): ImpactPicture | null {
   const command = run.narrated.interventionOf(id)?.intervention.do
   const row = run.chronicle.interventionRows.get(id)

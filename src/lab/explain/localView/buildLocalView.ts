@@ -1,6 +1,6 @@
-// Builds a node's local view from its own history alone. The view shows the node's current state, and each other node
-// as of the last message received from it. In-flight messages, partitions and other nodes' crashes are invisible; the
-// node observes only silence.
+// Builds a node's local view from that node's history alone. The view shows the node's current state, and each peer's
+// state as of the last message received from that peer. In-flight messages, partitions and other nodes' crashes are
+// invisible; the node observes only silence.
 
 import { PLAIN_NODE } from '../../../kit/pictures/drawNodes.ts'
 import type {
@@ -79,7 +79,6 @@ function describePeer(
     agoUs: past.nowUs - atUs,
   }
 }
-
 
 const UNKNOWN: KnownNode = { ...PLAIN_NODE, glyph: 'follower', letter: '?' }
 

@@ -13,7 +13,7 @@ import type {
 import { pictureNode } from '../../run/frame/clusterOf.ts'
 import type { NodeRowIndex } from './nodeRowIndex.ts'
 
-/** Longer histories are truncated to their most recent entries. */
+/** A node's history is truncated to its most recent entries if it exceeds these limits. */
 const MAX_ROWS = 3_000
 const MAX_SENT = 300
 const MAX_OPERATIONS = 300

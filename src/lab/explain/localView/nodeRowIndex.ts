@@ -9,7 +9,6 @@ export class NodeRowIndex {
   readonly rows: number[] = []
   /** For each sender, by node index, the rows at which its messages were delivered to this node. */
   readonly heardFrom: readonly number[][]
-  /** Ids of the messages that the node sent. */
   readonly sent: number[] = []
   private readonly trace: Trace
   private seenRows = 0

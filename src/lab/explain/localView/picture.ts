@@ -7,7 +7,7 @@ export interface PeerSummary {
   readonly node: string
   /** The peer's last known status, such as "leader, term 3". Null if no message has been received from the peer. */
   readonly caption: string | null
-  /** A one-line description of the peer's last message. `agoUs` is its age in simulated µs. */
+  /** A one-line description of the peer's last message. `agoUs` is the message's age in simulated µs. */
   readonly line: string | null
   readonly agoUs: number | null
 }

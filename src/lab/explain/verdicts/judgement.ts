@@ -1,5 +1,5 @@
 // The result of checking a history: a verdict for each consistency model, with an explanation and the operations that
-// prove it.
+// prove the verdict.
 
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -7,7 +7,6 @@ import { checkableHistoryOf, initialDataOf } from './initialData.ts'
 import { type LedgerLine, ledgerOf } from './ledger.ts'
 import { verdictsOf } from './verdicts.ts'
 
-/** An operation id with an explanatory remark. */
 export interface OperationRemark {
   readonly id: number
   readonly say: string
@@ -25,8 +24,8 @@ export interface VerdictPicture {
   /** The operations that together prove a violation, in invocation order, each with its role in the proof. */
   readonly evidence: readonly OperationRemark[]
   /**
-   * The longest valid ordering that the checker found. It gives the ordering's length, its last operations, and the
-   * operations that cannot come next, each with the reason.
+   * The longest valid ordering that the checker found. The fields give the ordering's length, its last operations, and
+   * the operations that cannot come next, each with the reason.
    */
   readonly longest: {
     readonly length: number

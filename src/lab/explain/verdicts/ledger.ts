@@ -9,7 +9,6 @@ import type { Sim } from '../../../kit/system/sim.ts'
 export interface LedgerLine extends OperationPicture {
   readonly f: string
   readonly key: string
-  /** The trace rows of the invocation and the completion. */
   readonly invokedRow: number
   readonly completedRow: number | null
   /** False if the operation is pending, failed or was abandoned. It then has no latency. */

@@ -109,7 +109,8 @@ function priorOperations(unsettled: InitialData['unsettled'], firstId: number): 
 }
 
 /**
- * Converts operations to the checkers' format: each client is a session, and times are positions in the event order.
+ * Converts operations to the checkers' format. Each client is a session, and `calledAt` and `endedAt` are positions in
+ * the event order rather than timestamps.
  */
 export function historyOf(operations: readonly Operation[]): History {
   const calledAt = new Map<number, number>()

@@ -1,6 +1,6 @@
-// Describes the differences between two runs, and identifies the one that made them diverge. The differences are found
-// by comparing the run documents. The causal chain of the first diverging event then shows which difference is
-// responsible.
+// Describes the differences between two runs, and identifies the difference that made the runs diverge. The differences
+// are found by comparing the run documents. The causal chain of the first diverging event then shows which difference
+// is responsible.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
@@ -8,7 +8,6 @@ import { startSettings } from '../../../kit/system/worldSpec.ts'
 import { interventionListOf } from '../../run/document/interventionList.ts'
 import type { ListedIntervention } from '../../run/frame.ts'
 
-/** One difference between two run documents. */
 export interface Difference {
   /** Id of the intervention that differs. Null for a setting, a rule, the seed or the random generator version. */
   readonly id: string | null

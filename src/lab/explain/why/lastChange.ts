@@ -1,6 +1,6 @@
 // Finds the event that last changed a node's field. The search goes backward, replaying one checkpoint interval at a
-// time; older intervals are longer. After a limit on replayed events, it skips intervals that begin and end with the
-// same value, so that it stays fast in long runs.
+// time; older intervals are longer. Once the search has replayed `MAX_REPLAYED_ROWS` events, it skips intervals in
+// which the field has the same value at the start and at the end. This keeps the search fast in long runs.
 
 import { clone } from '../../../engine/clone.ts'
 import type { NodeView } from '../../../engine/observer.ts'

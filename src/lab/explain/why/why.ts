@@ -93,7 +93,7 @@ function rowOfField(
 
 /**
  * Returns a getter for a node's state field or status. For a timer, the getter returns the row of the event that set
- * it.
+ * the timer.
  */
 export function fieldOf([first, ...rest]: readonly (string | number)[]): Field {
   return (node) => {

@@ -1,4 +1,5 @@
-// Time charts of a run. They show the system's own gauges or, if it has none, what clients observed.
+// Time charts of a run. They show the system's own gauges or, if the system has no gauges, the results that clients
+// observed.
 
 import {
   type Levels,

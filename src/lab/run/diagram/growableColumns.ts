@@ -3,7 +3,7 @@
 type Numbers = Float64Array | Float32Array | Int32Array | Uint8Array
 type Columns<T> = { readonly [K in keyof T]: Numbers }
 
-/** The initial capacity of a column. It doubles whenever it is exhausted. */
+/** The initial capacity of a column. The capacity doubles whenever the column is full. */
 const INITIAL_CAPACITY = 1024
 
 /**

@@ -43,7 +43,7 @@ export function messageEnd(run: VisibleRun, id: number): { readonly endRow: numb
   return { endRow, fate: trace.isLost(id) ? LOST_IN_TRANSIT : DELIVERED }
 }
 
-/** Returns a message's mark and hue codes. Heartbeat replies get the heartbeat mark. */
+/** Returns the codes for a message's icon (`mark`) and hue. Heartbeat replies get the heartbeat icon. */
 function lookOf({ narrated }: VisibleRun, id: number): { readonly mark: number; readonly hue: number } {
   const { sim, trace } = narrated
   const message = trace.messageAt(id)

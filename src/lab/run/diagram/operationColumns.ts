@@ -1,5 +1,5 @@
-// Builds the operation columns of a diagram part: the operations invoked in its rows, and updated replies for earlier
-// operations that were still pending.
+// Builds the operation columns of a diagram part: the operations invoked in that part's rows, and updated replies for
+// earlier operations that were still pending.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'

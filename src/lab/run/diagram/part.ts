@@ -12,7 +12,7 @@ export const INTERVENTION = 5
 /** The value of `rows.lane` for a row that does not belong to any node. */
 export const NO_LANE = 255
 
-/** `messages.mark` is an index into this list. Heartbeat replies also use the heartbeat mark. */
+/** The message icons. `messages.mark` is an index into this list. Heartbeat replies also use the heartbeat icon. */
 export const MARKS: readonly Mark[] = [
   'request',
   'reply',
@@ -107,7 +107,10 @@ export interface FaultStretch {
   readonly untilRow: number | null
 }
 
-/** Node intervals and faults. They are small, so they are sent in full with the last part. */
+/**
+ * The intervals of each node's role or status, and the faults. This data is small, so it is sent in full with the last
+ * part.
+ */
 export interface DiagramOverlays {
   readonly stretches: StretchColumns
   readonly faults: readonly FaultStretch[]

@@ -32,8 +32,8 @@ function problemWith(place: Place, intervention: Intervention): string | null {
 }
 
 /**
- * Validates the user's interventions, and checks that they do not exceed the limit. `others` is the number of existing
- * interventions that also count toward the limit.
+ * Validates the user's interventions, and checks that their number does not exceed the limit for a run. `others` is the
+ * number of existing interventions that also count toward that limit.
  */
 export function interventionsProblem(
   place: Place,

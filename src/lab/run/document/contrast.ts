@@ -1,11 +1,12 @@
-// A scenario's variant (`contrast`): the same seed with one change. The change is stored in the document like any other
-// edit, so links and undo include it. This module applies, removes and detects the change, and builds the variant's
-// narration.
+// A scenario's variant (`contrast`): a run with the same seed and one change. The change is stored in the document like
+// any other edit, so links and undo include it. This module applies, removes and detects the change, and builds the
+// variant's narration.
 
 import type { Draft } from 'immer'
 import type { RunDocument } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
-import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import { guaranteesHold } from '../../../kit/story/claims.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
@@ -62,7 +63,6 @@ function isSame(a: Intervention, b: Intervention): boolean {
   return a.atUs === b.atUs && JSON.stringify(a.do) === JSON.stringify(b.do)
 }
 
-/** The recorded run of the variant. */
 interface VariantRun {
   readonly whole: Story
   /** Returns the story of the run up to and including this row. */
@@ -73,8 +73,8 @@ interface VariantRun {
 }
 
 /**
- * Builds a variant's narration. It opens where the runs diverge, states what was changed, and shows each claim at the
- * event that makes it true.
+ * Builds a variant's narration. The narration opens where the variant diverges from the original run, states what was
+ * changed, and shows each claim at the event that makes the claim true.
  */
 export function narrateVariant(
   telling: ResolvedStory,
@@ -96,8 +96,8 @@ export function narrateVariant(
     [end, whole.at(whole.endUs)],
     [openingRow, from],
   ] as const
-  // Omit the claim that every guarantee holds. It is tested, but would mislead as a conclusion, because clients may
-  // still have been harmed.
+  // Omit the claim that every guarantee holds. That claim is tested, but would mislead as a conclusion, because clients
+  // may still have been harmed.
   const shown = (scenario.contrast?.claims ?? [])
     .filter(({ text, holds }) => text !== guaranteesHold.text && holds(whole))
     .map((claim) => ({ row: firstShown(claim, changed, ranges) ?? end, text: `${claim.text}.` }))
@@ -117,8 +117,8 @@ export function narrateVariant(
 }
 
 /**
- * Returns the first row at which the variant differs from the original run. This can be before the first differing
- * event, if the variant has a step of its own there, such as a step about a retry that is not sent.
+ * Returns the first row at which the variant differs from the original run. This row can come before the first
+ * differing event if the variant has an earlier story step of its own, such as a step about a retry that is not sent.
  */
 function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): Row | null {
   const rows = beats

@@ -10,7 +10,7 @@ import { isSandbox } from './sandboxMarker.ts'
 
 export type Experiment = NonNullable<RunInfo['experiment']>
 
-/** The minimum time that must pass after an action before the account can report it as harmless. */
+/** The minimum time that must pass after an action before the account can report the action as harmless. */
 const MIN_AFTERMATH_US = 2_000_000
 
 export interface OwnActions {

@@ -27,8 +27,8 @@ export type InterventionEdit =
   | { readonly kind: 'move'; readonly ids: readonly string[]; readonly byUs: number }
   | { readonly kind: 'time'; readonly id: string; readonly atUs: number }
   /**
-   * Swaps the intervention with its neighbor in the list. The two exchange their times or, if they are in the same
-   * microsecond, their order.
+   * Swaps the intervention with its neighbor in the list. The two interventions exchange their scheduled times or, if
+   * both are in the same microsecond, their order.
    */
   | { readonly kind: 'earlier' | 'later'; readonly id: string }
 

@@ -21,8 +21,9 @@ export function applyRecipe(document: RunDocument, recipe: Recipe): RunDocument 
 }
 
 /**
- * Replaces the intervention list. An entry that matches one of the scenario's planned interventions changes its timing.
- * All other entries become user interventions. Planned interventions listed in `without` are removed.
+ * Replaces the intervention list. An entry that matches one of the scenario's planned interventions changes that
+ * intervention's timing. All other entries become user interventions. Planned interventions listed in `without` are
+ * removed.
  */
 export function listRecipe(
   { scenario }: Place,
@@ -43,7 +44,6 @@ export function listRecipe(
   }
 }
 
-/** Applies or reverts the change that defines the scenario's variant. */
 export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: boolean): Recipe {
   if (!isOn) return () => structuredClone(withoutContrast(document, scenario)) as never
   return (draft) => {

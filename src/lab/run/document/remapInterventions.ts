@@ -20,7 +20,8 @@ export interface ClusterChange {
 }
 
 /**
- * Updates all interventions for the changed cluster. A fault that no longer applies is dropped, together with its heal.
+ * Updates all interventions for the changed cluster. A fault that no longer applies is dropped, together with the
+ * intervention that heals it.
  */
 export function remapInterventions(
   list: readonly Intervention[],
@@ -37,8 +38,8 @@ export function remapInterventions(
 }
 
 /**
- * Updates a command for the changed cluster. Returns null if none of its targets remain. The result may still name a
- * removed node, so the caller must validate it.
+ * Updates a command for the changed cluster. Returns null if none of the command's targets remain. The result may still
+ * name a removed node, so the caller must validate it.
  */
 function remapCommand(command: Command, change: ClusterChange): Command | null {
   const rename = (name: string) => change.renamed.get(name) ?? name
@@ -74,8 +75,8 @@ function remapCommand(command: Command, change: ClusterChange): Command | null {
 }
 
 /**
- * Recomputes a partition that isolates one region or node, so that it also covers newly added nodes. Returns 'gone' if
- * that region or node was removed, and null for any other kind of partition.
+ * Recomputes a partition that isolates one region or node, so that the partition also covers newly added nodes. Returns
+ * 'gone' if that region or node was removed, and null for any other kind of partition.
  */
 function recomputeCut(
   cut: Shape,

@@ -13,7 +13,7 @@ import { isHeartbeatTraffic } from './trails.ts'
 const MAX_ARROWS = 7
 const MAX_SCANNED_MESSAGES = 600
 const MAX_QUEUED_MESSAGES = 40
-/** How long an arrow stays visible after the story's last step, when there is no next step to clear it. */
+/** How long an arrow stays visible after the story's last step, when there is no next step to clear the arrow. */
 const LINGER_US = 300_000
 const FADE_US = 150_000
 /**
@@ -109,9 +109,9 @@ export function withFullCaptions<T extends Pick<ArrowPicture, 'id' | 'caption'>>
 }
 
 /**
- * Returns the message id at which to end the scan. At a step such as "n1 asks for votes", the messages are still
- * waiting for an fsync, so the scan looks ahead to include them. There is no lookahead for a step about a reply, so
- * that the request stays visible.
+ * Returns the message id at which to end the scan for arrows. At a story step such as "n1 asks for votes", the outgoing
+ * messages are still waiting for an fsync, so the scan looks ahead to include them. There is no lookahead for a step
+ * about a reply, so that the corresponding request stays visible.
  */
 function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number {
   const current = trace.message(rows - 1)
@@ -147,8 +147,8 @@ function withoutLeftovers(
 }
 
 /**
- * True if an old message would be misleading at this step. That is the case if its sender has since crashed, or if the
- * step is a timeout and the message was not dropped by a partition.
+ * True if an old message would be misleading at this story step. That is the case if the message's sender has since
+ * crashed, or if the step is a timeout and the message was not dropped by a partition.
  */
 function isOutdated(
   { trace }: Source,

@@ -1,5 +1,5 @@
-// The current service status of each client. Totals such as availability cannot show this: a blocked client sends few
-// requests, so a long outage barely affects them.
+// The current service status of each client. Totals such as availability cannot show the current status: a blocked
+// client sends few requests, so a long outage barely affects the totals.
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'

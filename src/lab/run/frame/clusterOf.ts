@@ -77,7 +77,6 @@ export function clusterOf(
   }
 }
 
-/** Returns the ids of the server nodes. All other nodes are clients. */
 export function serversOf(sim: Sim, world: World): ReadonlySet<string> {
   return new Set(world.nodes.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id))
 }

@@ -1,5 +1,6 @@
-// Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing. A
-// write-tracking proxy is not used, because handler code runs at half speed once it has been called with a proxy.
+// Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing the state with
+// the copy. A write-tracking proxy is not used, because handler code runs at half speed once it has been called with a
+// proxy.
 
 import { copyFields, copyItems, isMutable } from '../../../engine/clone.ts'
 import type { Node } from '../../../engine/node.ts'
@@ -12,15 +13,14 @@ import { copyTruncated } from './inspect.ts'
 
 type Fields = Record<string, unknown>
 /**
- * Maps each copied record or list to its live original. It is used to detect that an object was replaced, which is then
- * reported as one change instead of one change per field.
+ * Maps each copied record or list to its live original. The map is used to detect that an object was replaced. A
+ * replaced object is reported as one change instead of one change per field.
  */
 type Originals = Map<unknown, unknown>
 type Change = Omit<FieldChange, 'node'>
 
 export interface StepChanges {
   readonly changes: readonly FieldChange[]
-  /** The nodes' state before the event. */
   readonly before: readonly NodeView[]
 }
 

@@ -1,5 +1,5 @@
-// Builds the frame for one moment of a run. It is computed from the world at that moment and the trace up to it, and
-// does not depend on playback history.
+// Builds the frame for one moment of a run. The frame is computed from the world at that moment and the trace up to
+// that moment, and does not depend on playback history.
 
 import type { World } from '../../../engine/world.ts'
 import type { NodeView } from '../../../kit/engineTypes.ts'
@@ -59,10 +59,9 @@ export interface FrameSource {
   /** If not null, the frame is brief: it uses this outcome, and omits the parts that only the Inspect view shows. */
   readonly brief: MeasuredOutcome | null
   readonly row: number
-  /** The world at the playhead. */
   readonly world: World
   readonly changes: readonly FieldChange[]
-  /** The state of the current event's node just before the event. */
+  /** The state of the node that handles the current event, as it was just before the event. */
   readonly before: NodeView | null
 }
 
@@ -140,7 +139,7 @@ function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePic
 function findLastStepRow({ steps, isSandbox }: FrameSource): number {
   // The reasons for nodes' decisions are shown only after the story's last step. Until then the captions explain the
   // run, and a reason could give away the answer to the story's question. A sandbox has a single step, which is ignored
-  // here: it comes after the first successful write, and a fault can delay that write for the whole run.
+  // here: that step comes after the first successful write, and a fault can delay that write for the whole run.
   const isUntold = isSandbox && steps.beats.length <= 1
   const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
   return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
@@ -173,7 +172,10 @@ const NO_DETAILS = {
   metrics: [],
 } as const
 
-/** Builds the parts of a frame that only the Inspect view shows. Most of them read the whole history. */
+/**
+ * Builds the parts of a frame that only the Inspect view shows. Building most of these parts requires reading the whole
+ * history.
+ */
 function detailsOf(
   source: FrameSource,
   view: PictureView,

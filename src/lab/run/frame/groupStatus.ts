@@ -115,9 +115,9 @@ function findOutage(series: Series): ClientStatus['outage'] {
 }
 
 /**
- * Returns the start of the final range of indices, ending at `last`, for which `holds` is true. A restart resets the
- * totals, so `holds` is not monotonic. The search therefore steps backward in exponentially growing steps before it
- * bisects.
+ * Returns the start of the final range of indices, ending at `last`, for which `holds` is true. A node restart resets
+ * the request totals, so `holds` is not monotonic. The search therefore steps backward in exponentially growing steps
+ * before it bisects.
  */
 function findRunStart(last: number, holds: (index: number) => boolean): number {
   let [start, step] = [last, 1]

@@ -1,5 +1,6 @@
-// Layout hints for a story: which nodes communicate, and where its partitions fall. Both come from the unmodified story
-// and its variant, so that nodes keep their positions across steps, variants and edits.
+// Layout hints for a story: which nodes communicate, and which groups of nodes the story's partitions separate. Both
+// hints come from the unmodified story and its variant, so that nodes keep their positions across steps, variants and
+// edits.
 
 import { produce } from 'immer'
 import { type Place, type RunDocument, specOfRun, stockDocument } from '../../../document/document.ts'
@@ -20,7 +21,7 @@ export function layoutHintsOf(place: Place): LayoutHints {
 
 /**
  * Layout hints for a sandbox. In a sandbox any server may take any role, so if two servers communicate, every pair of
- * servers of the same two kinds is linked.
+ * servers of those two kinds is linked.
  */
 export function sandboxHintsOf(place: Place): LayoutHints {
   const { pairs, partitions } = layoutHintsOf(place)

@@ -1,5 +1,5 @@
 // The actions available at the playhead, for one node or for the whole cluster. Menus, the toolbar, shortcuts and the
-// command palette all use this list. Building it has no side effects.
+// command palette all use this list. Building the list has no side effects.
 
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import { mergePlan } from '../../../engine/plan.ts'

@@ -1,4 +1,4 @@
-// Metrics up to the playhead: those common to all systems, combined with the current system's own.
+// Metrics up to the playhead: the metrics common to all systems, combined with the current system's own metrics.
 
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, harm, type Metric, P99_TITLE } from '../../../kit/metrics/metric.ts'
@@ -24,8 +24,8 @@ export interface MetricsInput {
 }
 
 /**
- * Merges the general metrics with the system's own. A system metric replaces the general metric that has the same
- * title, or the one named by its `insteadOf`.
+ * Merges the general metrics with the system's own metrics. A system metric replaces the general metric named by
+ * `insteadOf` or, by default, the general metric with the same title.
  */
 export function metricsOf(general: readonly Metric[], own: readonly Metric[]): readonly Metric[] {
   const titles = general.map(({ title }) => title)

@@ -1,4 +1,5 @@
-// Marks what changed on each card, by comparing its parts with those of an earlier moment of the same run.
+// Marks what changed on each node card, by comparing the card's parts with the same parts at an earlier moment of the
+// run.
 
 import type {
   CounterPart,
@@ -42,8 +43,8 @@ function markCounter(counter: CounterPart, earlier: CounterPart | undefined): Co
 }
 
 /**
- * Marks new and replaced log entries. Each picture holds only the tail of the log, so an entry is not compared if it
- * comes before the start of either tail.
+ * Marks new and replaced log entries. The current and the earlier picture each hold only the tail of the log, so an
+ * entry is not compared if it comes before the start of either tail.
  */
 function markLog(log: LogPart, earlier: LogPart): LogPart {
   const find = ({ entries }: LogPart, { index }: LogEntryPicture) =>

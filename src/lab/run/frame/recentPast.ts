@@ -1,5 +1,6 @@
 // Provides the stage with data from just before the playhead: the earlier state of the node cards, and the complete
-// contents of messages. Each kind of data is replayed in its own world, so that no world has to rewind during playback.
+// contents of messages. Each of these two kinds of data is replayed in a separate `World`, so that no world has to
+// rewind during playback.
 
 import type { Message } from '../../../kit/engineTypes.ts'
 import type { DrawnNode } from '../../../kit/pictures/picture.ts'
@@ -29,8 +30,8 @@ export class RecentPast {
   }
 
   /**
-   * Recovers a message's full contents by replay, because the trace stores only the lengths of its lists. To minimize
-   * replaying, callers should ask for messages in ascending id order.
+   * Recovers a message's full contents by replay, because the trace stores only the lengths of the lists in a message.
+   * To minimize replaying, callers should ask for messages in ascending id order.
    */
   completeMessage(id: number): Message | undefined {
     const { messages, timeline } = this

@@ -9,7 +9,7 @@ import type { Timeline } from '../timeline/timeline.ts'
 
 interface EventDiff {
   readonly changes: readonly FieldChange[]
-  /** The state of the event's node just before the event. */
+  /** The state of the node that handles the event, as it was just before the event. */
   readonly before: NodeView | null
 }
 

@@ -1,11 +1,10 @@
-// The recorded and indexed run of one document. It can produce a frame for any moment, and has no playhead or undo
-// history. A recording for a similar document can be forked from it, and the two then share everything before their
-// first difference.
+// The recorded and indexed run of one document. A recording can produce a frame for any moment, and has no playhead or
+// undo history. A recording can be forked for a similar document, and the two recordings then share everything before
+// their first difference.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { markedAt, markOf } from '../../../document/links/marks.ts'
 import { MAX_RUN_TIME_US } from '../../../document/schema.ts'
-import type { Trace } from '../../../engine/trace.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import type { PictureView } from '../../../kit/system/sim.ts'
 import { Editions } from '../diagram/editions.ts'
@@ -17,7 +16,7 @@ import { measureRecentOutcome } from '../frame/briefOutcome.ts'
 import { pictureView } from '../frame/clusterOf.ts'
 import { frameOf } from '../frame/frameOf.ts'
 import { RecentPast } from '../frame/recentPast.ts'
-import type { FeedLine, Frame, Landmark, RunInfo } from '../frame.ts'
+import type { FeedLine, Frame, RunInfo } from '../frame.ts'
 import { type CausalRun, chainOf } from '../timeline/causes.ts'
 import { Chronicle } from '../timeline/chronicle.ts'
 import { endedFaults } from '../timeline/faultSpans.ts'
@@ -31,11 +30,12 @@ import { createInterventionLookup, type NarrationContext, narrate } from '../wor
 import { EventChanges, NO_CHANGES } from './eventChanges.ts'
 import type { ExportSource } from './exportSource.ts'
 import { resolveStory } from './resolveStory.ts'
+import { landmarkByRow, rowsBefore } from './rows.ts'
 
 /** A seek past the end extends the recording by at least this much, so that playback does not stutter. */
 const MIN_EXTENSION_US = 1_000_000
 /**
- * The number of rows recorded per background slice, until the run reaches its intended length. A slice takes tens of
+ * The number of rows recorded per background slice, until the run reaches its intended duration. A slice takes tens of
  * milliseconds.
  */
 const ROWS_PER_SLICE = 10_000
@@ -61,7 +61,7 @@ export class Recording {
   /** Interventions added by the author of a handout, as opposed to the current user. */
   private given: readonly Intervention[] = []
   private reachUs = 0
-  /** A seek to a row may extend the recording up to this time, even beyond the run's intended length. */
+  /** A seek to a row may extend the recording up to this time, even beyond the run's intended duration. */
   private seekableUs = 0
   private experiment: Experiment | null = null
   private runInfo: RunInfo | null = null
@@ -70,8 +70,8 @@ export class Recording {
   private narration: NarrationContext | null = null
 
   /**
-   * Records the run of a document. If `from` is given, the new recording is forked from it: the two share their common
-   * prefix and have the same intended length. Only the scenario's duration is recorded up front.
+   * Records the run of a document. If `from` is given, the new recording is forked from that recording: the two share
+   * their common prefix and have the same intended duration. Only the scenario's duration is recorded up front.
    */
   constructor(place: Place, document: RunDocument, from: Recording | null = null) {
     this.place = place
@@ -119,15 +119,15 @@ export class Recording {
   }
 
   /**
-   * The intended length of the run. The unrecorded part is recorded on demand or in the background. A run that has hit
-   * its size limit ends where recording stopped.
+   * The intended duration of the run. The unrecorded part is recorded on demand or in the background. A run that has
+   * hit its size limit ends where recording stopped.
    */
   get endUs(): number {
     const { timeline, reachUs } = this
     return timeline.isFull ? timeline.endUs : Math.max(timeline.endUs, reachUs)
   }
 
-  /** Extends the intended length of the run to at least `us`, without recording anything. */
+  /** Extends the intended duration of the run to at least `us`, without recording anything. */
   reachFor(us: number): void {
     if (us <= this.endUs) return
     this.reachUs = us
@@ -155,7 +155,7 @@ export class Recording {
     return new Set([...this.place.scenario.interventions, ...this.given].map(({ id }) => id))
   }
 
-  /** Records one more slice toward the run's intended length. */
+  /** Records one more slice of rows, if the run has not reached its intended duration. */
   recordOn(): void {
     if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_PER_SLICE)
   }
@@ -211,8 +211,8 @@ export class Recording {
   }
 
   /**
-   * Maps a playhead onto this run, which may have changed. Keeps the playhead's row if it is still consistent with the
-   * playhead's time, and otherwise uses the last row at that time.
+   * Maps a playhead onto this run, which may have changed. Keeps the playhead's row if that row is still consistent
+   * with the playhead's time, and otherwise uses the last row at that time.
    */
   stay({ row, us: wantedUs }: Playhead): Playhead {
     const { trace } = this.timeline
@@ -224,7 +224,7 @@ export class Recording {
     return hasCome && isLast ? { row, us } : { row: latest, us }
   }
 
-  /** Returns the world at the playhead. It is valid only until the next call. */
+  /** Returns the world at the playhead. The returned world is valid only until the next call. */
   world({ row, us }: Playhead) {
     return this.timeline.at(row, us)
   }
@@ -291,10 +291,9 @@ export class Recording {
     return trace.kind(root) === 'intervention' ? trace.label(root) : null
   }
 
-  /** Returns the `PictureView` for this moment, which is the input of the system's drawing code. */
   view(playhead: Playhead): PictureView {
-    // Get the previous state first, because doing so reuses the world object and would invalidate the result of
-    // `world()`.
+    // Get the node's previous state first, because that lookup reuses the world object and would invalidate the result
+    // of `world()`.
     const { before } = this.events.at(playhead.row)
     return pictureView(this.world(playhead), before, this.timeline.samples)
   }
@@ -362,7 +361,7 @@ export class Recording {
     this.runInfo = null
   }
 
-  /** Records until `row` exists, as long as it is within the run's intended length or seekable range. */
+  /** Records until `row` exists, but not beyond the run's intended duration or seekable range. */
   private extendToRow(row: number): void {
     while (row >= this.timeline.rows && this.timeline.endUs < this.endUs && !this.timeline.isFull)
       this.recordOn()
@@ -387,16 +386,4 @@ export class Recording {
     this.catchUp()
     return resolveStory(this.place, this.document, this.timeline)
   }
-}
-
-/** Maps each row to its landmark kind. A story step has lower priority than any other landmark on the same row. */
-function landmarkByRow(landmarks: RunInfo['landmarks']): Map<number, Landmark['kind']> {
-  const marks = new Map<number, Landmark['kind']>()
-  for (const { row, kind } of landmarks) if (kind !== 'beat' || !marks.has(row)) marks.set(row, kind)
-  return marks
-}
-
-/** Counts the rows before the time of a change, or all rows if `changeUs` is null. */
-function rowsBefore(trace: Trace, changeUs: number | null): number {
-  return changeUs === null ? trace.rows : trace.rowAt(changeUs - 1) + 1
 }

@@ -32,8 +32,8 @@ export function chainOf(run: CausalRun, row: number): readonly number[] {
 }
 
 /**
- * Returns the rows that make up an anomaly, if this event completes the anomaly or reports it to a client. Returns an
- * empty list for other events.
+ * Returns the rows that make up an anomaly, if this event completes the anomaly or reports the anomaly to a client.
+ * Returns an empty list for other events.
  */
 export function listEvidence({ trace, basisOf }: CausalRun, row: number): readonly number[] {
   const listAt = (noted: number, receiver?: string) =>
@@ -83,8 +83,9 @@ function decisionCause(run: CausalRun, row: number): number | null {
 }
 
 /**
- * Finds out why the node `silent` has not been heard from. The search starts where that node sent its last delivered
- * message. Returns the row of its first crash, pause or lost message after that point, or null.
+ * Finds out why the node at `row` has not heard from the node `silent`. The search starts where `silent` sent the last
+ * message that was delivered. Returns the first later row in which `silent` crashed or paused, or in which one of its
+ * messages to the waiting node was lost. Returns null if there is no such row.
  */
 function silenceCause(run: CausalRun, row: number, silent: string): number | null {
   const { trace } = run
@@ -151,7 +152,6 @@ function timeoutCause(run: CausalRun, row: number): number | null {
   return unheard
 }
 
-/** True if this row crashed or paused the node. */
 function isHaltOf({ trace, commandOf }: CausalRun, row: number, node: string): boolean {
   if (trace.kind(row) !== 'intervention') return false
   const command = commandOf(trace.label(row))

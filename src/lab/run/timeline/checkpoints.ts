@@ -1,12 +1,14 @@
-// The checkpoint retention policy, which keeps seeks fast and long runs small. These pure functions decide which
-// checkpoints to keep from their age in events and their size. User interventions are never discarded.
+// The checkpoint retention policy, which keeps seeks fast and limits the memory use of long runs. These pure functions
+// decide which checkpoints to keep, based on each checkpoint's size and its age in events. User interventions are never
+// discarded.
 //
 // The allowed gap between checkpoints, in events, is the sum of:
 // - MIN_SPACING;
 // - the checkpoint's age divided by AGE_SHARE, because users mostly look at recent events;
-// - half the number of items in its logs, histories and queues, because copying them costs as much as replaying events.
+// - half the number of items in the checkpoint's logs, histories and queues, because copying those items costs as much
+// as replaying events.
 //
-// If more than MAX_CHECKPOINTS remain, the gap is doubled until they fit.
+// If more than MAX_CHECKPOINTS remain, the gap is doubled until the checkpoints fit within that limit.
 
 /**
  * The minimum number of events between checkpoints. This spacing applies to the newest checkpoints of a small world.

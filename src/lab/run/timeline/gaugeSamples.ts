@@ -28,7 +28,10 @@ export class GaugeSamples implements Samples {
     this.rows.length = Math.min(this.rows.length, Math.ceil(us / SAMPLE_INTERVAL_US))
   }
 
-  /** Returns the sample taken about one second before `us`, and its age. Null at the start of the run. */
+  /**
+   * Returns the sample taken about one second before `us`, and the time from that sample to `us`. Null at the start of
+   * the run.
+   */
   before(us: number): { readonly values: readonly number[]; readonly overUs: number } | null {
     const at = Math.max(
       0,
@@ -39,5 +42,8 @@ export class GaugeSamples implements Samples {
   }
 }
 
-/** The stage and the client status compute their rates over the same window, so that they agree. */
+/**
+ * The rates on the stage and in the client status are computed over this one time window, so that the two displays
+ * agree.
+ */
 export const RATE_WINDOW_US = 1_000_000

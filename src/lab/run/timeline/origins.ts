@@ -30,7 +30,7 @@ export class Origins {
     this.trace = trace
   }
 
-  /** Creates the index of another run that shares the first `rows` events with this one. */
+  /** Creates the `Origins` index for another run that shares its first `rows` events with this run. */
   fork(trace: Trace, rows: number): Origins {
     const fork = new Origins({ onBehalf: [...this.onBehalf] }, this.isServer, trace)
     fork.operations = this.operations.fork()

@@ -1,5 +1,6 @@
-// Finds the cause of a timer event in a system under load. One timer serves many requests, so the event that set it may
-// belong to another request. The real cause is the previous event of the same request.
+// Finds the cause of a timer event in a system under load. One timer serves many requests, so the event that set the
+// timer may belong to a different request. The real cause is the previous event of the request that the timer event
+// handles.
 
 import type { Trace } from '../../../engine/trace.ts'
 

@@ -1,5 +1,6 @@
 // Data that depends on the run but not on the playhead: landmarks, bands, fault spans, interventions and story steps.
-// Steps and the prediction are resolved over the scenario's duration only, so playing further does not move them.
+// Steps and the prediction question are resolved over the scenario's duration only, so playing further does not change
+// their positions.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
@@ -20,7 +21,6 @@ import type { Timeline } from './timeline.ts'
 export interface ResolvedStory {
   readonly beats: RunInfo['beats']
   readonly predict: RunInfo['predict']
-  /** The feedback text for each option of the question. */
   readonly feedback: readonly string[]
   /** Index of the correct option, or -1 if none is correct. */
   readonly answer: number

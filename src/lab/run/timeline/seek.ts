@@ -51,7 +51,10 @@ function byEvent(step: 1 | -1, { row, us }: Playhead, map: SeekContext): Playhea
   return onRow(step === 1 ? row + 1 : isBetween ? row : row - 1, map)
 }
 
-/** Steps to the next or previous mark. If there is none, goes to the end or the start of the run. */
+/**
+ * Steps to the next or previous entry of `marks` (landmarks or story steps). If there is no such entry, goes to the end
+ * or the start of the run.
+ */
 function byMark(
   marks: readonly { readonly row: number }[],
   step: 1 | -1,

@@ -7,7 +7,8 @@ import { firstWhere } from '../../../engine/firstWhere.ts'
 import { type Intervention, sortInterventions } from '../../../engine/intervention.ts'
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { Trace } from '../../../engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type CheckpointInfo, checkpointSpacing, thinCheckpoints } from './checkpoints.ts'
 import { GaugeSamples } from './gaugeSamples.ts'
@@ -59,7 +60,10 @@ export class Timeline {
   private readonly gauges: Gauges | undefined
   /** The time up to which the run is recorded. */
   endUs = 0
-  /** Intermediate fingerprints, which links carry to detect divergence. Entry n is taken after `markedAt(n)` events. */
+  /**
+   * Intermediate fingerprints of the run. A shared link includes them so that a diverging replay can be detected. Entry
+   * n is taken after `markedAt(n)` events.
+   */
   prints: readonly string[]
   private nextPrint = 0
   private head: World
@@ -153,8 +157,8 @@ export class Timeline {
 
   /**
    * Returns the world just after the event in `row`, or the initial world for row -1. If `us` is given, the clock is
-   * advanced to it. The world is valid until the next call with the same cursor. The caller may advance it but must not
-   * retain it.
+   * advanced to that time. The world is valid until the next call with the same cursor. The caller may advance the
+   * world but must not retain it.
    */
   at(row: number, us?: number, cursor: Cursor = 'playhead'): World {
     const scratch = this.cursors.get(cursor) ?? createWorld(this.spec)

@@ -14,8 +14,8 @@ export function toInputProblem(reason: string, original: string): InputProblem {
 }
 
 /**
- * Capitalizes a phrase and adds a full stop. A leading identifier, such as a link parameter ("t"), a setting or a node,
- * is not capitalized.
+ * Adds a full stop to a phrase, and capitalizes its first word if that word consists of two or more lowercase letters.
+ * Identifiers such as "t", "n1" and "preVote" are therefore left unchanged.
  */
 export function asSentence(reason: string): string {
   const [word = ''] = reason.split(' ')

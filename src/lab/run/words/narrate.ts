@@ -39,7 +39,6 @@ interface Note {
   readonly params: readonly Scalar[]
 }
 
-/** Returns the feed line for one row. */
 export function narrate(run: NarrationContext, row: number): FeedLine {
   const { sim, trace } = run
   const kind = trace.kind(row)
@@ -117,8 +116,8 @@ function timerSentence({ words }: Sim, timer: string, node: string): string {
 }
 
 /**
- * Describes an intervention row. Such a row normally has no cause. If it has one, the command was sent to a paused
- * node, which has now resumed and is handling it.
+ * Describes an intervention row. Such a row normally has no cause. If the row has a cause, the command was sent to a
+ * paused node, which has now resumed and is handling the command.
  */
 function interventionText(run: NarrationContext, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))

@@ -1,4 +1,4 @@
 // The label of the primary button when the story offers no action of its own. The page checks for this label to detect
-// that case.
+// that the story has no action.
 
 export const NEXT = 'Next'

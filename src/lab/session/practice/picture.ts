@@ -20,7 +20,6 @@ export interface TaskControlsPicture {
 }
 
 export interface PracticePicture {
-  /** Every task of this story. */
   readonly tasks: readonly TaskPicture[]
   /** The task that the current run belongs to, or null. */
   readonly current:
@@ -29,7 +28,6 @@ export interface PracticePicture {
         /** True if the task allows changing settings or rules. */
         readonly isTuned: boolean
         readonly controls: TaskControlsPicture
-        /** True if the user has not changed the task's run yet. */
         readonly isUntouched: boolean
         /** Error message if the run breaks the task's limits, in which case no goal counts as met. Otherwise null. */
         readonly excess: string | null

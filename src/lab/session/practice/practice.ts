@@ -19,7 +19,6 @@ async function tasksOf({ sim, scenario }: Place): Promise<readonly Practice[]> {
   return all.filter((one) => one.scenario === scenario.id)
 }
 
-/** Creates the document for a task's initial run. */
 export function createTaskDocument(place: Place, { start = {}, fromMs }: Practice): RunDocument {
   const draft = structuredClone(stockDocument(place)) as Parameters<typeof applyContrast>[0]
   applyContrast(draft, start)

@@ -1,4 +1,5 @@
-// The actions of a sandbox run, described so that a system can say which of its settings they bear on.
+// Describes the actions of a sandbox run, so that a system can determine which of its settings are relevant to those
+// actions.
 
 import { interventionsOf, type Place, type RunDocument } from '../../../document/document.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
@@ -11,7 +12,10 @@ import { findLeaderPeriods, leaderAt } from '../../run/timeline/leaderPeriods.ts
 /** Commands that end a fault or only configure the run. */
 const PASSIVE_KINDS: readonly Command['kind'][] = ['heal', 'restart', 'resume', 'dice']
 
-/** Lists the user's actions, and the faults of the lesson that the sandbox continues, in time order. */
+/**
+ * Lists the user's actions in time order. If the sandbox was opened from a lesson, the list also includes that lesson's
+ * faults.
+ */
 export function listActions({ scenario }: Place, document: RunDocument): Intervention[] {
   const ownIds = new Set(document.added.map(({ id }) => id))
   return interventionsOf(document, scenario).filter(({ id, do: { kind } }) =>
@@ -39,7 +43,7 @@ export function describeActions({ place, document, chronicle, timeline }: Record
   })
 }
 
-/** Returns the nodes that a command is aimed at, or null if it applies to all of them. */
+/** Returns the nodes that a command targets, or null if the command applies to all nodes. */
 function findTargets(command: Command): readonly string[] | null {
   if ('node' in command) return [command.node]
   if ('nodes' in command) return command.nodes
@@ -48,8 +52,9 @@ function findTargets(command: Command): readonly string[] | null {
 }
 
 /**
- * A node on the smaller side of a partition loses the most links, and keeps its links to the rest of that side. If the
- * sides are equal, as for a single link, both count.
+ * Returns the nodes on the smaller side of a partition. Such a node loses the most links, and keeps its links to the
+ * other nodes on its side. If the sides are equal in size, as for a single cut link, the nodes of both sides are
+ * returned.
  */
 function findSmallerSide(links: readonly (readonly [string, string])[]): string[] {
   const peers = new Map<string, Set<string>>()

@@ -1,4 +1,5 @@
-// The controls that a sandbox displays: the selected option of each control, and the alternatives to compare it with.
+// The controls that a sandbox displays: the selected option of each control, and the alternatives to compare that
+// option with.
 
 import type { Place } from '../../../document/document.ts'
 import type { Settings } from '../../../kit/engineTypes.ts'
@@ -96,9 +97,9 @@ export interface Comparison {
 }
 
 /**
- * Lists pairs of options to compare, in order: each chosen option against its fix, the user's changes against the
- * defaults, and each control against its first option (or its last, if the first is chosen). Apart from the user's
- * changes, only controls that bear on the actions are listed.
+ * Lists pairs of options to compare, in order: each chosen option against the option that fixes it (`fixedBy`), the
+ * user's changes against the defaults, and each control's chosen option against its first option (or its last option,
+ * if the first is chosen). Apart from the user's changes, only controls that are relevant to `actions` are listed.
  */
 export function listComparisons(
   sandbox: Sandbox,
@@ -136,7 +137,7 @@ export function listComparisons(
   return [...fixes, restored, ...flipped.filter(({ sides }) => sides[1].name !== restored.sides[1].name)]
 }
 
-/** Sorts the controls by their relevance to the actions, and drops those that have none. */
+/** Sorts the controls by their relevance to the actions, and drops irrelevant controls. */
 function rankControls(
   controls: readonly SettingControl[],
   actions: readonly SandboxAction[],

@@ -16,9 +16,15 @@ import { buildRows, describeMarks, SEED_COUNT, type Trial } from './seedTable.ts
 import { retimeTriggers } from './triggers.ts'
 import { measureWindow } from './window.ts'
 
-/** Both runs are measured for at least this long after the last action, so that its consequences count. */
+/**
+ * Both runs are measured for at least this long after the last action, so that the measurement includes that action's
+ * consequences.
+ */
 const SETTLE_US = 8_000_000
-/** Other seeds take over this long before the first fault, so that it meets different requests and timers. */
+/**
+ * Each additional seed takes effect this long before the first fault, so that the fault hits different requests and
+ * timers.
+ */
 const RESEED_LEAD_US = 1_000_000
 
 interface Run {
@@ -26,7 +32,7 @@ interface Run {
   readonly document: RunDocument
 }
 
-/** A comparison whose seeds are measured one at a time. */
+/** A comparison of two settings, measured on one seed at a time. */
 interface Replay {
   readonly key: string
   readonly runs: readonly Run[]
@@ -37,7 +43,10 @@ interface Replay {
 
 const latestReplays = new WeakMap<Recording, Replay>()
 
-/** Compares on the first `seeds` seeds. Earlier seeds are cached, so the page can ask for one more at a time. */
+/**
+ * Compares the two settings on the first `seeds` seeds. The results of earlier seeds are cached, so the page can
+ * request one more seed at a time.
+ */
 export async function replayWithAlternative(
   recording: Recording,
   playhead: Playhead,
@@ -72,7 +81,7 @@ function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Compari
   }
 }
 
-/** Measures the user's own seed, and takes the pictures from it. */
+/** Measures both runs with the user's own seed. The frames shown in the comparison also come from these two runs. */
 function startReplay(
   sandbox: Sandbox,
   recording: Recording,
@@ -104,8 +113,8 @@ function startReplay(
 }
 
 /**
- * Reseeds both runs in the middle rather than at their start. Another start could elect another leader, and a fault on
- * a follower would become a fault on the leader.
+ * Measures both runs with the next seed. The seed is changed mid-run rather than at the start. A different start could
+ * elect a different leader, which would turn a fault on a follower into a fault on the leader.
  */
 function measureNextSeed(sandbox: Sandbox, { runs, reseedUs, trials }: Replay, playhead: Playhead): Trial {
   const salt = `comparison-${trials.length}`
@@ -121,10 +130,14 @@ function measureNextSeed(sandbox: Sandbox, { runs, reseedUs, trials }: Replay, p
   return [left!, right!]
 }
 
-/** Start-up, which ends with the first successful request, keeps the user's seed unless the fault interrupts it. */
+/**
+ * Returns the time at which to change the seed. Start-up, which ends with the first successful request, keeps the
+ * user's seed unless the first fault occurs during start-up.
+ */
 function findReseedUs(recordings: readonly Recording[], fromUs: number): number {
   const { place, document } = recordings[0]!
-  // A message is identified by its position on its link, so earlier reseeding would select another one.
+  // A message fault identifies its message by sequence number on the link, so reseeding before the fault would select a
+  // different message.
   if (listActions(place, document).some(({ do: { kind } }) => kind === 'message')) return fromUs + 1
   const readyUs = recordings.map(
     ({ timeline }) => timeline.end.history.find(({ outcome }) => outcome === 'ok')?.completedUs ?? fromUs,
@@ -161,8 +174,9 @@ function findEndUs(runs: readonly Run[], playhead: Playhead): number {
 }
 
 /**
- * Returns the time of the first lost write or stale read if it follows `fromUs`, and otherwise the end of the run.
- * Those are soon overwritten and must be pictured when they happen, whereas an outage is still visible at the end.
+ * Returns the time of the first lost write or stale read if that time is at or after `fromUs`, and otherwise the end of
+ * the run. The affected values are soon overwritten, so the frame must show the moment of the anomaly. An outage, by
+ * contrast, is still visible at the end.
  */
 function findFirstWrongAnswerUs({ place, timeline }: Recording, fromUs: number): number {
   const { harms } = measureOutcome(place.sim, timeline.end).outcome

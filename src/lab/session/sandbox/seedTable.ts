@@ -1,19 +1,26 @@
-// Builds the rows of a sandbox comparison. The values are those of the user's own seed; the others decide the marks.
+// Builds the rows of a sandbox comparison. The displayed values come from the user's own seed. The other seeds
+// determine whether a side is marked as better or worse.
 
 import { compareFigures, MAX_DEFAULT_ROWS, type TradeoffPicture } from '../../explain/tradeoff.ts'
 import type { WindowResult } from './window.ts'
 
 export const SEED_COUNT = 5
-/** A side is marked if it wins on this many seeds, including the user's, and loses on none. */
+/**
+ * A side of the comparison is marked as better if it wins on at least this many seeds, including the user's seed, and
+ * loses on none.
+ */
 const MIN_WINS = 4
 
-/** Both sides of a comparison on one seed. */
+/** The results of both sides of a comparison for one seed. */
 export type Trial = readonly [WindowResult, WindowResult]
 
 type Row = TradeoffPicture['rows'][number]
 type Cells = Row['cells']
 
-/** `trials` starts with the user's seed. The figures in `keyIds` are shown even if they do not differ. */
+/**
+ * The first entry of `trials` is for the user's seed. The metrics in `keyIds` are shown even if both sides have the
+ * same value.
+ */
 export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): Row[] {
   const [left, right] = trials[0]!
   // Later violations usually have the same cause as the first.
@@ -44,7 +51,10 @@ function compareGuarantee(trial: Trial, title: string): Cells {
   )
 }
 
-/** Returns null if a side lacks the figure, or if both values date from before the first fault. */
+/**
+ * Compares one metric between the two sides. Returns null if a side lacks the metric, or if neither value has changed
+ * since before the first fault.
+ */
 function compareFigure(trial: Trial, id: string): Cells | null {
   const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
   if (a === undefined || b === undefined || (a.isUnchanged && b.isUnchanged)) return null
@@ -71,7 +81,9 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[]): Row {
   return { title, cells: isMarked ? cells : unmarked, note }
 }
 
-/** Describes how the table was measured, or how far the other seeds have got. */
+/**
+ * Describes when a side is marked as better or, while seeds are still being measured, the progress of the measurement.
+ */
 export function describeMarks(trialCount: number): string {
   return trialCount < SEED_COUNT
     ? `Checking seed ${trialCount + 1} of ${SEED_COUNT}…`

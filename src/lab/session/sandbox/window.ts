@@ -11,10 +11,10 @@ import { storyOf } from '../../../kit/story/story.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
-/** Lower is better for every figure. */
+/** A metric measured over the time window. Lower is better for every metric. */
 interface WindowFigure extends Metric {
   readonly id: string
-  /** The figure is a maximum or a level that has not changed since before the window. */
+  /** True if the metric is a maximum or a gauge, and has not changed since before the window. */
   readonly isUnchanged?: boolean
 }
 
@@ -81,7 +81,7 @@ function measureDetails(
   })
 }
 
-/** A request that is already waiting at `fromUs` counts from then. */
+/** The latency of a request that is already pending at `fromUs` is measured from `fromUs`. */
 function measureHistory(sim: Sim, world: World, fromUs: number): WindowFigure[] {
   const history = world.history
     .filter(({ completedUs, abandonedUs }) => (completedUs ?? abandonedUs ?? fromUs) >= fromUs)
@@ -121,7 +121,7 @@ function outageFigure(us: number): WindowFigure {
   return { id: 'longestOutageMs', ...duration('longest outage', us) }
 }
 
-/** A total can shrink, as when a write that seemed lost turns up again. */
+/** A cumulative count can decrease, as when a write that seemed lost reappears, so the result is clamped to 0. */
 function increase(before: number | null, after: number): number {
   return Math.max(0, after - (before ?? 0))
 }

@@ -73,7 +73,10 @@ export function isLeaderNote(sim: Sim, code: string, params: Parameters<Sim['lan
   return sim.landmarks[code] === 'election' && sim.lane(code, params)?.style === 'leads'
 }
 
-/** Matches the event at which a field changes, or at which its comparison turns from false to true. */
+/**
+ * Matches the event at which a field changes, or at which a comparison on the field, such as `role = leader`, turns
+ * from false to true.
+ */
 function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
   const index = trace.nodeIds.indexOf(until.node)
   const field = fieldOf(until.path)
@@ -88,7 +91,7 @@ function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
       was = read(world)
     },
     isAt: (row, world) => {
-      // Only a node's own events and interventions can change its state.
+      // A node's state can be changed only by that node's own events or by an intervention.
       if (trace.node(row) !== index && trace.kind(row) !== 'intervention') return false
       const is = read(world)
       if (isSameJson(is, was)) return false
@@ -118,7 +121,7 @@ export function findMatchInRows(
   let found: Match | null = null
   for (let row = first; row <= last; row++) {
     if (isPlayed) world.step()
-    // Evaluate every condition, because each tracks its previous value.
+    // Evaluate every condition, because each field condition tracks the previous value of its field.
     const which = conditions.map(({ isAt }) => isAt(row, world)).indexOf(true)
     if (which < 0) continue
     found = { row, which }

@@ -1,5 +1,5 @@
-// Searches a run for the next or previous event that matches a condition. Each call scans a bounded slice, so that the
-// worker stays responsive, and the caller resumes from where it ended. The run is extended as needed.
+// Searches a run for the next or previous event that matches a condition. Each call scans a bounded slice of events, so
+// that the worker stays responsive, and the caller resumes from the end of that slice. The run is extended as needed.
 
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Recording } from '../../run/recording/recording.ts'
@@ -23,7 +23,8 @@ export interface Search {
 }
 
 /**
- * The progress of a search: its starting row, the row it has reached, and the run's recorded length before it began.
+ * The progress of a search: the row at which it started, the row it has reached, and the end time of the recording when
+ * the search started.
  */
 interface SearchCursor {
   readonly from: number

@@ -14,7 +14,6 @@ export type MarkUntil = (typeof UNTIL_MARKS)[number]
 export const SIGNS = ['=', '≠', '>', '<', 'changes'] as const
 export type Sign = (typeof SIGNS)[number]
 
-/** A value that a field can be compared with. */
 export type ComparisonValue = number | boolean | string | null
 
 export interface FieldUntil {

@@ -32,7 +32,7 @@ export function reseedCommand(number: number): Extract<Command, { kind: 'dice' }
 interface Outcome {
   readonly title: string
   readonly count: number
-  /** The number of one run in the group, which the user can open as an example. */
+  /** The run number of one member of the group, which the user can open as an example. */
   readonly example: number
 }
 
@@ -41,7 +41,7 @@ export interface OddsPicture {
   /** Runs grouped by their final leader. Empty for a leaderless system. */
   readonly leaders: readonly Outcome[]
   /**
-   * The median, p90 and maximum time without a leader, in µs. `example` is the number of a run that reached the
+   * The median, p90 and maximum time without a leader, in µs. `example` is the run number of a run that reached the
    * maximum. Null for a leaderless system.
    */
   readonly leaderless: {

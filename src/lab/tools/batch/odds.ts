@@ -4,7 +4,8 @@
 
 import { type RunDocument, scenarioOf, specOfRun } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
-import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { Harm } from '../../../kit/outcome/outcome.ts'

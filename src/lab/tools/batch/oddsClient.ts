@@ -5,7 +5,7 @@ import type { Future } from './futures.ts'
 import type { OddsJob } from './odds.ts'
 
 /**
- * One worker's share of the Monte Carlo runs: run numbers `first`, `first + stride` and so on, up to but excluding
+ * The Monte Carlo runs assigned to one worker: run numbers `first`, `first + stride` and so on, up to but excluding
  * `count`.
  */
 export interface OddsShare extends OddsJob {

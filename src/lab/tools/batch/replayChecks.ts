@@ -1,8 +1,9 @@
 // Determinism checks. Each check executes the same run in a different way, and all must reach the same state. The run
-// is repeated as is, event by event, in time steps of an odd length, at 60 and 144 frames per second, through JSON
-// checkpoints, by recording and seeking, and by forking without a change.
+// is repeated as is, event by event, in time steps of an irregular duration (`ODD_US`), at 60 and 144 frames per
+// second, through JSON checkpoints, by recording and seeking, and by forking without a change.
 
-import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 
 /** Simulated time per frame at real-time playback speed. */

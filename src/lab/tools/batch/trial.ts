@@ -6,7 +6,8 @@ import { nodesOf, placeOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Violation } from '../../../engine/observer.ts'
 import type { Settings } from '../../../engine/process.ts'
-import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { chaos, drawPlan, drawSettings } from '../../../kit/chaos/chaos.ts'
 import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
 import { drawOne } from '../../../kit/chaos/random.ts'
@@ -54,7 +55,7 @@ const CHAOS_SHARE = 2 / 3
 export const MAX_EVENTS = 1_000_000
 
 /**
- * Runs one seed. A sweep of a whole system uses the topology of its first scenario, without that scenario's
+ * Runs one seed. A sweep of a whole system uses the topology of the system's first scenario, without that scenario's
  * interventions.
  */
 export function trial(
@@ -85,7 +86,9 @@ export function trial(
   }
 }
 
-/** The loop has its own function so that V8 does not recompile it whenever the code after it is deoptimized. */
+/**
+ * The loop has its own function so that V8 does not recompile the loop whenever the caller's later code is deoptimized.
+ */
 function runWithinEventLimit(world: World, endUs: number): void {
   while (world.rows < MAX_EVENTS && world.step(endUs));
 }
@@ -222,7 +225,7 @@ export function chaosFor(
     operations: sim.chaosOperations ?? null,
     settings,
   })
-  // A system's chaos commands use the node ids of its stories, so drop those that name a node missing from this
+  // A system's chaos commands use the node ids of its stories, so drop any command that names a node missing from this
   // topology.
   return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
 }

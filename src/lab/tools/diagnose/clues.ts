@@ -27,7 +27,7 @@ export const CLUES = {
 
 export type Clue = keyof typeof CLUES
 
-/** A timing counts as slow if it exceeds this multiple of its baseline plus `SLOW_MARGIN_MS`. */
+/** A duration counts as slow if it exceeds `SLOW_FACTOR` times its baseline, plus `SLOW_MARGIN_MS`. */
 const SLOW_FACTOR = 4
 const SLOW_MARGIN_MS = 5
 const BACKLOG_MS = 50

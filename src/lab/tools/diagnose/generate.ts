@@ -165,7 +165,8 @@ function rebut([first]: Group, truth: Hypothesis, window: Window): string | null
   const missing = expected.find((clue) => !seen.includes(clue))
   if (missing !== undefined)
     return `With this fault, ${node} ${CLUES[missing]}. The evidence does not show that.`
-  // Extra clues count only on the faulty node. On another node they could be side effects of the real fault.
+  // A clue that the hypothesis does not predict counts against it only on the faulty node. On another node, such a clue
+  // could be a side effect of the real fault.
   const unexplained = node === truth.suspect.node ? seen.find((clue) => !expected.includes(clue)) : undefined
   return unexplained === undefined ? null : `This fault does not explain why ${node} ${CLUES[unexplained]}.`
 }

@@ -109,6 +109,6 @@ export interface LinkEvidence {
   readonly sent: Series
   /** How many of the sent messages the receiver had handled by the end of the run. */
   readonly delivered: Series
-  /** The mean time in transit. */
+  /** The mean time in transit of the messages. */
   readonly latencyMs: Timings
 }

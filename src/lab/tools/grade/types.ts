@@ -11,7 +11,7 @@ export interface GradeRequest {
 }
 
 export interface GradeProgress {
-  /** From 0 to 1. */
+  /** The fraction of the grading that is complete, from 0 to 1. */
   readonly share: number
   /** The progress message, such as "Primary crash: run 7 of 15". */
   readonly text: string

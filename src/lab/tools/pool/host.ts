@@ -145,7 +145,10 @@ function shrinkSlice({ shrinker, steps }: Shrinking): SearchProgress | null {
   return { phase: 'shrinking', share: shrinker.spentShare, text }
 }
 
-/** Continues the check until it has used up `results`, or has finished with a candidate. */
+/**
+ * Continues the check of safer settings until the check has consumed all of `results`, or has finished with one
+ * candidate setting.
+ */
 async function checkSlice({ run, steps }: Checking, results: readonly AttemptResult[]): Promise<SaferReply> {
   let step = steps.next(results[0])
   for (let i = 1; i < results.length && !step.done && step.value.needs !== null; i++)

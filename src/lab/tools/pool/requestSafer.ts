@@ -1,5 +1,7 @@
-// The caller's side of the check of a safer setting. The first worker runs the check, and all workers run the numbered
-// attempts of its second searches. The check reads their results in order, so its answer does not depend on the workers.
+// The caller's side of the check that verifies a safer setting. The check runs a second failure search for each
+// candidate setting. The first worker drives the check, and all workers run the numbered attempts of those searches.
+// The check reads the attempts' results in order, so its outcome does not depend on the number of workers or on their
+// speed.
 
 import type { Recheck } from '../search/safer.ts'
 import type { SaferRun, SearchProgress, SearchRequest } from '../search/types.ts'
@@ -7,7 +9,7 @@ import { type AttemptResult, type Runner, requestTask } from './tasks.ts'
 
 const ATTEMPTS_PER_SLICE = 8
 
-/** Returns null if no setting passes the check, or if the signal aborts it. */
+/** Returns null if no setting passes the check, or if `signal` aborts the check. */
 export async function requestSafer(
   runners: readonly Runner[],
   request: SearchRequest,
@@ -30,19 +32,25 @@ export async function requestSafer(
 
 interface Attempts {
   readonly recheck: Recheck
-  /** An attempt that is still running maps to null. */
+  /** Results by attempt number. An attempt that is still running maps to null. */
   readonly results: Map<number, AttemptResult | null>
-  /** The attempt that the check reads next. */
+  /** The number of the attempt whose result the safer-setting check reads next. */
   next: number
-  /** The lowest attempt that is known to fail. The check never reads past it. */
+  /**
+   * The lowest number of an attempt that is known to have found a failure. The safer-setting check never reads past
+   * this attempt.
+   */
   last: number
 }
 
-/** Runs the attempts of the current second search a little ahead of the check. */
+/**
+ * Runs the attempts of the search that verifies the current candidate setting, slightly before the safer-setting check
+ * needs their results.
+ */
 class RecheckPool {
   private readonly runners: readonly Runner[]
   private readonly request: SearchRequest
-  /** The slice that each busy worker is running. These promises never reject. */
+  /** The slice of work that each busy worker is running. These promises never reject. */
   private readonly busy = new Map<Runner, Promise<void>>()
   private current: Attempts | null = null
   private error: unknown = null
@@ -52,7 +60,10 @@ class RecheckPool {
     this.request = request
   }
 
-  /** Waits for the result of attempt `first`, and returns it with the consecutive results that are already known. */
+  /**
+   * Waits for the result of attempt `first`. Returns that result, followed by the results of any consecutive later
+   * attempts that have already finished.
+   */
   async resultsFrom(recheck: Recheck, first: number): Promise<AttemptResult[]> {
     if (this.current?.recheck.candidate !== recheck.candidate)
       this.current = { recheck, results: new Map(), next: first, last: Number.POSITIVE_INFINITY }
@@ -81,7 +92,7 @@ class RecheckPool {
     if (claimed.length === 0) return
     const slice = this.runSlice(runner, attempts, claimed).then(() => {
       this.busy.delete(runner)
-      // The first worker stays free for the check itself.
+      // The first worker stays free to drive the safer-setting check.
       if (runner !== this.runners[0]) this.startSlice(runner)
     })
     this.busy.set(runner, slice)
@@ -104,7 +115,10 @@ class RecheckPool {
   }
 }
 
-/** Claims the lowest consecutive attempts that no worker has, at most `maxLead` ahead of the check. */
+/**
+ * Claims the lowest consecutive attempt numbers that no worker has claimed. Claims nothing if the first free number is
+ * `maxLead` or more ahead of `next`.
+ */
 function claimAttempts({ results, next, last }: Attempts, maxLead: number): number[] {
   let first = next
   while (results.has(first)) first++

@@ -24,7 +24,10 @@ export interface SearchControl {
    */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined
-  /** Receives the failure as soon as it is shrunk. Its `safer` is null, because that check runs afterwards. */
+  /**
+   * Receives the failure as soon as it is shrunk. The failure's `safer` field is null, because the check for a safer
+   * setting runs afterwards.
+   */
   readonly onFailure?: ((failure: FailureFound) => void) | undefined
 }
 

@@ -38,7 +38,7 @@ export interface Tasks {
       readonly request: SearchRequest
       readonly first: number
       readonly count: number
-      /** Given if the attempts belong to the second search of a safer setting. */
+      /** Set if the attempts belong to the second search, which verifies a candidate safer setting. */
       readonly recheck?: Recheck
     }
     readonly reply: readonly AttemptResult[]

@@ -38,7 +38,7 @@ import type { FaultLimits } from './types.ts'
 const MAX_ACTIVE_US = 30_000_000
 /** If the current event sent no message, the target of a message fault is chosen from this many recent messages. */
 const RECENT_MESSAGES = 8
-/** The share of a system's menu actions that one run uses. */
+/** The fraction of a system's menu actions that one run uses. */
 const ACTION_SHARE = 0.4
 
 export class AimedRun {
@@ -97,8 +97,8 @@ export class AimedRun {
   }
 
   /**
-   * Generates a permanent network fault that starts shortly before `us`, on the node that handled the event at that
-   * time. Call this after `play`.
+   * Generates a permanent network fault that starts shortly before `us`, on the node that handled the event at `us`.
+   * Call this method after `play`.
    */
   drawEarlierFault(us: number, shapes: readonly string[]): Move[] {
     const { dice, trace, roster, hopUs } = this
@@ -144,8 +144,8 @@ export class AimedRun {
     const endsUs = this.moves.map(({ untilUs }) => untilUs).filter((us) => us !== NEVER)
     const untilUs = Math.max(lastUs, ...endsUs) + tactic.tailUs
     const lastRow = world.rows + tactic.tailEvents
-    // An idle system needs further requests to reveal an outage or a stale read. A few are enough, so the gap between
-    // them grows.
+    // An idle system needs further requests to reveal an outage or a stale read. A few requests are enough, so the
+    // interval between requests grows.
     let gapUs = tactic.requestGapUs ?? NEVER
     let requestUs = lastUs + gapUs
     world.trace = null
@@ -171,7 +171,7 @@ export class AimedRun {
       const rarity = Math.min(1, (row - trigger.row) / tactic.rareEvents)
       trigger.row = row
       if (this.dice.unit() >= rarity * tactic.strikeChance) continue
-      // A short delay lets the event's fsync finish, or some of its messages arrive.
+      // A short delay lets the trigger event's fsync finish, or lets some of the messages that the event sent arrive.
       const delayUs = this.dice.unit() < 0.6 ? 1 : drawLogUniform(this.dice, this.hopUs / 16, 2 * this.hopUs)
       this.strike(tactic, name, world.nowUs + delayUs)
       return
@@ -228,7 +228,8 @@ export class AimedRun {
 
   private isPointless(drawn: DrawnMove, atUs: number): boolean {
     const { command } = drawn
-    // Operator commands may name nodes that this cluster lacks, and a link with such a command would fail validation.
+    // Operator commands may name nodes that this cluster lacks, and a shared link to a run with such a command would
+    // fail validation.
     if (command.kind === 'tell' && commandProblem(this.setup.place, command) !== null) return true
     const wipedBefore = this.limits === null && this.moves.some(losesDisk)
     if (losesDisk(drawn) && (wipedBefore || isSoleInstance(this.setup.place, drawn.victims[0]!))) return true
@@ -310,7 +311,7 @@ export class AimedRun {
     ]
   }
 
-  /** Picks an in-flight message, preferring those that the current event sent. */
+  /** Picks an in-flight message, preferring messages that the current event sent. */
   private drawRecentMessage(): MessageRef | null {
     const { trace, world } = this
     if (world.trace === null) return null

@@ -40,8 +40,8 @@ import { spaceOfAttempt } from './traffic.ts'
 const CHAOS_EVERY = { early: 24, late: 10 }
 const CHAOS_EVENTS = 50_000
 /**
- * The number of initial attempts that also check the fallback goal. That goal is often easy to reach, and confirming it
- * in every attempt would use up the budget.
+ * The number of initial attempts that also check the fallback goal. The fallback goal is often easy to reach, and
+ * confirming it in every attempt would use up the budget.
  */
 const FALLBACK_ATTEMPTS = 40
 /**
@@ -78,7 +78,7 @@ export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): F
   return null
 }
 
-/** Finds the moment at which a finished run first showed its failure, if it has one. */
+/** Finds the moment at which a finished run first showed a failure. Returns null if the run did not fail. */
 export function locateFailure(
   { candidate, world }: FinishedRun,
   goal: Goal,
@@ -174,7 +174,7 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
 
 /**
  * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so a
- * counterexample may include it only if the rules have no effect otherwise.
+ * counterexample may include disk loss only if the rules have no effect without it.
  */
 function rulesMatterWithoutDiskLoss(run: FailingRun, meter: Meter): boolean {
   const moves = run.moves.map((move) =>

@@ -166,8 +166,8 @@ function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveSh
 }
 
 /**
- * Defines a fault that affects all links. Every node then counts as faulty, so the fault limits rule it out when
- * searching a user's fixed configuration.
+ * Defines a fault that affects all links. Every node then counts as faulty, so the fault limits exclude this fault from
+ * a search of a user's fixed configuration.
  */
 function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
   return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
@@ -202,9 +202,9 @@ function drawDegradation({ sim, world, dice, node, everyone }: MoveContext): Dra
 }
 
 /**
- * Generates a random client request. Prefers actions with a keyboard shortcut, because those are the system's plain
- * read and write. Other actions may use a weaker consistency level than the settings specify, so their failures would
- * say nothing about those settings.
+ * Generates a random client request. Prefers actions with a keyboard shortcut, because those actions are the system's
+ * plain read and write. Other actions may use a weaker consistency level than the settings specify, so their failures
+ * would say nothing about those settings.
  */
 function drawRequest({ sim, world, dice, clients, servers }: MoveContext): DrawnMove | null {
   const client = world.nodes[world.indexOf[dice.pick(clients)]!]
@@ -230,8 +230,8 @@ export function isReadOrWrite(command: Command): command is Extract<Command, { k
 }
 
 /**
- * True if the client can take a new request. A queued write is not in the history yet, so a second write would reuse
- * its value.
+ * True if the client can take a new request. A queued write is not in the history yet, so a second write would be given
+ * the same value as the queued write.
  */
 function isIdle({ history }: World, client: Node): boolean {
   const last = history.findLast((operation) => operation.client === client.id)

@@ -1,14 +1,14 @@
-// Detects near misses: runs in which a disabled rule changed the behaviour without yet breaking its guarantee.
-// Continuing such a run from that point is more productive than starting over.
+// Detects near misses: runs in which disabling a rule changed the behaviour, but has not yet violated the guarantee
+// that the rule protects. Continuing such a run from the near miss is more productive than starting over.
 
 import { createWorld, type World } from '../../../engine/world.ts'
 import { type Meter, runToHorizon } from './replay.ts'
 import { type Candidate, toSpec, withRulesRestored } from './schedule.ts'
 
 /**
- * Returns the time of a near miss: the first violation of some other guarantee, or else the point where the run
- * diverges from the same run with all rules restored. Returns null if the rules made no difference. `played` is the
- * candidate's finished run.
+ * Returns the time of a near miss: the first violation of a guarantee that the search is not targeting, or else the
+ * point where the run diverges from the same run with all rules restored. Returns null if the rules made no difference.
+ * `played` is the candidate's finished run.
  */
 export function findNearMissUs(candidate: Candidate, played: World, meter: Meter): number | null {
   const [violation] = played.violations

@@ -37,8 +37,8 @@ export function fullHorizonOf({ place, endUs }: Pick<FailingRun, 'place' | 'endU
 
 /**
  * Runs a candidate until its first failure, or returns null if it does not fail. Measuring the outcome is as expensive
- * as simulating many events, so it is measured at growing intervals. From row `exactFrom` on, it is measured after
- * every event.
+ * as simulating many events, so the outcome is measured at growing intervals. From row `exactFrom` on, the outcome is
+ * measured after every event.
  */
 export function runUntilFailure(
   candidate: Candidate,

@@ -10,8 +10,9 @@ import type { FailingRun } from './replay.ts'
 import { type Candidate, toSpec, withRulesRestored } from './schedule.ts'
 
 /**
- * Returns the first event that the two runs describe differently. If they diverge without one, it returns the first
- * event that left a node in a different state or sent something else. Returns null if no rule had an effect.
+ * Returns the first event whose description differs between the run with the rules disabled and the run with the rules
+ * restored. If the runs diverge without such an event, returns the first event that left a node in a different state or
+ * sent different messages. Returns null if no rule had an effect.
  */
 export function findRuleEffect(run: FailingRun): AccountLine | null {
   if (run.document.broken.length === 0) return null

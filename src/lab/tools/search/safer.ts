@@ -29,7 +29,10 @@ export interface SaferCandidate extends Candidate {
   readonly outcome: RunOutcome
 }
 
-/** The second search of one candidate, as plain data, so that any worker can run its attempts. */
+/**
+ * The second search, which verifies one candidate configuration. It is plain data, so that any worker can run its
+ * attempts.
+ */
 export interface Recheck extends Pick<SearchSpace, 'goal' | 'target'> {
   /** The 1-based number of the candidate. */
   readonly candidate: number
@@ -43,9 +46,9 @@ export interface NeededAttempt {
 
 interface SaferStep {
   readonly candidate: number
-  /** The completed share of the candidate's second search. */
+  /** The fraction of the candidate's second search that is complete. */
   readonly share: number
-  /** The attempt whose result must be passed to the generator next, or null if it needs none. */
+  /** The attempt whose result must be passed to the generator next, or null if the generator needs no result. */
   readonly needs: NeededAttempt | null
 }
 
@@ -58,7 +61,10 @@ export type SaferSteps<Result = SaferCandidate | null> = Generator<
   AttemptOutcome | undefined
 >
 
-/** A candidate runs this many times as long as the failing run, because the failure may only be delayed. */
+/**
+ * A candidate configuration is simulated for this multiple of the failing run's duration, because the configuration may
+ * only delay the failure.
+ */
 export const SAFER_TIME_FACTOR = 1.5
 /**
  * The second search's event budget, as a multiple of the events that the first search used. The larger budget exposes
@@ -94,8 +100,8 @@ export function* findSafer(
     const outcome = outcomeIfSafe(candidate, run, meter)
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
-    // A whole-system search only demonstrates why a rule exists, so skip the second search. The number of faults is
-    // unlimited here, and no configuration would pass.
+    // A whole-system search only demonstrates why a rule exists, so skip the second search. A whole-system search has
+    // no limit on the number of faults, so no configuration would pass.
     if (isRestored && space.fixed === null) return { ...candidate, outcome }
     const goal = widenGoal(space.sim, run.failure, isRestored)
     const recheck = { candidate: number, document: candidate.document, target: run.failure.target, goal }
@@ -133,10 +139,12 @@ function* listCandidates(
   const fingerprintOf = (change: RankedChange) =>
     runToHorizon(toCandidate(change), fullHorizonOf(run), meter).fingerprint()
   for (const change of rankChanges(place.sim, settings)) {
-    // The faults exceeded what the protocol tolerates, so a setting that adds no guarantee only shifts the timing.
+    // If a guarantee was violated, the faults exceeded what the protocol tolerates. A setting that adds no guarantee
+    // would then only shift the timing.
     if (run.failure.target === 'guarantee' && change.gains.length === 0) continue
     // If a change alters two settings and one of them alone produces an identical run, try that setting first. A search
-    // cannot decide whether both are needed: R = 2 alone is unsafe, but a search often finds no failure with it.
+    // cannot decide whether both are needed: R = 2 alone is unsafe, but a search often finds no failure with that
+    // setting.
     const whole = change.parts && fingerprintOf(change)
     const half = change.parts?.find((part) => fingerprintOf(part) === whole)
     if (half !== undefined) yield toCandidate(half)
@@ -145,8 +153,8 @@ function* listCandidates(
 }
 
 /**
- * Widens the goal to any guarantee violation and any anomaly of the same kind. A setting can waive a guarantee, in
- * which case the failure shows up only as a client-visible anomaly.
+ * Widens the goal to any guarantee violation and any anomaly of the same kind as the original failure. A setting can
+ * waive a guarantee, in which case the failure shows up only as a client-visible anomaly.
  */
 function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')

@@ -4,7 +4,7 @@
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { type Command, type Intervention, PERSISTENT } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
-import type { WorldSpec } from '../../../engine/world.ts'
+import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { isFault } from '../../explain/impact/isFault.ts'
 import { createGeneratedId } from '../../run/words/actor.ts'
 import type { FaultLimits } from './types.ts'
@@ -20,7 +20,7 @@ export interface Move {
   readonly untilUs: number
   /** The nodes that count as faulty while this step is active. */
   readonly victims: readonly NodeId[]
-  /** How the step was generated, so that the shrinker can repeat it in a simpler run. */
+  /** How the step was generated, so that the shrinker can generate a similar step in a simpler run. */
   readonly origin?: MoveOrigin
 }
 
@@ -114,8 +114,8 @@ export function losesDisk({ command }: Pick<Move, 'command'>): boolean {
 }
 
 /**
- * True if the schedule stays within the fault limits. A node that lost its disk may never catch up, so the limit
- * applies to all disk losses in the run, even if they do not overlap.
+ * True if the schedule stays within the fault limits. A node that lost its disk may never catch up, so all disk losses
+ * in the run count together against `maxFaultyNodes`, even if they do not overlap in time.
  */
 export function isWithinLimits(moves: readonly Move[], { maxFaults, maxFaultyNodes }: FaultLimits): boolean {
   return (

@@ -24,7 +24,7 @@ import { defaultPlaceOf, type SearchSpace } from './space.ts'
 const MAX_REDRAWS = 12
 
 /**
- * Picks the cluster, settings and seed of one run at random. If `chaos` is given, it uses the same settings and
+ * Picks the cluster, settings and seed of one run at random. If `chaos` is given, the run uses the same settings and
  * topologies as `sweep --chaos`, plus any that the fault plan requires.
  */
 export function drawSetup(

@@ -1,6 +1,6 @@
 // Shrinks a failing run until it is short enough to follow. Delta debugging (Zeller and Hildebrandt 2002) removes
 // interventions but leaves the run long, so the shrinker also retries the remaining faults and requests in shorter
-// runs, and varies times and seeds.
+// runs, and varies injection times and seeds.
 
 import { createRandomSource, type RandomSource } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
@@ -114,8 +114,8 @@ export class Shrinker {
   }
 
   /**
-   * Looks for a single fault that causes the same failure in the user's configuration. Removing moves cannot find one
-   * of another kind, and one fault is easier to understand than several, even in a longer run.
+   * Looks for a single fault that causes the same failure in the user's configuration. Removing steps cannot find a
+   * fault of a different kind, and one fault is easier to understand than several, even in a longer run.
    */
   private *trySingleFaults(): Generator<void> {
     const { space, goal, dice, meter } = this
@@ -187,7 +187,10 @@ export class Shrinker {
     )
   }
 
-  /** Generates a new run that injects the same kinds of step after the same triggers, sometimes in a simpler setup. */
+  /**
+   * Generates a new run that injects the same kinds of step as the best run so far, after the same triggers, sometimes
+   * in a simpler setup.
+   */
   private aimAgain(): void {
     const { space, best, dice, meter } = this
     const simpler = dice.unit() < 0.5 ? dice.pick(listSimplerSetups(space, best)) : undefined
@@ -201,7 +204,7 @@ export class Shrinker {
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
-    // Remove unneeded steps before comparing costs, because they can make a shorter run look more expensive.
+    // Remove unneeded steps before comparing costs, because those steps can make a shorter run look more expensive.
     const horizon = { untilUs: run.world.nowUs, maxEvents: run.world.rows + 1 }
     for (let i = (found?.moves.length ?? 0) - 1; found !== null && i >= 0; i--) {
       const fewer = withMoves(

@@ -59,7 +59,7 @@ export interface SearchSpace {
   readonly budget: Budget
 }
 
-/** The search ends once both budgets are exhausted. */
+/** The search ends once both the event budget and the attempt budget are exhausted. */
 export interface Budget {
   readonly events: number
   readonly attempts: number
@@ -171,8 +171,8 @@ function optionsFor(setup: Setup, subject: SearchSubject): SearchOptions {
   const isFixed = 'document' in subject
   const world = runToHorizon({ ...setup, moves: [] }, PROBE, { runs: 0, events: 0 })
   const canDegrade = world.nodes.some((node) => listDegradations(sim, world, node).length > 0)
-  // Few systems are guaranteed to survive disk loss. It is therefore on by default only when the search tests a
-  // disabled rule, because that rule may concern disk loss.
+  // Few systems are guaranteed to survive disk loss. Disk loss is therefore enabled by default only when the search
+  // tests a disabled rule, because that rule may concern disk loss.
   const isAboutRules = !isFixed && (subject.rules ?? []).length > 0
   const kinds = (Object.keys(FAULT_TITLES) as FaultKind[]).filter((id) => id !== 'degrade' || canDegrade)
   return {
@@ -250,7 +250,7 @@ function extractConfiguration(sims: readonly Sim[], given: RunDocument): Setup {
 
 /**
  * Returns a no-op intervention that marks the run as a sandbox. This turns off the scenario's story, which describes
- * different faults.
+ * faults other than those that the search injects.
  */
 function endScript(sim: Sim, settings: Settings): Intervention {
   const { key } = sim.settings[0]!

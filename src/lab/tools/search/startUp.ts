@@ -10,8 +10,9 @@ import { type Setup, toSpec } from './schedule.ts'
 const PROBE = { untilUs: 1000 * MS, maxEvents: 2_000 }
 
 /**
- * Returns the time by which the messages and syncs that follow from booting the servers have finished, plus one hop,
- * because other seeds draw other latencies. Work that a timer starts is not part of start-up.
+ * Returns the time by which the messages and fsyncs caused by booting the servers have finished. A margin of one
+ * message delay plus one fsync (`estimateHopUs`) is added, because other seeds produce different latencies. Work that a
+ * timer starts is not part of start-up.
  */
 export function measureStartUpUs(setup: Setup): number {
   const { everyone, servers } = listNodes(setup.place)

@@ -40,7 +40,10 @@ export interface Tactic {
   readonly requestGapUs: number | null
   readonly maxActive: number
   readonly maxMoves: number
-  /** After this many faults, only requests and operator commands are added, so they all run under the same faults. */
+  /**
+   * After this many faults, only requests and operator commands are added, so all later steps run under the same set of
+   * faults.
+   */
   readonly maxFaults: number
   /** The range of fault durations. If null, a fault lasts until a later fault displaces it. */
   readonly durationUs: readonly [min: number, max: number] | null
@@ -57,7 +60,7 @@ export interface Tactic {
   readonly healsAtEnd: boolean
 }
 
-/** The length of a quiet period that is long enough to check the protocols' liveness guarantees. */
+/** The duration of a quiet period that is long enough to check the protocols' liveness guarantees. */
 const CALM_US = 22 * S
 const CALM_EVENTS = 4000
 const MAX_EVENTS = 200_000
@@ -118,8 +121,8 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
 }
 
 /**
- * Generates a tactic that continues from a near miss. It injects steps for a short time, often of the same kinds as
- * before, and sometimes ends with a long quiet period.
+ * Generates a tactic that continues from a near miss. The tactic injects steps for a short time, often of the same
+ * kinds as the previous tactic (`before`), and sometimes ends with a long quiet period.
  */
 export function drawContinuation(
   space: SearchSpace,
@@ -190,7 +193,10 @@ export function drawFocusedTactic(
   }
 }
 
-/** Draws a tactic with one fault, which usually lasts, followed by as many requests as the tactic adds. */
+/**
+ * Generates a tactic that injects a single fault, which is usually permanent. The number of added requests is not
+ * restricted.
+ */
 export function drawSingleFaultTactic(space: SearchSpace, dice: RandomSource, pace: Pace): Tactic {
   const tactic = drawTactic(space, dice, pace, 0)
   return { ...(dice.unit() < 0.7 ? withLastingFault(tactic, dice, space) : tactic), maxFaults: 1 }
@@ -211,7 +217,10 @@ function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
   }
 }
 
-/** One or two faults that stay long enough for a failover, and for requests on both sides of it. */
+/**
+ * Restricts a tactic to one or two faults that last long enough for a failover, and for requests before and after the
+ * failover.
+ */
 function withLastingFault(tactic: Tactic, dice: RandomSource, { startUpUs }: SearchSpace): Tactic {
   const startUs = Math.max(startUpUs, drawLogUniform(dice, 100 * MS, S))
   return {

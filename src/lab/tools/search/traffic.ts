@@ -1,6 +1,6 @@
 // Adds client traffic to a search, because a run without requests proves nothing. When the workload is off, the search
-// adds single requests, but those cannot form a transaction or fill a cart. Some attempts therefore turn the workload
-// on.
+// adds single requests, but single requests cannot form a transaction or fill a shopping cart. Some attempts therefore
+// turn the workload on.
 
 import { measureOutcome } from '../../../kit/outcome/measure.ts'
 import { startSettings } from '../../../kit/system/worldSpec.ts'

@@ -54,7 +54,6 @@ export interface FaultLimits {
    * links it affects.
    */
   readonly maxFaultyNodes: number
-  /** The maximum number of faults in one run. */
   readonly maxFaults: number
 }
 
@@ -84,7 +83,10 @@ export interface SearchOptions {
 
 export interface SearchProgress {
   readonly phase: 'searching' | 'shrinking' | 'checking'
-  /** From 0 to 1 within the phase, or within one candidate while checking. Any phase can end early. */
+  /**
+   * The completed fraction (0 to 1) of the current phase or, in the checking phase, of the current candidate. Any phase
+   * can end early.
+   */
   readonly share: number
   /** The progress message, such as "120 runs tried" or "Shrinking: 3 interventions, 210 events". */
   readonly text: string
@@ -111,7 +113,9 @@ export interface SettingChange {
   readonly text: string
 }
 
-/** A run with the same seed, faults and requests, in a configuration that was verified not to fail. */
+/**
+ * A run with the same seed, faults and requests as the failing run, in a configuration that was verified not to fail.
+ */
 export interface SaferRun {
   /** A description of the configuration, such as "With the rule restored". */
   readonly title: string
@@ -170,7 +174,6 @@ export interface NothingFound {
   readonly interventions: 0
   readonly events: 0
   readonly tried: SearchEffort
-  /** True if the search was cancelled before its budget ran out. */
   readonly isCancelled: boolean
 }
 

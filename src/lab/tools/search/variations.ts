@@ -182,8 +182,8 @@ function changeOne(run: FailingRun, dice: RandomSource, change: (move: Move) => 
 }
 
 /**
- * Lists simpler-looking variants of a step: never healed, without a target server, or with times rounded to whole
- * milliseconds.
+ * Lists simplified variants of a step: its fault is made permanent, its request loses the explicit target server, or
+ * its start or end time is rounded to a whole millisecond.
  */
 export function listTidierMoves(move: Move): Move[] {
   const [up, down] = [Math.ceil, Math.floor].map(

@@ -21,8 +21,8 @@ export interface Script {
   /** Shown with the last step: "1 acknowledged write lost". */
   readonly verdict: string
   /**
-   * The time of the failure or, in a safer run, the time at which it would have occurred. Most steps cover the events
-   * just before this time.
+   * The time of the failure or, in a safer run, the time at which the failure would have occurred. Most steps cover the
+   * events just before this time.
    */
   readonly focusUs: number
   /** The event at which a disabled rule would have acted. It always gets a step. */
@@ -33,13 +33,13 @@ export interface Script {
 
 const MAX_REPLIES = 6
 /**
- * If a run has more replies than this, the last few are unlikely to be related to the failure, so the story shows no
- * replies.
+ * If a run has more replies than this, the last few replies are unlikely to be related to the failure, so the story
+ * shows no replies.
  */
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
 
-/** Returns a link to `document` with a story that ends at its playhead. */
+/** Returns a link to `document` with a story that ends at the document's playhead. */
 export async function writeWalkthrough(
   candidate: Candidate,
   document: RunDocument,
@@ -75,7 +75,10 @@ export async function writeWalkthrough(
   return writeLink(withStory(document, story, null), [candidate.place.sim])
 }
 
-/** Adds the rule's effect as a step. If its event already has one, the two share a caption. */
+/**
+ * Adds a step for the event at which the disabled rule would have acted. If that event already has a step, the two
+ * captions are merged.
+ */
 function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): AccountLine[] {
   const shared = steps.findLast(({ row }) => row === effect.row)
   const step = { ...effect, text: shared ? `${shared.text} ${effect.text}.` : `${effect.text}.` }

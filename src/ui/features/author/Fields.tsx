@@ -7,11 +7,13 @@ interface InlineTextAreaProps extends Omit<ComponentProps<'textarea'>, 'onChange
   readonly label: string
   readonly value: string
   readonly onChange: (text: string) => void
-  /** If true, Enter inserts a line break. Otherwise it moves to the next text area. */
+  /** If true, Enter inserts a line break. Otherwise Enter moves the focus to the next text area. */
   readonly hasLines?: boolean
 }
 
-/** A text area that grows with its content. An invisible copy of the text behind it sets the height. */
+/**
+ * A text area that grows with its content. An invisible copy of the text, placed behind the text area, sets the height.
+ */
 export function InlineTextArea({
   label,
   onChange,

@@ -11,7 +11,7 @@ import { inTimeOrder, swapSteps, withItem } from './edits.ts'
 import { InlineTextArea, SmallIconButton } from './Fields.tsx'
 import type { Draft } from './useDraft.ts'
 
-/** Replaces the steps and focuses the one at index `focus`. */
+/** Replaces the steps and focuses the step at index `focus`. */
 type Arrange = (title: string, steps: readonly OwnStep[], focus: number) => void
 
 export function StepsEditor({ draft }: { draft: Draft }) {

@@ -41,7 +41,10 @@ export function inTimeOrder(steps: readonly OwnStep[]): readonly OwnStep[] {
   return [...steps].sort((a, b) => a.at.us - b.at.us || a.at.after - b.at.after)
 }
 
-/** Swaps the contents of two steps. The moments stay in place, because steps must remain in time order. */
+/**
+ * Swaps the contents of two steps. Each step keeps its position in the run (`at`), because steps must remain in time
+ * order.
+ */
 export function swapSteps(steps: readonly OwnStep[], a: number, b: number): readonly OwnStep[] {
   if (steps[a] === undefined || steps[b] === undefined) return steps
   return steps.map(({ at }, i) => ({ ...steps[i === a ? b : i === b ? a : i]!, at }))

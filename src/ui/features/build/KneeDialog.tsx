@@ -60,7 +60,7 @@ function Row({ point, maxPerS }: { readonly point: LoadPoint; readonly maxPerS: 
   )
 }
 
-/** Requests one load at a time, so that the table fills in and closing the dialog ends the search. */
+/** Tests one request rate at a time, so that the table fills in gradually and closing the dialog ends the search. */
 function useCapacitySearch() {
   const { lab } = useWorkspace()
   const [points, setPoints] = useState<readonly LoadPoint[]>([])

@@ -6,7 +6,8 @@ import { parseDesign } from '../../../design/legacy/grammar2/parse.ts'
 import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 
 /**
- * Rates are clamped to this value. It is still too high to simulate, so the lab rejects it with its own error message.
+ * Rates are clamped to this value. The clamped rate is still too high to simulate, so the lab rejects it and reports
+ * its usual error message.
  */
 const MAX_TYPED_PER_S = 1_000_000_000
 

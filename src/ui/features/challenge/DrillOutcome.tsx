@@ -1,5 +1,5 @@
 // Shows a drill's result in place of the "What clients saw" panel. That panel's metrics include the warm-up and omit
-// pending requests, so they would differ from the scorecard.
+// pending requests, so those metrics would differ from the scorecard.
 
 import type { RequirementScore } from '../../../kit/challenge/score.ts'
 import { ResultMark } from '../panels/Result.tsx'

@@ -1,4 +1,4 @@
-// A notice above the canvas, shown only while the running design differs from the one that would be graded.
+// A notice above the canvas, shown only while the running design differs from the design that would be graded.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'

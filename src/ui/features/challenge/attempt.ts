@@ -1,4 +1,4 @@
-// The user's progress on a challenge: hints, grading and the last scorecard. It outlives the Design page, so it
+// The user's progress on a challenge: hints, grading and the last scorecard. This state outlives the Design page, so it
 // survives a visit to a drill or the sandbox. The hints and the scorecard also survive a reload.
 
 import { useSyncExternalStore } from 'react'
@@ -74,7 +74,6 @@ export function getAttempt(challenge: string): Attempt {
   return attempts.get(challenge)!
 }
 
-/** Whether there is progress, a scorecard or an error to show. */
 export function useHasGrade(attempt: Attempt | null): boolean {
   return useSyncExternalStore(attempt?.store.subscribe ?? NO_SUBSCRIPTION, () => {
     const { progress, result, error } = attempt?.store.get() ?? {}

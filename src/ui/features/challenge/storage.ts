@@ -34,7 +34,8 @@ function read(key: string): string {
 
 function write(key: string, text: string | null): void {
   try {
-    // Remove the old value first, so that a reload does not restore it if the new value exceeds the storage quota.
+    // Remove the old value first, so that a reload does not restore the old value if the new value exceeds the storage
+    // quota.
     localStorage.removeItem(key)
     if (text !== null) localStorage.setItem(key, text)
   } catch {

@@ -13,7 +13,7 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   const { watch } = requirement
   if (watch === null) return
   player.pause()
-  // Rewind first. When the user returns to the design, its run is replayed up to the saved playhead.
+  // Rewind first, because the design's run is replayed up to the saved playhead when the user returns to the design.
   await lab.seek({ to: 'opening' })
   const design = { link: await linkHere(workspace), kept: toStoredSession(lab.getState()) }
   if (routeOf(location.hash).page === 'lab') await addHistoryEntry(workspace)

@@ -1,4 +1,4 @@
-// The commands that edit a cluster, for its toolbar, its keys and the palette.
+// The commands that edit a cluster, used by the editor's toolbar, keyboard shortcuts and the command palette.
 
 import type { Cluster, NodeKind } from '../../../kit/cluster/cluster.ts'
 import { REGION_SETS } from '../../../kit/cluster/regionSets.ts'
@@ -54,7 +54,7 @@ export function remove(workspace: Workspace, name: string): void {
 
 /**
  * Moves a node to a region, or to a new region if `name` is null. If the cluster has no regions yet, all nodes are
- * moved, because once a cluster has regions, every node must be in one.
+ * moved, because once a cluster has regions, every node must belong to a region.
  */
 export function moveToRegion(workspace: Workspace, id: string, name: string | null): void {
   const { cluster } = sketchOf(workspace.lab)

@@ -20,7 +20,7 @@ export function freeName(cluster: Cluster, prefix: string): string {
   return prefix + n
 }
 
-/** Creates a node without a fixed position, in the region that has the fewest nodes of its kind. */
+/** Creates a node without a fixed position, in the region that has the fewest nodes of the same kind. */
 export function newNode(cluster: Cluster, { name, prefix, most }: NodeKind): ClusterNode {
   const count = (region: string): number =>
     cluster.nodes.filter((node) => node.region === region && node.kind === name).length
@@ -93,7 +93,10 @@ export function renameInCluster({ nodes, regions, distances }: Cluster, from: st
   }
 }
 
-/** Applies a preset. Its nodes are spread over the cluster's regions unless the preset defines its own. */
+/**
+ * Applies a preset. The preset's nodes are spread over the cluster's regions, unless the preset defines its own
+ * regions.
+ */
 export function withPreset(cluster: Cluster, preset: Cluster): Cluster {
   if (preset.regions.length > 0) return preset
   return withNodes(cluster, spreadOver(preset, { ...cluster, id: '', title: '' }).nodes)

@@ -96,7 +96,10 @@ export class Sketch {
     return this.queue
   }
 
-  /** Queues a job. It runs even if the previous job failed, because the lab may have been restarted since. */
+  /**
+   * Queues a job. The job runs even if the previous job failed, because the lab may have been restarted since that
+   * failure.
+   */
   private inTurn(job: () => Promise<void>): Promise<void> {
     this.queue = this.queue.then(job, job)
     return this.queue

@@ -92,7 +92,10 @@ function findProblems(model: DesignModel | null): FlowEditing['problems'] {
   ])
 }
 
-/** Maps an autoscaler to the component it scales, because the design models it as an option of that component. */
+/**
+ * Maps an autoscaler to the component it scales, because the design represents the autoscaler as an option of that
+ * component.
+ */
 function resolveScaler(thing: StageItem, model: DesignModel | null): StageItem {
   const name = thing.kind === 'link' ? thing.a : String(thing.id)
   const isComponent = model?.components.some((component) => component.name === name)

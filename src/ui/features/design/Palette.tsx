@@ -1,5 +1,5 @@
-// The palette of components that can be added. The user drags a component onto the canvas, or clicks it to add it at
-// the selection.
+// The palette of components that can be added. The user drags a component onto the canvas, or clicks a component to
+// attach it to the selected item.
 
 import { type PointerEvent, useRef, useState } from 'react'
 import { type Kind, kindSpecOf } from '../../../design/kinds.ts'

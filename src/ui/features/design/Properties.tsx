@@ -85,7 +85,10 @@ function Panel({ model, selection, brief, isTextOpen }: PanelProps) {
   )
 }
 
-/** Lists the parser's assumptions. The list is expanded while the text panel is open, so that the user notices them. */
+/**
+ * Lists the parser's assumptions. The list is expanded while the text panel is open, so that the user notices the
+ * assumptions.
+ */
 function Assumptions({
   model: { notices },
   isOpen,

@@ -20,7 +20,8 @@ export function TextPanel() {
   return (
     <section className="design-text" aria-label="Text">
       <div className="design-source">
-        {/* A textarea cannot highlight a range, so the highlight is drawn on a copy of the text behind it. */}
+        {/* A textarea cannot highlight a range, so the highlight is drawn on a copy of the text, placed behind the
+            textarea. */}
         <pre aria-hidden translate="no">
           <span>{typed.slice(0, from)}</span>
           {isCurrent && <mark>{typed.slice(from, to) || ' '}</mark>}

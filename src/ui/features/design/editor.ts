@@ -65,7 +65,7 @@ export class Editor {
     this.workspace = workspace
   }
 
-  /** Updates the editor with design changes that were made outside it. */
+  /** Updates the editor with design changes that were made outside the editor. */
   sync(): Promise<unknown> {
     return this.enqueue(async () => {
       if (this.version !== this.findVersion()) this.store.set({ past: [], future: [] })
@@ -105,8 +105,8 @@ export class Editor {
   }
 
   /**
-   * Checks that the text means the same in the latest grammar, which the grader uses. If it does not, shows a notice
-   * and returns false.
+   * Checks that the design's text has the same meaning in the latest grammar, which the grader uses. If the meaning
+   * differs, shows a notice and returns false.
    */
   async checkGrammar(): Promise<boolean> {
     const isOld = await this.enqueue(() => this.needsUpgrade())
@@ -121,7 +121,7 @@ export class Editor {
     if (refusal !== null) this.workspace.view.set({ notice: refusal })
   }
 
-  /** Serializes tasks, so that each edit starts from the result of the previous one. */
+  /** Runs tasks one at a time, so that each edit starts from the result of the previous edit. */
   private enqueue<T>(task: () => Promise<T>): Promise<T> {
     const result = this.queue.then(task).finally(() => {
       this.version = this.findVersion()

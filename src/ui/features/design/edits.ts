@@ -49,7 +49,8 @@ function attach(design: Design, name: string, kind: Kind, target: StageItem | nu
     const isUsers = other.kind === 'users'
     const calls = design.connections.filter(({ from, to }) => (isUsers ? from : to) === other.name)
     if (!isUsers) return insert(design, name, calls, other.name)
-    // A `users` component cannot have callers, so insert the new component in front of its callee instead.
+    // A `users` component cannot have callers, so insert the new component between the `users` component and its callee
+    // instead.
     if (calls.length === 1) return insert(design, name, calls, calls[0]!.to)
   }
   // A database calls nothing, so connect the new component to the database's caller instead.
@@ -89,8 +90,8 @@ export function remove(target: StageItem): Edit {
 }
 
 /**
- * Removes a component. If it has exactly one callee, its callers are reconnected to that callee, so that removal is the
- * inverse of insertion.
+ * Removes a component. If the component has exactly one callee, the component's callers are reconnected to that callee,
+ * so that removal is the inverse of insertion.
  */
 function removeAndBridge(design: Design, name: string): DesignEditResult {
   const { components, connections } = design

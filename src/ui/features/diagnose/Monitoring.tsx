@@ -8,7 +8,6 @@ import { listClientMetrics, listNetworkMetrics, listNodeMetrics, listPeers, type
 
 interface Props {
   readonly evidence: Evidence
-  /** Null until the user has answered. */
   readonly solution: Solution | null
 }
 

@@ -1,5 +1,5 @@
-// The text alternative to the diagram: all of its events in order. The active line is highlighted in the diagram, and
-// Enter moves the playhead there. The list is visible when toggled on or while it has the focus.
+// The text alternative to the diagram: a list of all its events in order. The active event is highlighted in the
+// diagram, and Enter moves the playhead to that event. The list is visible when toggled on or while it has the focus.
 
 import { memo, useState } from 'react'
 import { showCausalChain } from '../../actions/why.ts'
@@ -19,7 +19,7 @@ interface Props {
 export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }: Props) {
   const workspace = useWorkspace()
   const [hasFocus, setHasFocus] = useState(false)
-  // Scrolling to the playhead forces a reflow, so a hidden list does it only while it has the focus.
+  // Scrolling to the playhead forces a reflow, so a hidden list scrolls only while it has the focus.
   const current = useLabPart(({ frame }) => (isShown || hasFocus ? frame.row : -1))
   const { lineAt, want } = useFeed()
   if (rows === 0) return null

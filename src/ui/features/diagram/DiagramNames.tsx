@@ -1,4 +1,4 @@
-// The node names to the left of the diagram's lanes. Pressing one selects the node, as on the stage.
+// The node names to the left of the diagram's lanes. Pressing a name selects the node, as on the stage.
 
 import type { CSSProperties } from 'react'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'

@@ -22,7 +22,6 @@ import './diagram.css'
 /** Width in pixels reserved left of the axis for lane names. */
 const GUTTER: Readonly<Record<PageLayout, number>> = { wide: 62, narrow: 62, phone: 44 }
 
-/** The diagram view, sized to fill its container. */
 export function DiagramView() {
   const workspace = useWorkspace()
   const { lab, player, view } = workspace
@@ -83,8 +82,8 @@ export function DiagramView() {
 }
 
 /**
- * The length of the visible time window (a page), as a multiple of the one-way message latency. It spans a few round
- * trips, so individual messages stay distinguishable.
+ * The duration of the visible time window (a page), as a multiple of the one-way message latency. The window spans a
+ * few round trips, so individual messages stay distinguishable.
  */
 const PAGE = { latencies: 36, minUs: 400_000 }
 

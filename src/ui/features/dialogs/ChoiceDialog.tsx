@@ -1,4 +1,4 @@
-// A dialog for a command that takes a set of nodes: the user selects the nodes, then submits it.
+// A dialog for a command that takes a set of nodes: the user selects the nodes, then submits the command.
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup, Label } from 'react-aria-components'

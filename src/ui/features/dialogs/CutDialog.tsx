@@ -29,7 +29,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
     workspace.view.set({ dialog: null })
     inject(workspace, { kind: 'cut', name, links: cut })
   }
-  // These names are stored in the run. `cutTitle` words them for display.
+  // These partition names are stored in the run. `cutTitle` converts them to display text.
   const name = {
     both: `${formatNameList(chosen)} cut off`,
     out: `${formatNameList(chosen)} not heard`,

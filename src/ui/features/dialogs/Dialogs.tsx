@@ -18,7 +18,7 @@ const useFormDialog = lazyValue(async () => (await import('./FormDialog.tsx')).F
 
 export function Dialogs() {
   const { dialog, isInspecting } = useView()
-  // Most forms are opened from Inspect, so prefetch them while it is active.
+  // Most forms are opened from Inspect, so prefetch the forms while Inspect is open.
   if (dialog === null) return isInspecting && <PrefetchForms />
   return <Boundary what="this dialog">{chooseDialog(dialog)}</Boundary>
 }

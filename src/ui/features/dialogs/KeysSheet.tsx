@@ -58,12 +58,12 @@ function KeyGroup({ title, actions }: { title: string; actions: readonly Action[
   )
 }
 
-/** Returns the first two keys if they fit, otherwise only the first. */
+/** Returns the first two keyboard shortcuts if they fit, otherwise only the first shortcut. */
 function shownKeys(keys: readonly string[]): readonly string[] {
   return keys.join('').length > 12 ? keys.slice(0, 1) : keys.slice(0, 2)
 }
 
-/** Keeps one action per key. If several actions share a key, the first wins. */
+/** Keeps one action per keyboard shortcut. If several actions share a shortcut, the first action wins. */
 function uniqueByKey(actions: readonly Action[]): readonly Action[] {
   const taken = new Set<string>()
   return actions.filter(({ keys }) => {

@@ -127,7 +127,10 @@ function Row({ title, count, of, number, isBroken = false }: RowProps) {
   )
 }
 
-/** Opens a Monte Carlo run by injecting its seed change, which is its only difference from the current run. */
+/**
+ * Opens a Monte Carlo run by injecting its seed change, which is the only difference between that run and the current
+ * run.
+ */
 function OpenButton({ number, label }: { number: number; label: string }) {
   const { lab, view } = useWorkspace()
   const open = () => {

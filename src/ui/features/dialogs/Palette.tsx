@@ -62,14 +62,15 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   const list = useRef<HTMLDivElement>(null)
   const actions = rankActions([...all, ...(more?.(typed) ?? [])], typed, findLesson?.(typed))
   // List one more item per typed character, so that the item count changes. This forces the menu to focus its first
-  // item, which it does only when that item or the count changes.
+  // item, because the menu refocuses only when the first item or the item count changes.
   const listed = isWhole ? actions : actions.slice(0, INITIAL_ITEM_COUNT + typed.length)
   const type = (text: string) => {
     setTyped(text)
     setWhole(false)
     list.current?.scrollTo(0, 0)
   }
-  // Render the full list before the menu handles the key, so that navigation wraps at the real end.
+  // Render the full list before the menu handles the key press, so that keyboard navigation wraps at the end of the
+  // full list.
   const beforeKey = ({ key }: KeyboardEvent) => {
     if (NAVIGATION_KEYS.test(key) && actions.length > INITIAL_ITEM_COUNT) flushSync(() => setWhole(true))
   }

@@ -1,5 +1,5 @@
 // The "Run until" dialog: searches for an event of a given kind, or for a condition on a node's field. Errors appear in
-// the dialog, and a match closes it.
+// the dialog, and a match closes the dialog.
 
 import { useEffect, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'

@@ -21,7 +21,7 @@ export interface FormSpec {
   /** The label of the submit button, as a verb phrase. */
   readonly verb: string
   readonly fields: readonly Field[]
-  /** Adjusts the other fields so that they stay consistent with the changed one. */
+  /** Adjusts the other fields so that they stay consistent with the field that changed. */
   readonly adjust?: (numbers: Numbers, changed: number) => Numbers
   readonly make: (numbers: Numbers) => Command
 }

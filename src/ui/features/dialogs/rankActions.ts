@@ -12,13 +12,12 @@ function searchedText({ full, group, scope = '', id, also = '' }: Action): strin
   return `${full} ${group} ${scope} ${id} ${also}`
 }
 
-/** Normalizes case, accents and apostrophes for matching. */
 function normalizeForSearch(text: string): string {
   return text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
 }
 
 /**
- * Returns the matching actions. Those whose title contains every query word rank first, so "cut n3 off" finds that
+ * Returns the matching actions. Actions whose title contains every query word rank first, so "cut n3 off" finds that
  * exact command.
  */
 export function rankActions(all: readonly Action[], typed: string, lesson?: MainLesson): readonly Action[] {

@@ -19,7 +19,7 @@ export type SearchState =
   | {
       readonly status: 'running' | 'stopping'
       readonly progress: SearchProgress | null
-      /** The shrunk failure, while its safer setting is being checked. */
+      /** The shrunk failure, available while the search is still verifying a safer setting. */
       readonly failure: FailureFound | null
     }
   | { readonly status: 'done'; readonly result: SearchResult; readonly isStopped: boolean }
@@ -31,12 +31,12 @@ interface Search {
   readonly state: SearchState
   /** Stops the search. A result still arrives: a summary of what was tried, or a partly shrunk failure. */
   readonly cancel: () => void
-  /** Lets the check of the safer setting outlive the component, for as long as the replay of `run` stays open. */
+  /** Keeps verifying the safer setting after the component unmounts, for as long as the replay of `run` stays open. */
   readonly continueInReplay: (run: string) => void
 }
 
 interface RunningSearch extends Pick<Search, 'cancel' | 'continueInReplay'> {
-  /** Ends the search, unless it continues in a replay. */
+  /** Ends the search, unless `continueInReplay` has kept it running. */
   readonly release: () => void
 }
 
@@ -125,7 +125,7 @@ function startSearch(
       update({})
     },
     continueInReplay(run) {
-      // The check may have finished while the replay was being opened.
+      // The safer-setting check may have finished while the replay was being opened.
       if (latest.status === 'done') showInReplay(run, latest, stop)
       if (isOver) return
       replayed = run

@@ -10,7 +10,10 @@ import { stem, wordsOf } from '../glossary/tokenize.ts'
 export interface TermMatch {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
-  /** True if the query matched just a search keyword of the term, rather than one of its names or its main lesson. */
+  /**
+   * True if the query matched only a search keyword of the term, rather than one of the term's names or the term's main
+   * lesson.
+   */
   readonly isRelated: boolean
 }
 

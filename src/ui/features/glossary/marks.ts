@@ -9,7 +9,7 @@ export interface Piece {
   readonly term: Term | null
 }
 
-/** The limit per sentence. More underlined terms would make the sentence hard to read. */
+/** The maximum number of underlined terms per sentence. More would make the sentence hard to read. */
 const MAX_MARKED_TERMS = 2
 
 /**

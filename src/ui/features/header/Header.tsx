@@ -32,9 +32,9 @@ interface Props {
   readonly title: ReactNode
   /** Progress text such as "3 of 8". */
   readonly progress?: string | null
-  /** Extra menu entries for the current mode. */
+  /** Extra menu entries for the current workspace mode. */
   readonly menu?: (workspace: Workspace) => readonly Action[]
-  /** Extra buttons for the current mode. */
+  /** Extra buttons for the current workspace mode. */
   readonly children?: ReactNode
 }
 

@@ -55,7 +55,9 @@ function useAutoAdvance(workspace: Workspace, isOn: boolean, row: number): void 
   }, [workspace, isOn, isPlaying, row])
 }
 
-/** Advances one step. Skips the lesson's prediction question, because the home page has already asked its own. */
+/**
+ * Advances one step. Skips the lesson's prediction question, because the home page has already asked its own question.
+ */
 async function advance({ lab, player }: Workspace): Promise<void> {
   if (isQuestionOpen(lab.getState())) await lab.predict('skip')
   player.seek({ by: 'beat', step: 1 })

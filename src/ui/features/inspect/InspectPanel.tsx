@@ -42,7 +42,7 @@ function Columns({ children }: { readonly children: readonly ReactNode[] }) {
   )
 }
 
-/** Gives a figure the height of the drawer, so that its time axis stays in view. */
+/** Gives a figure the height of the drawer, so that the figure's time axis stays in view. */
 function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly maxHeight: number }> }) {
   const box = useRef<HTMLDivElement>(null)
   const { height } = useBox(box)

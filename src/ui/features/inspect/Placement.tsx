@@ -97,7 +97,7 @@ function Figure({ stage, model, shape, isAlone }: FigureProps) {
   )
 }
 
-/** Draws a hypothetical placement. Its nodes are not part of the run, so they have no menu. */
+/** Draws a hypothetical placement. Its nodes are not part of the run, so they have no context menu. */
 function HypotheticalRing({ ring }: { ring: RingPicture }) {
   const model = useModel(ring)
   const [node, setNode] = useState<string | null>(null)

@@ -132,7 +132,7 @@ function summarize({ run, frame, canUndo, scenario, isOwnStory }: LabState): str
 function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
   const withLabels = useNodeLabels()
   const isExperiment = useLabPart(({ run }) => run.experiment !== undefined)
-  // Lesson captions reveal things that a single node cannot know, so they are replaced in a node's local view.
+  // Lesson captions reveal things that a single node cannot know, so the captions are replaced in a node's local view.
   const viewer = useLabPart(({ seen }) => seen?.node ?? null)
   const isTakeaway = phase === 'takeaway' && viewer === null
   const caption = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))

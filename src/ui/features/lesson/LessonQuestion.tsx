@@ -14,7 +14,7 @@ export function LessonQuestion() {
   const [picked, setPicked] = useState<number | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
   // Moving focus off the Next button announces the question to screen readers and stops a repeated Enter from skipping
-  // it.
+  // the question.
   useEffect(() => {
     if (document.hasFocus()) heading.current?.focus({ preventScroll: true })
   }, [])

@@ -9,7 +9,7 @@ const MAX_CAUSES = 5
 export function LessonWhy() {
   const withLabels = useNodeLabels()
   const chain = useChain().lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
-  // Omit the middle of a long causal chain, but keep the root cause: the fault or request that started it.
+  // Omit the middle of a long causal chain, but keep the root cause: the fault or request that started the chain.
   const causes = chain
     .filter(({ isEvidence }, i) => isEvidence || i < MAX_CAUSES - 1 || i === chain.length - 1)
     .reverse()

@@ -14,7 +14,7 @@ export function Tradeoff({ alternative = 0 }: { readonly alternative?: number })
   const [error, setError] = useState<unknown>(null)
   useEffect(() => {
     let isCurrent = true
-    // One seed per request shows the table early, and lets the lab serve other requests in between.
+    // Request one more seed at a time, so that the table appears early and the lab can serve other requests in between.
     const measure = async (seeds: number): Promise<void> => {
       const next = await lab.tradeoff(alternative, seeds)
       if (!isCurrent) return

@@ -1,4 +1,5 @@
-// Builds the text of the badge below the stage. The text must be consistent with the captions and the picture.
+// Builds the text of the badge below the stage. The text must be consistent with the captions and with what the stage
+// shows.
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { pluralize } from '../../../kit/system/words.ts'

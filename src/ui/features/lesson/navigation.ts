@@ -52,8 +52,8 @@ const EFFECTS: Readonly<Record<LessonEffect, (workspace: Workspace) => unknown>>
 }
 
 /**
- * If a fault was injected near the end of the recording, extends the recording to cover its effects. It does so by
- * seeking past those effects and then back.
+ * If a fault was injected near the end of the recording, extends the recording to cover the fault's effects, by seeking
+ * past those effects and then back.
  */
 async function recordExperiment({ lab }: Workspace): Promise<void> {
   const { run, frame } = lab.getState()

@@ -14,7 +14,6 @@ export function ContrastButton() {
   )
 }
 
-/** Shows the original run and the variant side by side at the same time position. */
 export function SideBySideButton() {
   useLab()
   const action = sideBySideAction(useWorkspace())

@@ -1,5 +1,5 @@
 // A virtualized event list that handles up to a million rows. Only visible rows are in the DOM, with their positions
-// exposed through ARIA. Focus stays on the list itself, so scrolling never loses it.
+// exposed through ARIA. Focus stays on the list itself, so focus is never lost during scrolling.
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'

@@ -1,4 +1,4 @@
-// The event feed: a filterable list of all events that keeps the current one in view.
+// The event feed: a filterable list of all events that keeps the current event in view.
 
 import { useEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'

@@ -33,7 +33,10 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldLocatio
   )
 }
 
-/** Maps a displayed index to the real one. A long list shows only its tail, after a "… N before" placeholder. */
+/**
+ * Maps a displayed index to the index in the full list. A long list shows only its tail, after a "… N before"
+ * placeholder.
+ */
 function realListIndex(items: readonly Json[], key: string): number {
   const hidden = /^… (\d+) before$/.exec(String(items[0]))?.[1]
   return Number(key) + (hidden === undefined ? 0 : Number(hidden) - 1)
@@ -71,7 +74,7 @@ function Field({ name, path, json, place }: FieldProps) {
   )
 }
 
-/** Two buttons for a field: "why" finds the event that last set it, and "until" runs until it changes. */
+/** Two buttons for a field: "why" finds the event that last set the field, and "until" runs until the field changes. */
 export function FieldActions({ title, place }: { title: string; place: FieldLocation }) {
   const workspace = useWorkspace()
   const full = `${place.node} ${title}`

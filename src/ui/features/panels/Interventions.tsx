@@ -1,5 +1,5 @@
-// An editable list of the run's interventions, from both the user and the scenario. They can be disabled, retimed,
-// duplicated, reordered or deleted. Editing creates a branch.
+// An editable list of the run's interventions, from both the user and the scenario. Interventions can be disabled,
+// retimed, duplicated, reordered or deleted. Editing creates a branch.
 
 import { type KeyboardEvent, useState } from 'react'
 import { Button, Checkbox, GridList, GridListItem, type Key } from 'react-aria-components'

@@ -18,7 +18,7 @@ const KINDS: readonly (readonly [Kind, string, none: string])[] = [
 
 export function OneRequest() {
   const [kind, setKind] = useState<Kind>('typical')
-  // Once "Newest" has picked a request, keep following that request.
+  // Once the "Newest" option has picked a request, keep following that request.
   const [followed, setFollowed] = useState<number | null>(null)
   const report = useRequest(followed ?? kind)
   const request = report?.request ?? null
@@ -65,7 +65,7 @@ export function OneRequest() {
   )
 }
 
-/** Smaller shares of the total time are negligible and not shown. */
+/** Latency components below this fraction of the total time are negligible and not shown. */
 const MIN_SHARE = 0.001
 
 function Shares({ shares }: { readonly shares: readonly TimeShare[] }) {

@@ -1,4 +1,5 @@
-// The full placement data as tables, including details that the figures omit. Two compared runs share the same rows.
+// The full placement data as tables, including details that the figures omit. When two runs are compared, both appear
+// in the same table rows.
 
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
@@ -76,8 +77,6 @@ function Row({
   )
 }
 
-// Summary of the latest placement change.
-
 function summaryOf(model: RingModel): ReadonlyMap<string, string> {
   const { picture, totals } = model
   const { scheme, change, moved, ideal, isMoving } = picture
@@ -137,7 +136,6 @@ function differingOwnersText(here: RingModel, there: RingModel): string {
 function ownerIn({ picture }: RingModel, node: number | undefined): string {
   return picture.nodes[node ?? -1]?.id ?? 'nobody'
 }
-
 
 function Nodes({ here, there, names }: Props) {
   const { picture, shares, tokens } = here
@@ -264,7 +262,6 @@ function StaleRoutingTables({ model: { picture } }: { model: RingModel }) {
     </Table>
   )
 }
-
 
 function Keys({ here, there, names }: Props) {
   const [isOnlyMoved, setOnlyMoved] = useState(false)

@@ -48,7 +48,6 @@ export function RunComparison() {
   )
 }
 
-/** Sorts the metrics that differ before those that are equal. */
 function sortDifferingFirst(all: Consequences): Consequences {
   const isSame = ({ here, there }: Consequences[number]) => here === there
   return [...all.filter((each) => !isSame(each)), ...all.filter(isSame)]

@@ -132,7 +132,6 @@ function Seed() {
   )
 }
 
-/** Lists what the model simulates, simplifies and omits. */
 function ModelDescription() {
   const { sim, frame } = useLab()
   const parts = [

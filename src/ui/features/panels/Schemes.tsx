@@ -1,5 +1,5 @@
-// Compares all sharding schemes on the same keys and membership change, and draws the selected scheme's placement. It
-// supports more nodes and keys than a simulated run can have.
+// Compares all sharding schemes on the same keys and membership change, and draws the selected scheme's placement. The
+// comparison supports more nodes and keys than a simulated run can have.
 
 import { useState } from 'react'
 import type { PlacingPicture } from '../../../kit/pictures/placement.ts'
@@ -194,8 +194,8 @@ function titlesOf(hasHeir: boolean): readonly string[] {
 }
 
 /**
- * Returns a scheme's table cells. A key's move counts as "unnecessary" if it is between two nodes that neither joined
- * nor left.
+ * Returns a scheme's table cells. A key's move counts as "unnecessary" if neither its old node nor its new node joined
+ * or left.
  */
 function cellsOf(placing: PlacingPicture | undefined): readonly string[] {
   if (placing === undefined) return ['…', '', '', '', '']

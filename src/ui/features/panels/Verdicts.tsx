@@ -85,7 +85,7 @@ interface OperationsProps {
   readonly title: string
   readonly said: readonly OperationRemark[]
   readonly ledger: readonly LedgerLine[]
-  /** If set, the operations are shown as an ordered list starting at this number. */
+  /** If set, the operations are shown as a numbered list that starts at this number. */
   readonly start?: number
   readonly isMisfit?: boolean
 }

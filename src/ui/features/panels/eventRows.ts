@@ -7,7 +7,6 @@ const MAX_HEIGHT_PX = 12_000_000
 const OVERSCAN = 8
 
 export interface RowsInView {
-  /** The height of the scrollable content. */
   readonly heightPx: number
   readonly from: number
   readonly to: number

@@ -1,5 +1,5 @@
 // Shows the first chart of a load simulation in the audience window. Values after the playhead are removed rather than
-// masked, so that neither the lines nor the scale reveal them.
+// masked, so that neither the lines nor the axis scale reveal those values.
 
 import { useMemo } from 'react'
 import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'

@@ -1,5 +1,5 @@
 // The speaker side of a presentation. It sends its state (a cue) to the audience window on every change, and executes
-// that window's navigation commands.
+// navigation commands from the audience window.
 
 import { opened } from '../../state/openLink.ts'
 import { presentationStore } from '../../state/presentation/talk.ts'
@@ -39,8 +39,8 @@ function cueSender(workspace: Workspace, talk: string): () => void {
   const { lab } = workspace
   let run = { content: '', link: '' }
   return function send() {
-    // Send nothing while a story is loading. A link may open at the end of its story, and the audience must not see
-    // that before the story is rewound.
+    // Send nothing while a story is loading. A link may open at the end of its story, and the audience must not see the
+    // ending before the story is rewound.
     if (setListPosition.get().isTurning || opened.get().state === null || lab.getState().isHanded) return
     const content = contentOf(lab.getState())
     if (content !== run.content) {

@@ -2,7 +2,7 @@
 
 import type { Cue } from './cue.ts'
 
-/** A navigation command. Either window can request one, and the speaker's window executes it. */
+/** A navigation command. Either window can request a command, and the speaker's window executes it. */
 export type Move = { readonly kind: 'next' | 'back' } | { readonly kind: 'choose'; readonly option: number }
 
 export type Message = Move | { readonly kind: 'hello' } | { readonly kind: 'cue'; readonly cue: Cue }

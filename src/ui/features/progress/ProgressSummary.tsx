@@ -10,7 +10,7 @@ import { useWorkspace } from '../../state/workspace.ts'
 import { OUTCOME_LABELS, OutcomeMark } from './OutcomeMark.tsx'
 import './progress.css'
 
-/** The maximum size of a progress file. Progress for all lessons takes about 1% of this. */
+/** The maximum size of a progress file. A file with progress for all lessons is about 1% of this size. */
 const MAX_BYTES = 1_000_000
 const OUTCOMES: readonly Outcome[] = ['right', 'wrong', 'played']
 

@@ -1,4 +1,4 @@
-// The progress of a safer-setting check that is still running while its failure is replayed.
+// A progress bar shown during the replay of a failure, while the check of a safer setting is still running.
 
 import { useStore } from '../../base/store.ts'
 import { saferCheck } from '../../state/replay.ts'

@@ -113,7 +113,7 @@ function useStroke(box: RefObject<HTMLElement | null>, actor: Tools): Stroke | n
     },
     move({ x, y }) {
       const { points, nodes, hasBegun } = drag.current
-      // The user has canceled this stroke with Escape.
+      // If drawing has stopped in mid-stroke, the user canceled it with Escape.
       if (hasBegun && !isDrawing()) return setStroke(null)
       points.push({ x, y })
       const side = findSide(points, nodes)

@@ -108,8 +108,8 @@ interface ToolButtonProps {
   readonly Icon: LucideIcon
   readonly isPressed?: boolean
   /**
-   * Disables the button with `aria-disabled` rather than `disabled`, so that it keeps the focus if clicking it causes
-   * it to become disabled.
+   * Disables the button with `aria-disabled` rather than `disabled`, so that a button that becomes disabled when
+   * clicked keeps the focus.
    */
   readonly isDisabled?: boolean
   readonly onPress: () => void

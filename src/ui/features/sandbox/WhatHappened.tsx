@@ -31,7 +31,7 @@ function listLines({ actions, otherHarms = [], miss }: Account): AccountLine[] {
 
 /** Moves to the next or previous line of "What happened". If there is none, moves to the next or previous key event. */
 export async function stepThroughAccount({ lab, player, view }: Workspace, step: 1 | -1): Promise<void> {
-  // A second press during the animation jumps to its end, instead of starting it again.
+  // Pressing Next again during the animation jumps to the end of the animation instead of restarting it.
   if (step === -1 || !player.getPlaying().isOnJourney) player.pause()
   const lines = listLines(
     addDrillResult(await lab.account(), findGradedDrill(view.get().watched, lab.getState())),
@@ -48,7 +48,7 @@ interface Props {
   readonly isDrill: boolean
 }
 
-/** Lines stay listed after a rewind, so that the user can go forward to them again. */
+/** Lines stay listed after a rewind, so that the user can seek forward to their events again. */
 export function WhatHappened(props: Props) {
   const seenUs = useFurthestSeenUs()
   const lines = listLines(props.account)
@@ -64,7 +64,8 @@ interface Rows {
 
 const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: Props & Rows) {
   const list = useRef<HTMLOListElement>(null)
-  // Deliberate extra dependencies: scroll the newest line into view when they change.
+  // Deliberate extra dependencies: scroll the current line into view when the playhead reaches another line or the
+  // number of actions changes.
   useEffect(() => showCurrentLine(list.current!), [rows.reachedRow, account.actions.length])
   return (
     <section className="sandbox-account" aria-labelledby="sandbox-account">
@@ -245,8 +246,8 @@ function Line({ line, time, reachedRow }: { line: AccountLine; time: string; rea
 }
 
 /**
- * The "Why?" button, which explains a consequence. It is always shown on lines that report a failure. Other lines show
- * it only while playback is paused at their event.
+ * The "Why?" button, which explains a consequence. The button is always shown on lines that report a failure. On any
+ * other line, it appears only while playback is paused at that line's event.
  */
 function Why({ row, tone }: Consequence) {
   const { player } = useWorkspace()
@@ -270,7 +271,7 @@ function Why({ row, tone }: Consequence) {
   )
 }
 
-/** Scrolls the line to the top of the list, because its explanation loads later and grows downward. */
+/** Scrolls the line to the top of the list, because the line's explanation loads later and grows downward. */
 function showAtTop(element: HTMLElement | null): (() => void) | undefined {
   if (element === null) return
   const observer = new ResizeObserver(() => element.parentElement?.scrollIntoView({ block: 'start' }))

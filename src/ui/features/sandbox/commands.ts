@@ -1,4 +1,4 @@
-// The sandbox's context menus for nodes, links and messages, and the command that each tool applies to them.
+// The sandbox's context menus for nodes, links and messages, and the command that each tool runs on those targets.
 
 import { split } from '../../../kit/chaos/partitions.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
@@ -48,7 +48,8 @@ export function partitionOf(frame: Frame, side: readonly string[]): Command | nu
 }
 
 /**
- * Lists the menu entries for a node, link or message. For a node, `items` holds the actions that the lab offers for it.
+ * Lists the menu entries for a node, link or message. If the target is a node, `items` holds the actions that the lab
+ * offers for that node.
  */
 export function listChoices(scene: Scene, target: StageItem, items: readonly MenuItem[]): readonly Choice[] {
   if (target.kind === 'link') return linkChoices(scene, target)

@@ -21,7 +21,7 @@ export function useSandboxPicture(): SandboxPicture | null {
     JSON.stringify([scenario.id, line, frame.settings, run.interventions]),
   )
   // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings, and the suggested
-  // comparisons on the faults.
+  // comparisons depend on the faults.
   useEffect(() => void lab.sandbox().then((picture) => setLoaded({ system, picture })), [lab, system, key])
   return loaded?.system === system ? loaded.picture : null
 }

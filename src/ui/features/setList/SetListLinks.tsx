@@ -1,5 +1,5 @@
-// Share links for a set list. The author gets a link of their own and a link for a candidate. A candidate gets a link
-// for sending back all their answers.
+// Shows the share links for a set list. The author gets one link with their notes and one for a candidate. A candidate
+// gets a link for sending back all their answers.
 
 import { useEffect, useState } from 'react'
 import { LinkField } from '../../actions/LinkField.tsx'

@@ -1,5 +1,5 @@
-// Plays through a set list. A candidate's copy of the list accumulates their answers and branches, so that one link
-// contains them all. An author's list is not modified.
+// Plays through a set list. A candidate's copy of the list accumulates the candidate's answers and branches, so that
+// all of them can be sent back in one link. An author's list is not modified.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { StoredSession } from '../../../lab/session/storedSession.ts'

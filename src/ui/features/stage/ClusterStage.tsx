@@ -1,4 +1,4 @@
-// Connects the stage of node cards to the playhead.
+// Renders the cluster's node cards and messages as they are at the playhead.
 
 import { useMemo } from 'react'
 import { overlayClusters } from '../../figures/stage/overlayClusters.ts'

@@ -29,7 +29,6 @@ interface Props {
   readonly ref?: Ref<HTMLDivElement>
   /** The sandbox's active tool, which a figure's styles may depend on. */
   readonly tool?: string
-  /** Content drawn over the figure. */
   readonly children?: ReactNode
 }
 

@@ -1,5 +1,5 @@
-// The clock and timeline of the playback bar. Leaders, user actions and failures are marked on the part that has
-// already been played.
+// The clock and timeline of the playback bar. Leaders, user actions and failures are marked on the part of the timeline
+// that has already been played.
 
 import { type CSSProperties, memo, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'

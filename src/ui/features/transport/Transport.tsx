@@ -1,5 +1,5 @@
 // The transport (playback bar) at the bottom of the workspace. A sandbox gets all controls, a story gets Back and Next
-// around its caption, and a design gets only Play.
+// buttons on either side of the caption, and a design gets only Play.
 
 import { ArrowLeft, ArrowRight, ChevronDown, Pause, Play, Shuffle, StepBack, StepForward } from 'lucide-react'
 import { memo, type ReactNode, type Ref } from 'react'

@@ -20,7 +20,10 @@ export interface TreeRow {
    * history.
    */
   readonly shownX: number | null
-  /** The position of the name and its background box, either beside the line or on top of it. */
+  /**
+   * The position of the branch's name and of its background box, either beside the branch's line or on top of that
+   * line.
+   */
   readonly label: {
     readonly x: number
     readonly isBefore: boolean
@@ -99,7 +102,9 @@ function currentPathOf(branches: readonly BranchPicture[]): Map<string, number |
   return shown
 }
 
-/** Places the label after the line if it fits, otherwise before it, otherwise on top of it. */
+/**
+ * Places the label after the branch's line if there is room, otherwise before the line, otherwise on top of the line.
+ */
 function labelAt(x: number, endX: number, w: number, width: number): TreeRow['label'] {
   if (endX + 8 + w <= width) return { x: endX + 8, isBefore: false, boxX: endX + 5, w: w + 6 }
   if (x >= w + 12) return { x: x - 8, isBefore: true, boxX: x - w - 11, w: w + 6 }

@@ -1,5 +1,5 @@
-// Time-series charts on a shared time axis with the playhead. Clicking seeks to that time. Includes a text summary for
-// screen readers.
+// Time-series charts that share a time axis and a playhead. Clicking a chart seeks to the clicked time. Includes a text
+// summary for screen readers.
 
 import { type ReactNode, useMemo, useRef } from 'react'
 import { Hatched, useHatch } from '../glyphs/Hatch.tsx'
@@ -133,7 +133,6 @@ export function Charts(props: ChartsProps) {
   )
 }
 
-/** The draggable thumb of the scrub bar. */
 function Thumb({ ground: { rows, axisY, width }, moment }: Pick<DrawingProps, 'ground' | 'moment'>) {
   const { needleX: x, values } = moment
   const y = rows[0]?.baseY ?? axisY / 2

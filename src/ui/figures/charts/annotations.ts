@@ -1,4 +1,5 @@
-// Pure layout of the annotations above the charts: fault spans, the recovery deadline, and the marker for missing it.
+// Pure layout of the annotations above the charts: fault spans, the recovery deadline, and the marker for a missed
+// deadline.
 
 import type { ScaleLinear } from 'd3-scale'
 import type { RunInfo } from '../../../lab/run/frame.ts'
@@ -88,7 +89,7 @@ function rowsOf(spans: RunInfo['faultSpans']): readonly number[] {
   })
 }
 
-/** Places each label before its span, or else after it. Omits the label if neither position is free. */
+/** Places each label before its fault's span, or else after the span. Omits the label if neither position is free. */
 function labelsOf(
   faults: readonly { readonly title: string; readonly x: number; readonly w: number }[],
   leftX: number,

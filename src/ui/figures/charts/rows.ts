@@ -20,7 +20,7 @@ export interface ChartRow {
   readonly pxPerUnit: number
   readonly lines: readonly LineView[]
   readonly goalY: number | null
-  /** The width of the goal's label. */
+  /** The width of the label on the chart's goal line. */
   readonly goalW: number
 }
 

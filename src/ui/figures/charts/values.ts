@@ -29,7 +29,7 @@ export function valueText(value: number, unit: TimeChart['unit']): string {
   }
 }
 
-/** Returns the latest sample taken at or before `us`, or null if there is none or it has no value. */
+/** Returns the latest sample taken at or before `us`, or null if there is no such sample or the sample has no value. */
 export function valueAt({ values }: TimeLine, everyUs: number, us: number): number | null {
   return values[Math.floor(us / everyUs) - 1] ?? null
 }

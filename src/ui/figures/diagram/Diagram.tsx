@@ -1,5 +1,5 @@
-// The space-time diagram, drawn on two canvases. The base shows the run and is redrawn when the viewport moves. The
-// overlay shows the playhead and hover highlights.
+// The space-time diagram, drawn on two canvases. The base canvas shows the run and is redrawn when the viewport moves.
+// The overlay canvas shows the playhead and hover highlights.
 
 import { pointer } from 'd3-selection'
 import {
@@ -77,7 +77,7 @@ const FINE_PX = 10
 const COARSE_PX = 22
 const KEY_PAN = 0.12
 const KEY_ZOOM = 0.7
-/** During playback, the viewport scrolls to keep the playhead within this fraction of its width. */
+/** During playback, the viewport scrolls to keep the playhead within this fraction of the viewport's width. */
 const FOLLOW_AT = 0.85
 const MAX_CAUSES = 400
 /** The search for an event's effects looks at most this many events ahead. */
@@ -93,7 +93,7 @@ export function Diagram(props: DiagramProps) {
   const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
   const lit = useMemo(() => (pointed === null ? null : highlightOf(model, pointed)), [model, pointed])
-  // The minimum height for all lanes. If the drawer is shorter than this, it scrolls.
+  // The minimum height needed to show all lanes. A shorter drawer scrolls.
   const minHeight = useMemo(
     () =>
       Math.floor(
@@ -196,7 +196,7 @@ export function Diagram(props: DiagramProps) {
 type Latest = { readonly current: DiagramProps }
 type Drawn = { readonly current: DiagramGeometry | null }
 
-/** Hover highlights an event, a click seeks to it, and a double click asks why it happened. */
+/** Hovering highlights an event, a click seeks to the event, and a double click shows why the event happened. */
 function usePointerHandlers(latest: Latest, drawn: Drawn): DOMAttributes<HTMLElement> {
   const reachPx = useRef(FINE_PX)
   const locate = (event: MouseEvent): Point => {

@@ -18,7 +18,7 @@ import {
 const HUES = 5
 /** The weight of a heartbeat relative to other messages. */
 const HEARTBEAT_WEIGHT = 0.35
-/** Lost-message crosses within one grid cell of this many pixels are merged. */
+/** The X markers of lost messages are merged if they fall in the same grid cell. This is the cell size in pixels. */
 const CROSS_CELL_PX = 6
 
 /**

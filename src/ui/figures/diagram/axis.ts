@@ -24,8 +24,8 @@ function timeAxis({ columns }: Model, { span, perPx }: Scale, about: number): re
 }
 
 /**
- * Events are numbered from 1, as in the clock display. A tick for a hidden or collapsed event is drawn at the column it
- * maps to.
+ * Events are numbered from 1, as in the clock display. A hidden or collapsed event has no column of its own, so its
+ * tick is drawn at the column that it shares.
  */
 function eventAxis({ columns }: Model, scale: Scale, about: number): readonly AxisTick[] {
   const from = scale.rowFrom(0) + 1

@@ -12,8 +12,8 @@ export interface Cone {
   /** For each lane, the first row that happened after the event, or NEVER if none. */
   readonly future: Int32Array
   /**
-   * For each lane, the message sent at its past boundary and the message received at its future boundary, or -1 if
-   * none.
+   * For each lane, the message sent at the lane's `past` row and the message received at the lane's `future` row, or -1
+   * if none.
    */
   readonly carriers: { readonly past: Int32Array; readonly future: Int32Array }
 }
@@ -33,7 +33,7 @@ export function coneOf(columns: RunColumns, row: number): Cone {
 
 /**
  * Computes the causal past by scanning backward from the event. If a message delivery is in the causal past, so are all
- * of the sender's events up to and including the send.
+ * of the sender's events up to and including the one that sent the message.
  */
 function pastOf(columns: RunColumns, row: number) {
   const { rows, messages, nodes } = columns

@@ -1,4 +1,5 @@
-// Draws the lanes: node roles and downtime, client operation bars, and faults as bands and walls.
+// Draws the lanes: node roles and downtime, client operation bars, and faults (as bands along lanes or walls between
+// them).
 
 import { group } from 'd3-array'
 import { type CanvasTheme, crossAt, drawText, drawTextBackground, hatch, type Pen } from '../shared/pen.ts'
@@ -11,7 +12,7 @@ const GAP_HEIGHT = 9
 const WALL_HEIGHT = 8
 const BAND_HEIGHT = 6
 
-/** A client's lane is a hairline, so that its bars stand out. */
+/** A client's lane is a hairline, so that the client's operation bars stand out. */
 export function drawClientLanes(
   pen: Pen,
   look: CanvasTheme,

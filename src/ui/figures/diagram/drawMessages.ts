@@ -1,4 +1,5 @@
-// Draws messages: strokes and ribbons for aggregated ones, and a line with a mark for individual ones.
+// Draws messages. Aggregated messages are strokes and ribbons. An individual message is a line that ends in an icon
+// (its mark).
 
 import { group } from 'd3-array'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
@@ -16,12 +17,12 @@ const MAX_OPACITY = 0.86
 /** The gap in pixels between a lane and the aggregated strokes on either side. */
 const LANE_GAP_PX = 4
 /**
- * Message count thresholds. Marks are drawn large up to MAX_LARGE_MARKS messages, small up to MAX_SMALL_MARKS, and
- * omitted beyond that.
+ * Message count thresholds. Message icons (marks) are drawn large up to MAX_LARGE_MARKS messages, small up to
+ * MAX_SMALL_MARKS, and omitted beyond that.
  */
 const MAX_LARGE_MARKS = 260
 const MAX_SMALL_MARKS = 900
-/** With more lost messages than this, crosses are drawn small and without a halo. */
+/** With more lost messages than this, their X markers are drawn small and without a halo. */
 const MAX_HALOED_CROSSES = 60
 
 const HEARTBEAT = MARKS.indexOf('heartbeat')
@@ -100,7 +101,7 @@ function drawRibbons(pen: Pen, look: CanvasTheme, ribbons: readonly Ribbon[]): v
 }
 
 /**
- * Draws crosses for the aggregated messages that were lost. Called after the other messages are drawn, so that no cross
+ * Draws X markers for the aggregated messages that were lost. Called after the other messages are drawn, so that no X
  * is covered.
  */
 export function drawCrosses(pen: Pen, look: CanvasTheme, { crosses }: Aggregates): void {
@@ -145,7 +146,7 @@ function strokeLines(
   pen.globalAlpha = 1
 }
 
-/** Draws the marks of one hue, batched by kind. */
+/** Draws the message icons (marks) of one hue, batched by kind. */
 function drawMarks(pen: Pen, look: CanvasTheme, lines: Lines, hue: number, r: number): void {
   const own = MARKS.map(() => [] as number[])
   for (let i = 0; i < lines.count; i++)
@@ -250,7 +251,7 @@ function discs(pen: Pen, colour: string, lines: Lines, places: readonly number[]
   pen.globalAlpha = 1
 }
 
-/** Returns the center and direction of a mark whose tip touches the destination lane. */
+/** Returns the center and direction of a message's icon, placed so that the icon's tip touches the destination lane. */
 function tip(lines: Lines, i: number, r: number) {
   const [from, to] = [
     { x: lines.x1[i]!, y: lines.y1[i]! },
@@ -260,7 +261,7 @@ function tip(lines: Lines, i: number, r: number) {
   return { at: { x: to.x - dx * r, y: to.y - dy * r }, dx, dy }
 }
 
-/** Draws a cross where each message was lost. The crosses get a halo if there are few enough of them. */
+/** Draws an X where each message was lost. Each X gets a halo if only a few messages were lost. */
 function drawLost(pen: Pen, look: CanvasTheme, lines: Lines, r: number): void {
   let count = 0
   for (let i = 0; i < lines.count; i++) if (lines.end[i] === WITH_CROSS) count++

@@ -15,13 +15,12 @@ export interface Playhead {
   readonly atUs: number
 }
 
-/** The highlight for the hovered event. */
 export interface EventHighlight {
   readonly cone: Cone
   /** `causes` holds the rows from the event back to its root cause, and `effects` the rows it directly caused. */
   readonly causes: readonly number[]
   readonly effects: readonly number[]
-  /** The id of the hovered message, or -1 if an event is hovered. */
+  /** The id of the hovered message, or -1 if the hovered event is not a message. */
   readonly message: number
 }
 
@@ -75,7 +74,7 @@ function drawHidden(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Ca
     drawText(pen, look, word, from + 10, layout.top + small * (0.9 + i * 1.35), { colour: look.ink3 })
 }
 
-/** Draws the playhead across all lanes, with its time on the axis. */
+/** Draws the playhead across all lanes, and labels it with the current time on the axis. */
 export function drawNeedle(
   pen: Pen,
   { width, layout }: DiagramGeometry,

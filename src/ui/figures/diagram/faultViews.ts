@@ -1,6 +1,6 @@
-// Lays out injected faults. A partition between adjacent lanes is a wall between them, a node fault is a band along its
-// lane, and any other fault is a band above all lanes. A crash or pause gets only a label, because its lane already
-// shows a gap.
+// Lays out injected faults. A partition between adjacent lanes is a wall between those lanes, a node fault is a band
+// along the node's lane, and any other fault is a band above all lanes. A crash or pause gets only a label, because the
+// node's lane already shows a gap.
 
 import type { FaultStretch } from '../../../lab/run/diagram/part.ts'
 import type { FigureSizes } from '../shared/sizes.ts'

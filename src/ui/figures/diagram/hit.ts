@@ -8,7 +8,10 @@ import { laneAt } from './layout.ts'
 import type { Model } from './model.ts'
 
 export interface Hit {
-  /** The event's row. For a message, the row of its delivery or loss, or of its send if it is still in flight. */
+  /**
+   * The event's row. For a message, this is the row where it was delivered or lost, or the row where it was sent if it
+   * is still in flight.
+   */
   readonly row: number
   /** The id of the message that was hit, or -1 for an event. */
   readonly message: number
@@ -17,8 +20,8 @@ export interface Hit {
 }
 
 /**
- * Events count as this many pixels closer than they are, so that they win over the message lines that start or end on
- * them.
+ * Events count as this many pixels closer to the pointer than they are, so that an event takes priority over the
+ * message lines that start or end on it.
  */
 const EVENT_BONUS_PX = 3
 /** The maximum number of rows searched on each side of the pointer. */
@@ -50,7 +53,7 @@ function railHit({ rail, layout }: DiagramGeometry, point: Point): Hit | null {
   return best
 }
 
-/** Returns the event closest in x on the nearest lane. */
+/** Returns the event that is horizontally closest to `point`, on the lane nearest to `point`. */
 function eventHit({ columns }: Model, { scale, layout }: DiagramGeometry, point: Point): Hit | null {
   const lane = laneAt(layout, point.y)
   if (lane === null || columns.rowCount === 0) return null

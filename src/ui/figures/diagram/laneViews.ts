@@ -127,8 +127,8 @@ function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow):
 }
 
 /**
- * Adds labels where they fit: the request before or inside its bar, and the reply after it. An incorrect reply that
- * does not fit goes above the bar.
+ * Adds labels where they fit: the request before or inside the operation's bar, and the reply after the bar. An
+ * incorrect reply that does not fit goes above the bar.
  */
 function addBarLabels(bars: readonly Bar[], { columns }: Model, scale: Scale, sizes: FigureSizes): BarView[] {
   let taken = 0

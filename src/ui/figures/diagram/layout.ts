@@ -11,7 +11,7 @@ export interface Lane {
 }
 
 export interface LaneRow extends Lane {
-  /** The y of the lane's line. The lane extends half of `pitch` above and below it. */
+  /** The y of the lane's line. The lane extends half of `pitch` above and below this line. */
   readonly y: number
   readonly pitch: number
 }
@@ -21,7 +21,7 @@ export interface Layout {
   readonly faultsY: number
   readonly faultPitch: number
   readonly lanes: readonly LaneRow[]
-  /** The y of each node's lane by node index, or NaN if it is hidden. */
+  /** The y of each node's lane by node index, or NaN if the lane is hidden. */
   readonly yOf: Float64Array
   /** The top edge of the lanes. */
   readonly top: number

@@ -1,4 +1,4 @@
-// Draws the legend of an exported diagram, listing only the marks that appear in it.
+// Draws the legend of an exported diagram, listing only the symbols that appear in that diagram.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
@@ -31,7 +31,7 @@ const STYLE_NAMES: Readonly<Record<StretchView['style'], string>> = {
 
 interface Entry {
   readonly name: string
-  /** Draws the sample from (0, 0) to the right. */
+  /** Draws the legend entry's sample symbol, starting at (0, 0) and extending to the right. */
   readonly sample: (pen: Pen, look: CanvasTheme) => void
 }
 

@@ -6,7 +6,10 @@ import { inFlightShare, lostShare } from './messageProgress.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
 
-/** Line endings: the message's mark if delivered, a cross if lost, or nothing if in flight or clipped. */
+/**
+ * How a message's line ends: in the message's icon (mark) if it was delivered, in an X if it was lost, or in nothing if
+ * it is in flight or its line is clipped.
+ */
 export const WITH_MARK = 0
 export const WITH_CROSS = 1
 const WITH_NOTHING = 2

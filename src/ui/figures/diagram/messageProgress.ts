@@ -7,7 +7,7 @@ export function lostShare({ rows, messages }: RunColumns, id: number): number {
   return shareAt(messages.wayUs[id]!, rows.atUs[messages.endRow[id]!]! - rows.atUs[messages.sentRow[id]!]!)
 }
 
-/** Returns the progress of a message that is still in flight at the end of the known run. */
+/** Returns the fraction of its path that an in-flight message has traveled by the end of the known run. */
 export function inFlightShare({ rows, messages, knownUs }: RunColumns, id: number): number {
   return shareAt(messages.wayUs[id]!, knownUs - rows.atUs[messages.sentRow[id]!]!)
 }

@@ -22,7 +22,7 @@ export interface Messages {
   readonly count: number
   /**
    * The individually drawn messages. When messages are aggregated, this holds only those that were sent before the
-   * visible range and are still in flight when it begins.
+   * visible range and are still in flight at the start of that range.
    */
   readonly lines: Lines
   readonly aggregates: Aggregates | null
@@ -45,8 +45,8 @@ export function messagesOf(model: Model, scale: Scale, layout: Layout, mostLines
   const columnPx = slantPx < UPRIGHT_PX ? 1 : ribbonWidth(model, scale)
   const grid = columnsOf(scale, columnPx, placeFrom)
   const aggregates = aggregate(model, layout, grid, slantPx, UPRIGHT_PX)
-  // The first column starts left of the viewport, so it may already include some of these messages. Exclude those, so
-  // that they are not drawn twice.
+  // The first column starts left of the viewport, so it may already include some of the messages in `before`. Exclude
+  // those messages, so that they are not drawn twice.
   const uncounted = before.filter((place) => place < aggregates.from)
   return { count, lines: linesOf(model, scale, layout, uncounted), aggregates }
 }
@@ -58,7 +58,7 @@ export function firstSentFrom({ columns: { messages }, shown }: Model, row: numb
 
 /**
  * Returns the typical horizontal distance from send to arrival, in pixels. It uses the median of a sample, so that a
- * few long-delayed messages do not skew it.
+ * few long-delayed messages do not skew the result.
  */
 function medianSlantOf(
   { columns: { messages }, shown }: Model,

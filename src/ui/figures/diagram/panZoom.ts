@@ -6,7 +6,7 @@ import type { Mode, Scale, Span } from './scale.ts'
 /** The shortest visible span, in microseconds or in events. */
 export const MIN_SPAN: Readonly<Record<Mode, number>> = { time: 20, event: 6 }
 
-/** Pans right by `share` of the viewport's width. */
+/** Pans right by the fraction `share` of the viewport's width. */
 export function panSpan(span: Span, share: number, whole: Span): Span {
   return clampSpan({ from: span.from + lengthOf(span) * share, to: span.to + lengthOf(span) * share }, whole)
 }

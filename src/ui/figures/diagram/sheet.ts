@@ -34,7 +34,7 @@ const MARGIN = 40
 const NAMES = 64
 const HEAD = 84
 const FOOT = 92
-/** The width available for the link's text. A longer link is truncated, but the SVG's hyperlink stays complete. */
+/** The width available for the link's text. Longer text is truncated, but the SVG's hyperlink keeps the full URL. */
 const LINK_PX = SHEET.width - 2 * MARGIN
 
 export function drawSheet(

@@ -1,5 +1,5 @@
 // Assigns events to columns (slots) for the event-mode axis. Hidden events get no slot of their own, and consecutive
-// local events may share one.
+// local events may share a slot.
 
 import { HIDDEN, LOCAL } from './filter.ts'
 

@@ -50,7 +50,7 @@ export class Tallies {
     return this.pairs.length * PER_PAIR
   }
 
-  /** Counts the messages at indexes [from, to) into `into`, overwriting it. */
+  /** Counts the messages at indexes [from, to). The counts overwrite the contents of `into`. */
   between(from: number, to: number, into: Uint32Array): void {
     const first = (from + BLOCK_SIZE - 1) >> BITS
     const last = to >> BITS

@@ -8,11 +8,14 @@ import type { Mode, Span } from './scale.ts'
 export interface Viewport {
   readonly span: () => Span
   readonly whole: () => Span
-  /** Shows a new span immediately, and reports it once movement stops. Null shows the whole run. */
+  /**
+   * Shows a new span immediately, and reports it to the parent once the viewport stops moving. Null shows the whole
+   * run.
+   */
   readonly move: (next: Span | null) => void
   /**
-   * Applies a span from props. If the user has panned or zoomed and that change has not been reported yet, it takes
-   * precedence, unless the axis mode has changed.
+   * Applies a span from props. A pan or zoom that has not been reported to the parent yet takes precedence over this
+   * span, unless the axis mode has changed.
    */
   readonly take: (next: Span | null, whole: Span, mode: Mode) => void
 }
@@ -62,7 +65,8 @@ export function useViewport(
         now.mode = mode
         now.whole = whole
         now.span = span
-        // After a gesture is reported, the same span comes back through props. It is already drawn, so skip the redraw.
+        // A span that was reported to the parent comes back unchanged through props. That span is already drawn, so
+        // skip the redraw.
         if (!isUnchanged) now.onMove()
       },
     }),

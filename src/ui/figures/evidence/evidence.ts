@@ -49,11 +49,11 @@ export interface EvidenceGeometry {
   readonly ticks: readonly (Tick & { readonly x: number })[]
 }
 
-/** The radius of the numbered disc, and its gap from the bar. */
+/** The radius of the numbered disc, and the gap between the disc and the operation's bar. */
 export const DISC = 7.5
 const DISC_GAP = 5
 
-/** The margin before the first and after the last operation, as a fraction of the time between them. */
+/** The margin before the first and after the last operation, as a fraction of the time that the operations span. */
 const MARGIN = 0.09
 
 export function evidenceGeometry(

@@ -6,7 +6,7 @@ import { marksOf } from '../stage/Parts.tsx'
 import '../stage/cards.css'
 
 const FONT_PX = 11
-/** A chip's padding, border and gap. */
+/** The combined width of the padding, border and gap of one entry's chip. */
 const CHIP_EXTRA_PX = 9
 const PADDING_PX = 14
 

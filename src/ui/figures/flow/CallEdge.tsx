@@ -1,4 +1,5 @@
-// Renders a call as a React Flow edge: a traffic stream or a thin line, with its rate and its circuit breaker.
+// Renders a call as a React Flow edge: a traffic stream or a thin line, with the call's request rate and circuit
+// breaker.
 
 import type { Edge, EdgeProps } from '@xyflow/react'
 import { use } from 'react'

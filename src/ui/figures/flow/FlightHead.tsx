@@ -1,4 +1,4 @@
-// A single request in flight: its mark, or the cross where it was lost.
+// Draws the icon of one in-flight message, or an X at the point where the message was lost.
 
 import type { FlightPicture } from '../../../kit/pictures/picture.ts'
 import { useHatch } from '../glyphs/Hatch.tsx'
@@ -54,7 +54,7 @@ export function FlightHead({ view, hands, isSelected }: Props) {
   )
 }
 
-/** A ring around a held message. It is hatched, like every injected fault. */
+/** A ring around a held message. The ring is hatched, like every injected fault. */
 function HeldRing({ radius }: { readonly radius: number }) {
   return (
     <>

@@ -54,7 +54,7 @@ export interface FlowFigureProps extends GestureHandlers {
 }
 
 const STREAM_PX_PER_S = 50
-/** Below this zoom the text is hard to read, so zooming is offered. */
+/** Below this zoom the text is hard to read, so the user is allowed to zoom in. */
 const SMALL_ZOOM = 0.7
 const NODE_TYPES = { component: ComponentNode }
 const EDGE_TYPES = { call: CallEdge }
@@ -64,7 +64,6 @@ const UNLABELED = {
   domAttributes: { 'aria-roledescription': undefined, 'aria-label': undefined },
 } as const
 
-/** The figure, sized to fill its container. */
 export function FlowFigure(props: FlowFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const room = useBox(box)

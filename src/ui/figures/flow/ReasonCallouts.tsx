@@ -1,4 +1,4 @@
-// Callouts that explain each server's state, placed in the free space around its component.
+// Callouts that explain each server's state, placed in the free space around the server's component.
 
 import type { Viewport } from '@xyflow/react'
 import { useMemo } from 'react'

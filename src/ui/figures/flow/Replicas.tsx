@@ -91,7 +91,7 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
   const { node, role, kind, lag, isStale } = replica
   const { components, servers, editing } = useScene()
   const box = servers.get(node)?.box
-  // A running design shows the server's id, because faults and their consequences refer to it.
+  // A running design shows the server's id, because descriptions of faults and their consequences use that id.
   const name = editing ? '' : `${node} `
   const duty = isStale ? 'stale' : role
   const state = box === undefined || box.status === 'up' ? duty : box.status

@@ -1,4 +1,4 @@
-// The card of the selected server. It is not scaled with the figure, so it stays readable in a large design.
+// The card of the selected server. The card is not scaled with the figure, so that it stays readable in a large design.
 
 import type { Viewport } from '@xyflow/react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
@@ -69,7 +69,7 @@ export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClo
   )
 }
 
-/** Places the card near the server, where it overlaps other components the least. */
+/** Places the card near the server, at the position that overlaps other components the least. */
 function placeCard({ width: w, height: h }: Size, server: Box, components: readonly Box[], room: Size): Box {
   const frame = inflateBox({ x: 0, y: 0, w: room.width, h: room.height }, -4)
   const menu = { x: server.x, y: 0, w: MENU_WIDTH_PX, h: room.height }

@@ -1,5 +1,5 @@
-// Lays out link fault marks. A fault that affects a whole route or replication link is drawn on that line. Any other
-// fault gets its own wire between the affected servers.
+// Lays out the markers for link faults. A fault that affects a whole route or replication link is marked on the
+// existing line for that route or link. Any other fault gets its own wire between the affected servers.
 
 import type { FlowDatabase } from '../../../kit/pictures/flowPicture.ts'
 import type { LinkPicture } from '../../../kit/pictures/picture.ts'
@@ -169,8 +169,8 @@ function markInside(
 }
 
 /**
- * Returns a bent wire between two servers. In a ring it bends inward, away from the captions. A manager's wire instead
- * passes outside the replication links.
+ * Returns a bent wire between two servers. In a ring of replicas, the wire bends inward, away from the captions. A wire
+ * to a failover manager instead passes outside the replication links.
  */
 function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Point): [Point, Point, Point] {
   const { form, body, shards } = component
@@ -184,7 +184,7 @@ function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Po
   return [translatePoint(a, direction(a, at), insetPx), at, translatePoint(b, direction(b, at), insetPx)]
 }
 
-/** Places each label as near to its mark as possible without overlapping components or other labels. */
+/** Places each label as near to its fault marker as possible without overlapping components or other labels. */
 function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[], area: Box): FaultMark[] {
   const ground = createLabelSpace(area)
   ground.boxes.push(...components, ...marks.map(({ at }) => boxAt(at, 20, 20)))
@@ -198,8 +198,8 @@ function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[]
       box: clampInto(boxAt(translatePoint(mark.at, offset, 1), w, h), inflateBox(area, -2)),
       is: null,
     }))
-    // The line from a label to its mark must not cross another component, or the label would appear to belong to that
-    // component.
+    // The line from a label to its fault marker must not cross another component, or the label would appear to belong
+    // to that component.
     const others = components.filter((each) => overlap(each, boxAt(mark.at, 2, 2)) === 0)
     const isClear = ({ box }: { box: Box }) =>
       !others.some((each) => meetsBox({ from: mark.at, to: centre(box) }, each))

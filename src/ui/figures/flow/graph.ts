@@ -1,5 +1,5 @@
-// The structure of a design, which is the part of its display data that does not change during a run. The layout
-// depends on nothing else, so no component moves or grows during playback.
+// The structure of a design, which is the part of the design's display data that does not change during a run. The
+// layout depends only on this structure, so no component moves or grows during playback.
 
 import type { BoxShape, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { MapPicture } from '../../../kit/pictures/picture.ts'

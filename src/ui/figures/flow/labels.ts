@@ -24,8 +24,8 @@ export function listServerLines({ box, out, breaker }: ServerView): string[] {
 }
 
 /**
- * Returns two lines of text for a group. The first gives its load ("64% busy, 14 waiting"). The second lists unusual
- * server states ("1 crashed, 2 ejected"), or the group's regions if there are none.
+ * Returns two lines of text for a group. The first line gives the group's load ("64% busy, 14 waiting"). The second
+ * lists unusual server states ("1 crashed, 2 ejected"), or the group's regions if no server is in such a state.
  */
 export function listGroupLines({ servers, shape }: FlowComponent, views: readonly ServerView[]): string[] {
   const up = views.filter(({ box }) => box.status === 'up' && !box.isStandby)

@@ -1,5 +1,5 @@
 // Lays out a design for the available space. Dagre assigns the columns and the positions within them, and spare width
-// goes to the gaps between columns. A vertical layout is the transposed horizontal one.
+// goes to the gaps between columns. A vertical layout is the horizontal layout with x and y swapped.
 
 import { type EdgeLabel, Graph, type GraphLabel, layout, type NodeLabel } from '@dagrejs/dagre'
 import { type Box, centre, type Size } from '../shared/geometry.ts'
@@ -107,7 +107,7 @@ function rank(
   })
   if (nodes.length > 0) layout(graph, { useDynamic: false })
   const xs = [...new Set(nodes.map(({ x }) => x!))].sort((a, b) => a - b)
-  // Dagre places a component's callees in reverse order, so mirror its result.
+  // Dagre places a component's callees in reverse order, so negate the y coordinates that Dagre returns.
   return {
     nodes: nodes.map(({ x, y, width }): Ranked => ({ column: xs.indexOf(x!), y: -y!, width })),
     crossings: edges.map(({ points = [] }) =>

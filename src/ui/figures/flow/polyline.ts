@@ -68,7 +68,7 @@ export interface Spot {
   readonly angle: number
 }
 
-/** Returns the position and angle at a fraction of the length, from 0 (start) to 1 (end). */
+/** Returns the position and angle at a fraction of the polyline's length, from 0 (start) to 1 (end). */
 export function spotAt(way: Polyline, share: number): Spot {
   const { points, lengths } = way
   const goal = Math.max(0, Math.min(1, share)) * lengthOf(way)

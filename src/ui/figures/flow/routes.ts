@@ -14,7 +14,10 @@ export interface Column {
 export interface Route extends FlowCall {
   readonly key: string
   readonly senders: readonly string[]
-  /** The receiving servers: a single server if the callee's servers are drawn separately, otherwise all of them. */
+  /**
+   * The receiving servers. If the callee's servers are drawn separately, this is a single server. Otherwise it is all
+   * of the callee's servers.
+   */
   readonly receivers: readonly string[]
   /** True if this route shows the call's label. Each call has exactly one such route. */
   readonly isMain: boolean
@@ -36,15 +39,15 @@ interface Strand {
   readonly isBackward: boolean
   readonly columns: readonly [number, number]
   readonly boxes: readonly [Box, Box]
-  /** The y in each column, from first to last. */
+  /** The route's y coordinate in each column, from the first column to the last. */
   readonly heights: number[]
 }
 
 const PORT_PITCH_PX = 16
 
 /**
- * Whether a call gets a rate label. Only fallback calls, and calls from a component with several callees, get one. In
- * other cases the caller or callee already shows the rate.
+ * Whether a call gets a rate label. Only fallback calls, and calls from a component with several callees, are labeled.
+ * In other cases the caller or callee already shows the rate.
  */
 export function isLabeled({ from, role }: FlowCall, { calls }: FlowGraph): boolean {
   return role === 'fallback' || calls.filter((call) => call.from === from && call.role === 'call').length > 1
@@ -91,8 +94,8 @@ function listStrands(
   isVertical: boolean,
 ): Strand[] {
   const locate = ({ component }: End, { x, y, w, h }: Box): Box => {
-    // The `users` component is a triangle. Start its wires at its center, hidden behind it, so that they emerge from
-    // its slanted side.
+    // The `users` component is a triangle. Start wires at the triangle's center, hidden behind the shape, so that they
+    // emerge from the slanted side.
     const inset = component.form === 'users' && !isVertical ? w / 2 : 0
     return isVertical
       ? { x: component.y + y, y: component.x + x, w: h, h: w }

@@ -40,7 +40,8 @@ export function measure(component: FlowComponent, { isVertical, isExpanded }: St
     const isRing = isExpanded && shards.length === 1 && shards[0]!.length <= MAX_IN_RING
     const managers = ids.filter((id) => !shards.some((shard) => shard.includes(id)))
     if (!isRing) return measureShards(shards, managers, titlePx)
-    // The label with the failover manager's region shares a line with the title, so add its width.
+    // The label with the failover manager's region shares a line with the title, so add the label's width to the
+    // title's.
     const manager = servers.find(({ id }) => id === managers[0])
     const regionPx = manager ? textWidth(`manager ${describeRegion(manager.region)}`, 12) : 0
     return measureRing(shards[0]!, managers, titlePx + regionPx)
@@ -74,8 +75,8 @@ function frame(form: Shape['form'], w: number, h: number, servers: Placed): Shap
 }
 
 /**
- * Measures a glyph with its caption. To stay clear of the wires, the caption goes below the glyph, or beside it in a
- * vertical layout.
+ * Measures a glyph with its caption. To stay clear of the wires, the caption goes below the glyph in a horizontal
+ * layout, and beside the glyph in a vertical layout.
  */
 function measureGlyph(
   form: Shape['form'],
@@ -119,7 +120,7 @@ function measureSlots(
   )
 }
 
-/** Replicas have fixed positions in a ring, so that replication arrows can start at whichever one is the leader. */
+/** Replicas have fixed positions in a ring, so that replication arrows can start at whichever replica is the leader. */
 function measureRing(ids: readonly string[], managers: readonly string[], titlePx: number): Shape {
   // Each replica has its name and role centered below it.
   const inset = Math.max(48, ...ids.map((id) => Math.ceil(textWidth(`${id} primary`, 12) / 2) + 6))

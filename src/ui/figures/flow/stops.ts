@@ -44,7 +44,10 @@ export function linkOf(route: Route): StageItem {
   return { kind: 'link', a, b, ...(senders.length * receivers.length > 1 && { ends: [senders, receivers] }) }
 }
 
-/** Lists the links from each leader to its followers. Only the ring form has room to draw them. */
+/**
+ * Lists the links from each leader to its followers. Only a database drawn as a ring of replicas has room for these
+ * links.
+ */
 export function listReplicationLinks(
   { name, form }: PlacedComponent,
   databases: readonly FlowDatabase[],

@@ -140,7 +140,7 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
   })
 }
 
-/** A lost message is drawn at the point where it was lost, and a held message at the halfway point. */
+/** A lost message is drawn at the point where it was lost, and a held message stops halfway along its path. */
 function shareOf({ sentUs, arrivesUs, lost, isHeld }: FlightPicture, atUs: number): number {
   const untilUs = Math.min(atUs, lost?.atUs ?? atUs)
   const share = arrivesUs <= sentUs ? 1 : Math.max(0, Math.min(1, (untilUs - sentUs) / (arrivesUs - sentUs)))

@@ -1,5 +1,5 @@
 // SVG fill patterns. Hatching marks an injected fault. Stippling marks locks held by an in-doubt transaction. Patterns
-// need unique ids, so each figure defines its own and provides them by context.
+// need unique ids, so each figure defines its own patterns and provides them through React context.
 
 import { createContext, type ReactNode, useContext, useId } from 'react'
 import type { Hue } from '../../../kit/pictures/picture.ts'

@@ -1,4 +1,5 @@
-// A message's mark, centered on the origin and pointing along the x axis. Its shape indicates the kind of message.
+// Draws a message's icon (its mark), centered on the origin and pointing along the x axis. The icon's shape indicates
+// the kind of message.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { arrowHead, CORNERS, cross, diamond } from './paths.ts'
@@ -26,7 +27,7 @@ export function MessageMark({ mark, radius }: { readonly mark: Mark; readonly ra
   }
 }
 
-/** The cross that marks a lost message. It uses the neutral color, because a loss is not a guarantee violation. */
+/** The X that marks a lost message. The X uses the neutral color, because a loss is not a guarantee violation. */
 export function LostMark({ radius }: { readonly radius: number }) {
   const x = cross(radius * 0.72)
   return (

@@ -1,5 +1,5 @@
-// A node in a thumbnail, centered on the origin. The shape and letter show its role, the hue shows its term, and
-// hatching marks a crash or pause.
+// A node in a thumbnail, centered on the origin. The shape and letter show the node's role, the hue shows the node's
+// term, and hatching marks a crash or pause.
 
 import type { CSSProperties } from 'react'
 import type { Glyph, Hue, NodePicture } from '../../../kit/pictures/picture.ts'

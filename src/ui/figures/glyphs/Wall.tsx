@@ -27,8 +27,8 @@ export function Wall({
 }
 
 /**
- * A one-way partition: a line with teeth on the side whose messages are blocked. If `towards` is 1, that is the +y
- * side.
+ * A one-way partition: a line with teeth on the side whose messages are blocked. If `towards` is 1, the teeth are on
+ * the +y side.
  */
 export function OneWayWall({ length, towards }: { readonly length: number; readonly towards: 1 | -1 }) {
   const pitch = 12

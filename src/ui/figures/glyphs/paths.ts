@@ -1,4 +1,4 @@
-// SVG path data for the marks, parameterized by size. Most are centered on the origin.
+// SVG path data for the icons used in figures, parameterized by size. Most are centered on the origin.
 
 import { px } from '../shared/geometry.ts'
 

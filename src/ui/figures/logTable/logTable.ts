@@ -3,7 +3,6 @@
 import type { CellPicture, TablePicture, TableRowPicture } from '../../../kit/pictures/tablePicture.ts'
 
 export interface CellView {
-  /** The log index of this column. */
   readonly index: number
   readonly cell: CellPicture | null
   readonly classes: string

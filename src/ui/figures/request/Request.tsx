@@ -1,5 +1,5 @@
 // A waterfall chart of one request, with bars for each component. A bar is filled while the request is queued, dashed
-// while it is still queued after the caller gave up, and solid while it is being processed.
+// while the request is still queued after the caller gave up, and solid while the request is being processed.
 
 import { type ReactNode, useRef } from 'react'
 import type { RequestPicture } from '../../../kit/pictures/requestPicture.ts'

@@ -1,5 +1,6 @@
-// Pure geometry of a request's waterfall chart. The first bar shows how long the user waited. Each attempt follows,
-// with one row per component in which the request spent time. The time axis starts when the user issued the request.
+// Pure geometry of a request's waterfall chart. The first bar shows how long the user waited. Below that bar, each
+// attempt has one row per component in which the request spent time. The time axis starts when the user issued the
+// request.
 
 import { scaleLinear } from 'd3-scale'
 import type {
@@ -201,8 +202,8 @@ function barsOf(
 }
 
 /**
- * Returns the row's label: the processing time or the rejection reason. It goes after the last bar, or before it if
- * there is no room.
+ * Returns the row's label: the processing time or the rejection reason. The label goes after the last bar, or before
+ * that bar if there is no room.
  */
 function rowLabelOf(
   { way, works, refusal, times }: Stop,

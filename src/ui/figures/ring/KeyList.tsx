@@ -1,4 +1,5 @@
-// Lists the named keys, each with the nodes that hold it and its owners before the latest change.
+// Lists the keys by name. Each key is shown with the nodes that store it, and with the nodes that owned it before the
+// latest placement change.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { hasNewPrimary, listDots } from './holdings.ts'

@@ -32,8 +32,8 @@ export function NodeBars({ picture }: { readonly picture: RingPicture }) {
 interface BarProps {
   readonly value: number
   /**
-   * The filled part of the bar. The rest is hollow and represents keys that are assigned to the node but not stored on
-   * it.
+   * The length of the filled part of the bar. The hollow remainder represents keys that are assigned to the node but
+   * not stored there.
    */
   readonly filled: number
   readonly max: number

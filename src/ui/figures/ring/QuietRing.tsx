@@ -24,7 +24,7 @@ import './quietRing.css'
 
 interface QuietRingProps {
   readonly model: RingModel
-  /** A small ring has no room for the names of its keys, so they are listed beside it. */
+  /** A small ring has no room for key names, so the names are listed beside the ring. */
   readonly isSmall?: boolean
   /** Called when a node is clicked. Keyboard users reach each node through its card instead. */
   readonly onPress?: ((node: string) => void) | undefined
@@ -33,8 +33,8 @@ interface QuietRingProps {
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  // During a lookup, the lookup's steps replace the placement rule here. When the ring is drawn, the rule's second line
-  // is therefore shown in the notes below the ring, where it stays visible.
+  // This text normally states the placement rule, but a lookup's steps replace it while the lookup runs. So if the ring
+  // is drawn, the rule's second line goes in the notes below the ring, where it stays visible.
   const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">

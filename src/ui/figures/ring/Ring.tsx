@@ -1,5 +1,5 @@
 // The interactive hash ring, drawn on two canvases: a static base, and an overlay of keys that move with simulated
-// time. Arrow keys navigate nodes, tokens and keys, and a caption describes the current one.
+// time. The arrow keys navigate between nodes, tokens and data keys, and a caption describes the highlighted item.
 
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { Measure } from '../../state/view.ts'
@@ -25,7 +25,7 @@ export interface PlacementProps {
   /** The pinned key, which stays highlighted while nothing else is hovered or focused. */
   readonly pinned: string | null
   readonly onPin: (key: string | null) => void
-  /** `nowUs` returns the time to draw, and `onMoment` subscribes to its changes. */
+  /** `nowUs` returns the simulated time to draw, and `onMoment` subscribes to changes of that time. */
   readonly nowUs: () => number
   readonly onMoment: (listener: () => void) => () => void
 }
@@ -94,7 +94,10 @@ interface HighlightCaptionProps {
   readonly hint: string
 }
 
-/** Describes the highlighted item below the figure. A tooltip would not work on projectors and touch screens. */
+/**
+ * The caption below the figure, which describes the highlighted item. A tooltip would not work on projectors and touch
+ * screens.
+ */
 export function HighlightCaption({ model, pointing: { lit }, hint }: HighlightCaptionProps) {
   return (
     <figcaption className="said" data-hint={lit === null || undefined}>

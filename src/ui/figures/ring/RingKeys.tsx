@@ -1,4 +1,5 @@
-// The keys on the ring: a dot per replica in its node's color, and marks for lost or unavailable keys.
+// Draws the keys on the ring: a dot for each replica, in the color of the replica's node, and markers for lost or
+// unavailable keys.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import type { Point } from '../shared/geometry.ts'

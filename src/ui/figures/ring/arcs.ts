@@ -1,5 +1,5 @@
-// Hash ring arithmetic: who owns a position, and which ranges changed owner. Positions run from 0 to 2^32. An arc
-// starts after the previous token and ends at its own, so the first arc wraps around.
+// Hash ring arithmetic: who owns a position, and which ranges changed owner. Positions run from 0 to 2^32. Each token's
+// arc starts just after the previous token and ends at the token itself, so the first arc wraps around.
 
 import type { ArcsPicture } from '../../../kit/pictures/ringPicture.ts'
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
@@ -50,7 +50,6 @@ export function sharesOf(arcs: ArcsPicture, nodes: number): readonly number[] {
   return shares
 }
 
-/** Returns each node's number of tokens. */
 export function tokensOf({ owner }: ArcsPicture, nodes: number): readonly number[] {
   const tokens = new Array<number>(nodes).fill(0)
   for (let i = 0; i < owner.length; i++) tokens[owner[i]!]!++

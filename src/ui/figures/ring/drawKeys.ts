@@ -103,7 +103,7 @@ function drawReplicaPath(
   pen.fill()
 }
 
-/** Returns the midpoint of a bar's outer end. */
+/** Returns the midpoint of a load bar's outer end. */
 function endOf({ end, from, until }: BarMark, centre: Point): Point {
   return onCircle(centre, end, (from + until) / 2)
 }

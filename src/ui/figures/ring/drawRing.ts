@@ -42,8 +42,6 @@ function drawRim(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void {
   pen.stroke()
 }
 
-// The band of arcs.
-
 function drawBand(
   pen: Pen,
   model: RingModel,
@@ -140,8 +138,6 @@ function columns(
   pen.stroke()
 }
 
-// Ranges that changed owner.
-
 function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, look: CanvasTheme): void {
   const { rim, rimWidth, outer } = geometry.radii
   for (const { moved, from, until } of geometry.rim ?? []) {
@@ -204,8 +200,6 @@ function drawQuarters(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void
     drawText(pen, look, text, at.x, at.y, { colour: look.ink3, align: 'center' })
   })
 }
-
-// Load bars.
 
 function drawBar(
   pen: Pen,

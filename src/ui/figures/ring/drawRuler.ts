@@ -109,8 +109,6 @@ function drawTicks(
   }
 }
 
-// Keys at the current time.
-
 export function drawRulerKeys(
   pen: Pen,
   model: RingModel,
@@ -156,7 +154,6 @@ function drawKey(
   pen.stroke()
 }
 
-/** Draws the trail of a moved key. */
 function drawTrail(pen: Pen, x: number, from: number, to: number, colour: string): void {
   pen.beginPath()
   pen.moveTo(x, from)

@@ -1,5 +1,5 @@
-// Shows where keys are actually stored, which may differ from where the cluster map assigns them. Provides each key's
-// dots and the summary text.
+// Shows where keys are actually stored, which may differ from where the cluster map assigns them. Provides the summary
+// text, and the dots that represent each key's copies.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/ringPicture.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -15,7 +15,7 @@ export interface KeyDot {
 
 /**
  * Returns one dot per copy of the key, starting with the dot nearest the ring. The order is: owners that store the key,
- * other nodes that store it, and owners that do not have it.
+ * other nodes that store the key, and owners that do not have the key.
  */
 export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
   const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
@@ -28,8 +28,8 @@ export function hasNewPrimary(picture: RingPicture, { owners, ownersBefore }: Ri
 }
 
 /**
- * Returns the keys to list in the table under the ring. With replication, that is every key. Without replication, it is
- * only the keys that moved in the latest change.
+ * Returns the keys to list in the table under the ring. With replication, every key is listed. Without replication,
+ * only the keys that moved in the latest placement change are listed.
  */
 export function listTableKeys(picture: RingPicture): readonly RingKeyPicture[] {
   if (!hasNamedKeys(picture)) return []

@@ -31,9 +31,9 @@ export interface KeyMark {
   readonly key: number
   readonly angle: number
   readonly radius: number
-  /** The index of the node whose hue the mark uses, or null for a key that is not moving. */
+  /** The index of the node whose hue is used to draw this key, or null for a key that is not moving. */
   readonly whose: number | null
-  /** True if one of the key's owners has not received it yet. */
+  /** True if one of the key's owners has not received the key yet. */
   readonly isAwaited: boolean
 }
 
@@ -52,7 +52,7 @@ export interface KeyMarks {
   readonly most: number
 }
 
-/** The circumference in pixels that each key needs to be drawn individually. */
+/** The length of ring circumference, in pixels, that each key needs in order to be drawn individually. */
 const KEY_PX = 4
 const PILE_PX = 3
 

@@ -7,7 +7,7 @@ import { arcAt, type MovedArc, movedArcs, sharesOf, tokensOf } from './arcs.ts'
 interface KeyState {
   /** True if the key's primary owner changed. */
   readonly isMoved: boolean
-  /** True if one of the key's owners has not received it yet. */
+  /** True if one of the key's owners has not received the key yet. */
   readonly isAwaited: boolean
 }
 
@@ -15,7 +15,7 @@ interface Totals {
   readonly keys: number
   /** The number of keys that got a new primary owner in the latest placement change. */
   readonly moved: number
-  /** The number of copies that the change requires, and the number made so far. */
+  /** The number of key copies that the latest placement change requires, and the number made so far. */
   readonly copies: number
   readonly made: number
   /** `copies` and `made` in bytes, or null if the system transfers no data. */
@@ -77,7 +77,7 @@ export function measureValueOf(node: RingNodePicture, measure: Measure): number 
   return node[measure]
 }
 
-/** Returns each node's weighted fair share of the total. Non-members get 0. */
+/** Returns each node's fair share of the total for `measure`, in proportion to the node's weight. Non-members get 0. */
 export function fairShares({ nodes }: RingPicture, measure: Measure): readonly number[] {
   const total = nodes.reduce((sum, node) => sum + measureValueOf(node, measure), 0)
   const weights = nodes.reduce((sum, { isMember, weight }) => sum + (isMember ? weight : 0), 0)

@@ -1,5 +1,5 @@
-// Decides whether a ring has few enough keys to show their names. The stage's legend needs this before the ring's code
-// is loaded.
+// Decides whether a ring has few enough keys to show their names. The stage's legend needs this check before the ring's
+// code is loaded.
 
 import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
 

@@ -1,4 +1,4 @@
-// The color of a node on the ring, on its bars and on its card.
+// The color of a node, used on the ring, on the node's load bars and on its card.
 
 import type { ClusterPicture, Hue, NodePicture } from '../../../kit/pictures/picture.ts'
 import type { RingPicture } from '../../../kit/pictures/ringPicture.ts'
@@ -11,8 +11,8 @@ function hueAt(index: number): number {
 }
 
 /**
- * Data attributes for quietRing.css. When the hues run out, they repeat in a different shade. A crashed node has no
- * hue.
+ * Returns a node's color as data attributes for quietRing.css. If there are more nodes than hues, the hues repeat in a
+ * different shade. A crashed node has no hue.
  */
 export function colorOf({ nodes }: RingPicture, index: number) {
   return nodes[index]!.isUp

@@ -12,7 +12,7 @@ const MIN_LABELED_PX = 180
 
 interface Badge {
   readonly node: number
-  /** The token's ring position. The badge may be shifted from it to avoid its neighbors. */
+  /** The token's ring position. The badge may be shifted away from this position to avoid neighboring badges. */
   readonly at: number
   readonly center: Point
 }
@@ -74,7 +74,7 @@ export function quietGeometry(
   return { radius, labelPx, dots, ...placeBadges(arcs, radius, nodeRadius, clearancePx) }
 }
 
-/** Virtual nodes are drawn `clearancePx` inside the ring, so that they do not cover any keys. */
+/** Virtual nodes are drawn `clearancePx` pixels inside the ring, so that they do not cover any keys. */
 function placeBadges(
   arcs: ArcsPicture,
   radius: number,
@@ -93,7 +93,7 @@ function placeBadges(
 
 type Token = Omit<Badge, 'center'>
 
-/** Pushes neighbors apart along the circle until they no longer overlap. */
+/** Pushes neighboring badges apart along the circle until they no longer overlap. */
 function spread(tokens: readonly Token[], radius: number, badgeRadius: number): Badge[] {
   const { length } = tokens
   const gap = CIRCLE * Math.min(1 / length, Math.asin(Math.min(1, (badgeRadius + 1) / radius)) / Math.PI)

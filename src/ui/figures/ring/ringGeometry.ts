@@ -50,7 +50,10 @@ export interface BarMark {
   readonly node: number
   readonly from: number
   readonly until: number
-  /** The radii of the current value, the previous value and the fair share. The last two are null if not drawn. */
+  /**
+   * The distance from the center to the end of the bar, to the previous value and to the fair share. `before` and
+   * `fair` are null if they are not drawn.
+   */
   readonly end: number
   readonly before: number | null
   readonly fair: number | null
@@ -118,7 +121,7 @@ function circumference({ outer, inner }: Radii): number {
 /** Margins around the ring. Only the side margins are wide enough for rim labels. */
 const BESIDE_PX = 84
 const ABOVE_PX = 22
-/** Below this size, the ring uses a minimal margin. */
+/** If the figure's width or height is below this size, the ring uses a minimal margin. */
 const SMALL_PX = 300
 const SMALL_MARGIN_PX = 10
 

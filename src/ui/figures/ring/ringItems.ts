@@ -105,8 +105,6 @@ function firstPointOf({ picture: { arcs } }: RingModel, node: number): number {
   return i < 0 ? 0 : arcs!.until[i]!
 }
 
-// Text descriptions.
-
 /** Formats a position as a fraction of the ring, e.g. "0.371". */
 export function placeText(at: number): string {
   return (Math.floor((at / CIRCLE) * 1000) / 1000).toFixed(3)

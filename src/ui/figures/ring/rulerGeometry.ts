@@ -75,8 +75,6 @@ export function rowY({ rowH }: RulerGeometry, strip: Strip, node: number): numbe
   return strip.y + (node + 0.5) * rowH
 }
 
-// Builds the strip that orders keys by hash.
-
 function hashStrip({ picture }: RingModel, width: number, y: number): Strip {
   const x = scaleLinear([0, CIRCLE], [0, width])
   return {
@@ -99,7 +97,7 @@ function arcSegments({ arcs, nodes }: RingPicture, width: number): readonly Segm
   return segments
 }
 
-/** Bins arcs by pixel, giving each node's share of each pixel. */
+/** Bins arcs by pixel, giving the fraction of each pixel that each node owns. */
 function binnedSegments(
   { arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>,
   count: number,

@@ -7,7 +7,7 @@ import { planStage } from '../stage/plan.ts'
 import { hasNamedKeys } from './namedKeys.ts'
 import { isRebalance } from './quietGeometry.ts'
 
-/** `single` shows either the ring or the cards, with a switch. */
+/** `single` shows either the ring or the cards, with a control to switch between them. */
 export type RingLayout =
   | { readonly kind: 'beside' | 'above'; readonly ringPx: number }
   | { readonly kind: 'single' }
@@ -36,7 +36,7 @@ export function chooseRingLayout(
       ? { kind: 'single' }
       : { kind: 'above', ringPx: Math.round(height * ABOVE_SHARE) }
   }
-  // Without named keys, load bars go beside the ring, which then needs more width.
+  // If there are too many keys to name, load bars go beside the ring, so the ring's pane needs more width.
   const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
   const widePx = Math.round(Math.max(RING_WIDTH.minPx, Math.min(width * RING_WIDTH.share, usefulPx)))
   if (!isNamed) return { kind: 'beside', ringPx: widePx }

@@ -110,8 +110,8 @@ function fits(chart: ChartPicture, width: number, place: Place, sizes: FigureSiz
 }
 
 /**
- * Routes an arrow out of one state, along its level, and into the other. Incoming and outgoing arrows attach at
- * different points.
+ * Routes an arrow out of its source state, horizontally along its assigned level, and into its target state. Incoming
+ * and outgoing arrows attach at different points.
  */
 function arrowOf(
   arrow: Arrow,

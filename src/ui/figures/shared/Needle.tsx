@@ -1,4 +1,4 @@
-// The playhead needle, with its time under the axis.
+// Draws the playhead as a vertical line (the needle), with the current time under the axis.
 
 import { px } from './geometry.ts'
 import type { FigureSizes } from './sizes.ts'

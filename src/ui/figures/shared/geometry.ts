@@ -30,7 +30,7 @@ export function distance(a: Point, b: Point): number {
   return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
 }
 
-/** Interpolates linearly from `a` (share 0) to `b` (share 1). */
+/** Interpolates linearly from `a` (when `share` is 0) to `b` (when `share` is 1). */
 export function lerpPoint(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }

@@ -43,7 +43,7 @@ export interface Choice<T> {
   readonly is: T
 }
 
-/** Returns the lowest-cost choice, preferring earlier ones, or null if there are none. */
+/** Returns the lowest-cost choice, preferring choices earlier in the list. Returns null if the list is empty. */
 export function pickCheapest<T>(
   ground: LabelSpace,
   choices: readonly Choice<T>[],

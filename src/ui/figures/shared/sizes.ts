@@ -16,7 +16,7 @@ export interface FigureSizes {
   readonly clientRow: number
   /** The minimum height of a click target, larger on touch screens. */
   readonly hit: number
-  /** The standard stroke width. Marks scale with it. */
+  /** The standard stroke width. Icons scale with this width. */
   readonly line: number
 }
 

@@ -59,7 +59,10 @@ function describeAge(ageUs: number): string {
   return ageUs < 50_000 ? 'Just now:' : `${(ageUs / 1e6).toFixed(1)} s ago:`
 }
 
-/** A word joiner stops a line from breaking inside "db-2" or "−$500", and a no-break space inside "3.5 s". */
+/**
+ * A word joiner prevents a line break inside "db-2" or "−$500", and a no-break space prevents a line break inside "3.5
+ * s".
+ */
 function keepWordsWhole(text: string): string {
   const words = splitWords(text).map((word) => word.replaceAll(' ', '\u00a0'))
   return words.join(' ').replace(/[-−+](?=[\d$])/g, '$&\u2060')

@@ -5,7 +5,7 @@ import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../..
 import { usePageLayout } from '../../base/usePageLayout.ts'
 import { marksOf } from './Parts.tsx'
 
-/** The open system's legend, whose words the cards' accessible names use. */
+/** The legend of the open system. The cards use the legend's wording in their accessible names. */
 export const LegendContext = createContext<LegendTexts | null>(null)
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [

@@ -17,7 +17,7 @@ import { contentWidth } from './cardSize.ts'
 import { MomentContext } from './moment.ts'
 
 const FONT_PX = 12
-/** A chip's padding, border and gap. */
+/** The combined width of the padding, border and gap of one value's chip. */
 const CHIP_EXTRA_PX = 13
 const MORE_PX = 28
 

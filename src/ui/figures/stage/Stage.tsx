@@ -32,7 +32,6 @@ export interface StageProps extends GestureHandlers {
   readonly onHeal?: ((fault: string) => void) | undefined
 }
 
-/** The stage, sized to fill its parent. */
 export function Stage({ atUs, isStill = false, ...props }: StageProps) {
   const { cluster } = props
   const box = useRef<HTMLDivElement>(null)

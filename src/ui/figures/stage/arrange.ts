@@ -98,7 +98,7 @@ function groupedOrder({ kinds, partitions, regions }: LayoutProblem): number[] {
 
 /**
  * Returns an extra starting order for the optimizer, with both clients in the first row or column of cards. That row or
- * column may fit only because client cards are narrow, and pairwise swaps would not find this order.
+ * column may fit on the stage only because client cards are narrow, and pairwise swaps would not find this order.
  */
 function withClientsAtEnds(
   nodes: readonly number[],

@@ -1,5 +1,5 @@
-// Chooses which callouts to show beside the cards, and places them. They use only free space, so cards never move for
-// them.
+// Chooses which callouts to show beside the cards, and places them. Callouts use only free space, so cards never move
+// to make room for a callout.
 
 import { cross, least, range, sort, sum } from 'd3-array'
 import type { ClusterPicture, Decision, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -28,7 +28,10 @@ export interface Callout {
    */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
-  /** The tail from the card to the box. Empty if they are far apart, because a long line would look like a link. */
+  /**
+   * The speech-bubble tail from the card to the callout's box. Empty if the card and the box are far apart, because a
+   * long line would look like a network link.
+   */
   readonly stem: readonly Point[]
 }
 
@@ -37,7 +40,7 @@ interface Surroundings {
   readonly cards: ReadonlyMap<string, Box>
   readonly stage: Box
   readonly reserved: readonly Box[]
-  /** The routes of the links. A callout covers them only if there is no other room. */
+  /** The routes of the links. A callout covers a link only if there is no other room. */
   readonly routes: readonly Route[]
   /** Message arrows. Pass none during playback, or the callouts would move with every message. */
   readonly arrows?: readonly Route[]
@@ -146,7 +149,7 @@ interface Spot extends Omit<Callout, 'node' | 'title'> {
 
 /**
  * Places one callout, or returns null if there is no room. To cover fewer links, the callout may be moved away from its
- * card, or its older line of text may be dropped.
+ * card, or the older of its two lines of text may be dropped.
  */
 function place(
   node: NodePicture,
@@ -240,7 +243,10 @@ export function splitWords(text: string): string[] {
   return text.split(/ (?!(?:ms|s|req\/s)(?![\w’]))/)
 }
 
-/** A decision is shown with its age, so a time in its sentence counts back from then and not from now. */
+/**
+ * Replaces "ago" with "earlier". A decision is shown with its age, so a duration in the decision's text is relative to
+ * the time of the decision, not to the current time.
+ */
 export function inThePast(text: string): string {
   return text.replace(/\bago\b/g, 'earlier')
 }

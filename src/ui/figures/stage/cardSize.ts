@@ -24,7 +24,7 @@ const FRAME_HEIGHT = 54
 const LINE_HEIGHT = { log: 42, title: 17, row: 21, text: 18 }
 const PADDING_X = 20
 const MAX_DISCARDED = 2
-/** How far the tags on a card's top edge reach above it. */
+/** How far the tags on a card's top edge extend above the card. */
 export const TAG_OVERHANG_PX = 12
 
 export function contentWidth(density: Density): number {
@@ -37,8 +37,8 @@ export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
 }
 
 /**
- * Returns the tags on a card's top edge: the node's faults, and the log entries it just discarded. Each is an empty
- * string if there are none.
+ * Returns the two tags on a card's top edge: the node's faults, and the log entries that the node just discarded. A tag
+ * with nothing to show is an empty string.
  */
 export function describeTags({ status, badges, parts = [] }: NodePicture) {
   const entries = parts.flatMap((part) => (part.kind === 'log' ? (part.discarded ?? []) : []))

@@ -20,7 +20,7 @@ export const COMFORTABLE_GAP: Size = { width: 130, height: 72 }
 const MAX_GAP: Size = { width: 250, height: 330 }
 const MAX_BOW_PX = 110
 
-/** A card's size, measured along and across its line. */
+/** A card's size, measured along and across the row or column that contains the card. */
 interface Extent {
   readonly along: number
   readonly across: number
@@ -38,7 +38,7 @@ function splitLines({ counts, order }: Arrangement): number[][] {
   })
 }
 
-/** The size of the whole arrangement with this gap between cards. */
+/** Returns the size of the whole arrangement, with a gap of `gapSize` between cards. */
 export function measure(arrangement: Arrangement, sizes: readonly Size[], gapSize: Size): Size {
   const gap = extentOf(gapSize, arrangement)
   let along = 0
@@ -72,8 +72,8 @@ export function placeCards(arrangement: Arrangement, sizes: readonly Size[], are
       room.along,
       isInset,
     )
-    // Curve a long row or column toward the middle, so that the link between its two end cards does not cross the cards
-    // between them.
+    // Curve a long row or column toward the middle of the stage, so that the link between the two end cards does not
+    // cross the other cards in that row or column.
     const bow = line.length < 3 ? 0 : Math.max(0, Math.min(MAX_BOW_PX, spare)) * (i === 0 ? 1 : -1)
     line.forEach((node, j) => {
       const along = middles[j]!

@@ -17,7 +17,10 @@ import { findCrossing, pointAt, type Route, touches } from './routes.ts'
 export interface Label {
   readonly text: string
   readonly box: Box
-  /** The point on the route that the label refers to. A label placed beside the route is connected to it by a line. */
+  /**
+   * The point on the route that the label refers to. If the label is placed beside the route, a line connects the label
+   * to this point.
+   */
   readonly anchor: Point
 }
 
@@ -55,7 +58,7 @@ const MAX_SHORT_TIE_PX = 26
 /** The cost of placing a label far from its anchor. For comparison, covering another route costs 1. */
 const LONG_TIE_COST = 1.5
 
-/** Labels avoid the other `routes`, because a label on another route would appear to belong to it. */
+/** Labels avoid the other `routes`, because a label that covers another route would appear to belong to that route. */
 export function createLabeler(
   cards: readonly Box[],
   stage: Box,

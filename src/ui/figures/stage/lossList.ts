@@ -19,7 +19,7 @@ export interface LossList {
 
 type Placed = Omit<LossList, 'omitted'>
 
-/** The widths to try. Even the narrowest has room for the title. */
+/** The list widths to try. Even the narrowest has room for the list's title. */
 const WIDTHS_PX = [400, 300, 230, 180]
 const PADDING_PX = 16
 const COST = { arrow: 200, link: 25, line: 150, height: 0.3, edge: 0.1 }

@@ -1,5 +1,5 @@
-// The simulated time that the stage draws. Only timers, callouts and messages read it, so playback re-renders nothing
-// else between events.
+// The simulated time that the stage draws. Only timers, callouts and messages read this time, so playback re-renders
+// nothing else between events.
 
 import { createContext } from 'react'
 import type { FlightPicture } from '../../../kit/pictures/picture.ts'

@@ -28,7 +28,10 @@ const ENCLOSURE_PADDINGS_PX = [48, 36, 26, 17]
 const MIN_PADDING_PX = 9
 const FAR_PX = 10_000
 
-/** Returns a straight line that separates the two groups, or null if there is none. It extends far beyond the stage. */
+/**
+ * Returns a straight line that separates the two groups, or null if there is none. The line extends far beyond the
+ * stage.
+ */
 export function findDivider(a: readonly Box[], b: readonly Box[]): Segment | null {
   for (const direction of DIRECTIONS) {
     const [one, other] = [project(a, direction), project(b, direction)]

@@ -19,7 +19,7 @@ export interface WallView {
 export interface RegionView {
   readonly name: string
   readonly outline: readonly Point[]
-  /** The box of the region's name, at the left end of its top edge. */
+  /** The box of the region's name, at the left end of the region's top edge. */
   readonly label: Box
 }
 
@@ -86,8 +86,8 @@ export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan)
 }
 
 /**
- * Whether a cut can be drawn as a wall. If the cut is one-way, or if some server is on neither side, it is drawn on the
- * affected links instead.
+ * Whether a network cut can be drawn as a wall. If the cut is one-way, or if some server is on neither side, the cut is
+ * drawn on the affected links instead.
  */
 function isPartition(
   { sides, isOneWay }: Pick<WallPicture, 'sides' | 'isOneWay'>,
@@ -147,7 +147,7 @@ function listRegions({ map }: ClusterPicture): (readonly [string, string[]])[] {
   return [...group(placed, ({ region }) => region!)].map(([name, nodes]) => [name, nodes.map(({ id }) => id)])
 }
 
-/** Nodes are rearranged for a partition only if no wall would otherwise fit between its sides. */
+/** Nodes are rearranged for a partition only if no wall would otherwise fit between the partition's two sides. */
 function chooseArrangement(cluster: ClusterPicture, walls: readonly WallPicture[], room: Room): Arrangement {
   const { nodes, hints, links, map } = cluster
   const indices = (ids: readonly string[]) =>

@@ -50,7 +50,10 @@ export function findBend(
   return blocked(0) === 0 ? 0 : least(BENDS_PX, (bendPx) => blocked(bendPx) + Math.abs(bendPx) / 300)!
 }
 
-/** `asidePx` shifts the route to the right of its direction, so that a request and its reply do not overlap. */
+/**
+ * `asidePx` shifts the route to the right, relative to the direction of travel, so that a request and its reply do not
+ * overlap.
+ */
 export function traceRoute(from: Box, to: Box, bendPx: number, asidePx: number): Route {
   const right = normal(direction(centre(from), centre(to)))
   const [start, end] = [
@@ -94,7 +97,9 @@ export function cutShort(route: Route, share: number): Route {
     : [...route.slice(0, Math.floor(share * (route.length - 1)) + 1), pointAt(route, share)]
 }
 
-/** Returns the fraction of the route at which it first crosses one of the lines, or null if it never does. */
+/**
+ * Returns how far along the route (from 0 to 1) it first crosses one of `lines`, or null if it crosses none of them.
+ */
 export function findCrossing(route: Route, lines: readonly (readonly Point[])[]): number | null {
   const edges = lines.flatMap(segmentsOf)
   const side = (a: Point, b: Point, p: Point) => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)

@@ -65,7 +65,7 @@ const ASIDE_PX = 8
 const ONE_WAY_ASIDE_PX = 11
 const FONT_PX = 12
 const LABEL_HEIGHT_PX = 20
-/** The limit on idle links drawn. More would obscure the active and faulty links. */
+/** The maximum number of idle links to draw. More would obscure the active and faulty links. */
 const MAX_IDLE_LINKS = 60
 const MAX_FAULT_LABELS = 6
 const MAX_ARROW_LABELS = 10
@@ -102,8 +102,8 @@ export function buildScene(
 }
 
 /**
- * Places the callouts and labels. Callouts go first, because they are the largest. No label may cover an arrowhead or a
- * cross.
+ * Places the callouts and labels. Callouts are placed first, because they are the largest. No label may cover an
+ * arrowhead or the X that marks a dropped message or a cut link.
  */
 function annotate(
   cluster: ClusterPicture,
@@ -135,8 +135,8 @@ function annotate(
   )
   const labelled = new Set(faulty.slice(0, MAX_FAULT_LABELS))
   return {
-    // Arrow labels are placed first. A fault label includes the name of its link, so it is still unambiguous if it ends
-    // up further away.
+    // Arrow labels are placed first. A fault label includes the name of its link, so the label stays unambiguous even
+    // if it ends up farther from that link.
     arrows: labelArrows(arrows, place),
     links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
     notes: labelWalls(cluster, plan, place),
@@ -251,8 +251,8 @@ export function findNetworkFault({ links }: ClusterPicture): string | null {
 }
 
 /**
- * Returns a link fault's label. It names both ends of the link, because links cross and the position alone is
- * ambiguous.
+ * Returns a link fault's label. The label names both ends of the link, because links cross and the label's position
+ * alone is ambiguous.
  */
 function describeFault({ a, b, cut, disturbed }: LinkPicture, cluster: ClusterPicture): string {
   const [one, other] = [nameIn(cluster, a), nameIn(cluster, b)]
@@ -266,8 +266,8 @@ function labelSize(textWidthPx: number): Pick<Box, 'w' | 'h'> {
 }
 
 /**
- * If several arrows have the same caption, the first has priority for a label. The others are labeled only if there is
- * room.
+ * If several arrows have the same caption, the first of those arrows has priority for a label. The others are labeled
+ * only if there is room.
  */
 function labelArrows(views: readonly ArrowView[], place: Labeler): ArrowView[] {
   const firsts = views.filter(

@@ -1,5 +1,5 @@
-// Converts a freehand stroke to a partition. A loop cuts off the nodes inside it, and a swipe cuts off the smaller
-// side.
+// Converts a freehand stroke to a partition. A loop cuts off the nodes that it encloses, and a swipe cuts off the side
+// with fewer servers.
 
 import { polygonContains } from 'd3-polygon'
 import { direction, distance, type Point, translatePoint } from '../shared/geometry.ts'
@@ -56,7 +56,7 @@ function turnsAround(center: Point, stroke: readonly Point[]): number {
     .reduce((sum, angle, i) => sum + (angle - angles[i]! - Math.round(angle - angles[i]!)), 0)
 }
 
-/** Turns a swipe into a polygon by extending both ends off the screen and joining them on one side. */
+/** Turns a swipe into a polygon by extending both ends off the screen and joining the ends on one side of the swipe. */
 function closeSwipe(stroke: readonly Point[], side: 1 | -1): Point[] {
   const [first, last] = [stroke[0]!, stroke.at(-1)!]
   const forward = direction(first, last)

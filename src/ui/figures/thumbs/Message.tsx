@@ -1,4 +1,4 @@
-// A message in a thumbnail: a line that ends in its mark, or in a cross if it was lost.
+// A message in a thumbnail: a line that ends in the message's icon, or in an X if the message was lost.
 
 import type { StillMessage } from '../../../catalog/thumbnail.ts'
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'

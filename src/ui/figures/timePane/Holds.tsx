@@ -1,5 +1,5 @@
-// Draws locks as bars on the lanes, stippled while their node is in doubt. Log records appear below them, solid if the
-// write was forced to disk.
+// Draws locks as bars on the lanes, stippled while the lock's node is in doubt. Log records appear below the bars, and
+// are solid if the write was forced to disk.
 
 import { useStipple } from '../glyphs/Hatch.tsx'
 import { Lock } from '../glyphs/Lock.tsx'

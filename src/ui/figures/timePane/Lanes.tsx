@@ -1,4 +1,4 @@
-// The elements of the time pane's rows: true values, operations, faults, node roles and messages.
+// The elements of the time pane's rows: the keys' true values, operations, faults, node roles and messages.
 
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
 import { cross } from '../glyphs/paths.ts'

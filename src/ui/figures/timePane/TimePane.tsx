@@ -1,4 +1,5 @@
-// The time pane: the true value, each client's requests and replies, and each node's history, up to the playhead.
+// The time pane: the true value of the stored data, each client's requests and replies, and each node's history, up to
+// the playhead.
 
 import { useRef } from 'react'
 import { Hatched } from '../glyphs/Hatch.tsx'
@@ -30,7 +31,7 @@ import { trailPaths } from './trailPaths.ts'
 export interface TimePaneProps extends TimePaneInput {
   readonly selected?: string | null
   readonly onSelect?: (id: string) => void
-  /** Called with the time at which the lanes were clicked. */
+  /** Called when the user clicks the lanes, with the simulated time at the clicked position. */
   readonly onSeek?: (us: number) => void
   /** The width reserved for lane names left of the axis. */
   readonly gutter?: number
@@ -40,7 +41,7 @@ export interface TimePaneProps extends TimePaneInput {
   readonly maxHeight?: number
   /** True while a prediction is pending. The area after the playhead is then masked and labeled. */
   readonly isFutureHidden?: boolean
-  /** A causal chain to highlight, from an event back to its root. */
+  /** A causal chain to highlight, from an event back to its root cause. */
   readonly chain?: readonly ChainMark[]
 }
 

@@ -1,4 +1,5 @@
-// Geometry of messages between lanes: in-flight ones up to their current position, and past ones.
+// Geometry of messages between lanes. An in-flight message is drawn up to its current position, and past messages are
+// drawn as trails.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import { direction, lerpPoint, type Point, translatePoint } from '../shared/geometry.ts'
@@ -19,7 +20,10 @@ export interface LaneFlightView {
 type Scale = (us: number) => number
 type Middles = ReadonlyMap<string, number>
 
-/** A message's mark is moved back along its line by this radius, so that it touches the lane instead of covering it. */
+/**
+ * A message's icon is moved back along the message's line by this radius, so that the icon touches the lane instead of
+ * covering it.
+ */
 const MARK = 4.5
 /** The fraction of the path to draw if it is not known whether the message arrived. */
 const OPEN_SHARE = 0.4
@@ -75,7 +79,7 @@ export function placeTrails(
   })
 }
 
-/** Clips a line at the window's left edge. Returns null if it ends before that. */
+/** Clips a line at the window's left edge. Returns null if the line ends left of that edge. */
 function inWindow(from: Point, at: Point): { readonly from: Point; readonly at: Point } | null {
   if (at.x < 0) return null
   return { from: from.x >= 0 ? from : lerpPoint(from, at, -from.x / (at.x - from.x)), at }

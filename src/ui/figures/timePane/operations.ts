@@ -17,7 +17,7 @@ export interface OperationView {
   readonly ends: boolean
   readonly label: { readonly text: string; readonly x: number } | null
   readonly answer: { readonly text: string; readonly x: number; readonly width: number } | null
-  /** For an incorrect result, the x of the line that connects it to the true value. Otherwise null. */
+  /** For an incorrect result, the x of the line that connects the result to the key's true value. Otherwise null. */
   readonly judgeX: number | null
 }
 
@@ -92,7 +92,7 @@ function place(op: OperationPicture, lane: Lane): OperationView | null {
 function placeLabel(op: OperationPicture, lane: Lane, x1: number, x2: number): OperationView['label'] {
   const w = dataWidth(op.label, lane.sizes.small)
   if (x1 - w - 7 > lane.taken + 4) return { text: op.label, x: x1 - w - 7 }
-  // There is no room before the bar, so put the label inside it if it is long enough.
+  // There is no room before the bar, so put the label inside the bar if the bar is long enough.
   return x2 - x1 > w + 24 ? { text: op.label, x: x1 + 10 } : null
 }
 

@@ -1,5 +1,6 @@
-// Pure geometry of the time pane: a row for the true value, one per client and one per node, with time running to the
-// right. Node rows match the log table's row height, so the two line up.
+// Pure geometry of the time pane, with time running to the right. There is a row for the true value of the stored data,
+// a row per client and a row per node. Node rows match the log table's row height, so that the pane and the table line
+// up.
 
 import { scaleLinear } from 'd3-scale'
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
@@ -47,7 +48,7 @@ export interface LaneView {
   readonly y: number
   /** True if this segment of the lane starts inside the window, in which case its start is marked. */
   readonly begins: boolean
-  /** True if this state is known only second-hand, from another node's view. */
+  /** Set in a local view if this state is based on what the viewing node last heard, which may be out of date. */
   readonly isHearsay?: true
 }
 
@@ -224,7 +225,7 @@ function placeTruth(input: TimePaneInput, x: Scale, width: number, sizes: Figure
   })
 }
 
-/** Returns the faults that need their own bar. A single node's fault is already shown on its lane. */
+/** Returns the faults that need their own bar. A single node's fault is already shown on that node's lane. */
 function spansWithOwnBar(spans: RunInfo['faultSpans']): RunInfo['faultSpans'] {
   return spans.filter(({ node }) => node === null)
 }
@@ -269,7 +270,10 @@ function placeSpans(input: TimePaneInput, x: Scale, width: number, sizes: Figure
   })
 }
 
-/** Places each node fault's label just above the lane at its start. Labels that do not fit are omitted. */
+/**
+ * Places each node fault's label just above the node's lane, at the time when the fault starts. Labels that do not fit
+ * are omitted.
+ */
 function placeFaultLabels(
   input: TimePaneInput,
   x: Scale,
@@ -282,8 +286,8 @@ function placeFaultLabels(
     const y = span.node === null ? undefined : middle.get(span.node)
     const at = x(span.fromUs)
     const needs = textWidth(span.title, sizes.small)
-    // A label must not extend past the playhead. It is placed to the left of the fault's mark until there is room on
-    // the right.
+    // A label must not extend past the playhead. The label is placed to the left of the fault's icon until there is
+    // room on the right.
     const left = at + 14 + needs > Math.min(width, x(input.atUs)) ? at - 12 - needs : at + 10
     const isShown = y !== undefined && at >= 0 && left >= 0 && span.fromUs <= input.atUs
     if (!isShown || left < (taken.get(y) ?? 0)) return []

@@ -1,5 +1,5 @@
-// Batches messages into a few SVG paths, by hue and kind of mark. Playback redraws them 60 times per second, and one
-// element per message would cost more than the rest of the page.
+// Batches messages into a few SVG paths, by hue and kind of icon. Playback redraws the messages 60 times per second,
+// and one element per message would cost more to render than the rest of the page.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import { CORNERS } from '../glyphs/paths.ts'
@@ -99,8 +99,8 @@ function polygonPath(p: Point, d: Point, corners: readonly (readonly [number, nu
 }
 
 /**
- * Converts a vertex (x, y), given as multiples of the mark's radius, to pixels. The mark is at `p` and points along
- * `d`.
+ * Converts a vertex (x, y) of a message icon to pixels. The vertex is given in multiples of the icon's radius. The icon
+ * is at `p` and points along `d`.
  */
 function rotateCorner(p: Point, d: Point, x: number, y: number): Point {
   return { x: p.x + RADIUS * (x * d.x - y * d.y), y: p.y + RADIUS * (x * d.y + y * d.x) }

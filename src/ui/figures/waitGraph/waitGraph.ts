@@ -62,7 +62,8 @@ function byName(a: string, b: string): number {
 }
 
 /**
- * Returns the transactions of one cycle in wait order, with the first repeated at the end. Empty if there is no cycle.
+ * Returns the transactions of one cycle in wait order, with the first transaction repeated at the end. Empty if there
+ * is no cycle.
  */
 export function waitCycleOf(waits: readonly WaitPicture[]): readonly string[] {
   const next = new Map(waits.filter(({ isInCycle }) => isInCycle).map(({ from, to }) => [from, to]))

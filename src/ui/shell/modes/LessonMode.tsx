@@ -98,8 +98,8 @@ interface HeaderProps {
 }
 
 /**
- * The lesson header with its step counter. The story and its variant are numbered separately, and in both the summary
- * counts as the last step.
+ * The lesson header with its step counter. The steps of a story and of its variant are counted separately, and in each
+ * case the summary counts as the last step.
  */
 const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: HeaderProps) {
   const workspace = useWorkspace()
@@ -129,7 +129,7 @@ const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: Heade
   )
 })
 
-/** "Why?" explains one event, so it closes as soon as the playhead moves. */
+/** The "Why?" panel explains one event, so the panel closes as soon as the playhead moves. */
 function useWhy(page: string): readonly [boolean, () => void] {
   const { lab, player } = useWorkspace()
   const [asked, setAsked] = useState<{ page: string; row: number } | null>(null)
@@ -143,8 +143,8 @@ function useWhy(page: string): readonly [boolean, () => void] {
 }
 
 /**
- * Registers the lesson's keyboard shortcuts. While something is selected, E keeps its usual meaning and explains the
- * selection instead of the step.
+ * Registers the lesson's keyboard shortcuts. While something is selected, the E key keeps its usual meaning and
+ * explains the selection instead of the current step.
  */
 function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
   const workspace = useWorkspace()

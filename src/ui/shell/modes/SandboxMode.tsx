@@ -202,7 +202,8 @@ function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 
       tools.send({ type: 'CANCEL' })
       view.set({ selection: null })
     })
-    // While a search is running or a node's local view is shown, Escape ends that instead of cancelling the tool.
+    // While a search is running or a node's local view is shown, Escape stops the search or leaves the local view
+    // instead of cancelling the tool.
     return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
   }, [lab, view, tools, onStep])
   useModeCommands(list)

@@ -36,7 +36,7 @@ const InspectPanel = lazyView(
 
 /**
  * The Inspect tabs that are mirrored from the speaker's window to the audience. These tabs are safe to show, because
- * they reveal no later events.
+ * they reveal no events after the playhead.
  */
 const MIRRORED_TABS: readonly (InspectTab | null)[] = ['placement', 'transactions', 'logs']
 /** Some presentation clickers send arrow keys. */

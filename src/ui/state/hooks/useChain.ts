@@ -1,6 +1,6 @@
 // Provides the causal chain to display. A chain that the user requested is shown for as long as the playhead stays on
-// one of its events. Otherwise the current event's chain is shown. The lab computes the chain, and this hook only
-// caches it.
+// one of the chain's events. Otherwise the current event's chain is shown. The lab computes the chain, and this hook
+// only caches the result.
 
 import { useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -39,7 +39,7 @@ export function useChain(): ShownChain {
   return { lines: chain[0]?.row === now.row ? [now, ...chain.slice(1)] : [now], asked: null }
 }
 
-/** The chain the user requested, or null once the playhead has left it. Makes no request to the lab. */
+/** The chain the user requested, or null once the playhead has left that chain. Makes no request to the lab. */
 export function useRequestedChain(): RequestedChain | null {
   const asked = useViewPart((view) => view.asked)
   return useLabPart((state) => (asked !== null && isPlayheadOnChain(asked, state) ? asked : null))

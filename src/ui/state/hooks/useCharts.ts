@@ -1,4 +1,4 @@
-// Chart data for the run. Refetched when the run changes or when more of it may be revealed.
+// Chart data for the run. Refetched when the run changes, or when more of the run may be shown to the user.
 
 import { useEffect, useState } from 'react'
 import type { ChartsPicture } from '../../../lab/run/charts/charts.ts'
@@ -6,8 +6,8 @@ import type { LabState } from '../../../lab/session/state.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
 /**
- * The time up to which results may be shown. An unanswered question hides everything after it, unless the playhead has
- * already moved further.
+ * The time up to which results may be shown. An unanswered prediction question hides everything after the question, or
+ * after the playhead if the playhead is further ahead.
  */
 function revealedUntilUs({ run: { predict }, prediction, frame }: LabState): number {
   const isAnswered = prediction === null || prediction.chosen !== null || prediction.skipped

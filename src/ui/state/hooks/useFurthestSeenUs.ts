@@ -9,7 +9,8 @@ export function useFurthestSeenUs(): number {
   const { frame, run } = useLab()
   const begun = useViewPart((view) => view.begun)
   const seen = useRef({ past: '', us: 0 })
-  // Reset when the interventions change. Further playback only extends the same run, so it causes no reset.
+  // Reset the furthest time when the interventions change. Further playback only extends the same run, so it causes no
+  // reset.
   const past = `${begun} ${interventionsKeyOf(run)}`
   const before = seen.current.past === past ? seen.current.us : 0
   seen.current = { past, us: Math.max(before, frame.atUs) }

@@ -80,7 +80,7 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
   return placings
 }
 
-/** Sorts the run's own scheme first, because the user looks at that one first. */
+/** Sorts the scheme that the run uses to the front, because the user looks at that scheme first. */
 function sortChosenSchemeFirst({ schemes }: RingPicture): RingPicture['schemes'] {
   return [...schemes].sort((a, b) => Number(b.isChosen) - Number(a.isChosen))
 }

@@ -1,5 +1,6 @@
-// The "why not" questions available at the playhead: those about the selected node, or the most relevant ones if no
-// node is selected. Fetched only while paused, and cleared during playback so that none are stale.
+// The "why not" questions available at the playhead: the questions about the selected node, or the most relevant
+// questions if no node is selected. They are fetched only while paused, and cleared during playback so that stale
+// questions are never shown.
 
 import { useEffect, useState } from 'react'
 import type { WhyNotQuestion } from '../../../kit/explain/question.ts'

@@ -1,5 +1,5 @@
-// The report on one request at the playhead, with the latency breakdown of all requests. During playback it is polled
-// at an interval, because each report takes the lab a few milliseconds.
+// The report on one request at the playhead, with the latency breakdown of all requests. During playback the report is
+// polled at an interval, because each report takes the lab a few milliseconds.
 
 import { useEffect, useState } from 'react'
 import type { RequestReport, RequestSelector } from '../../../kit/pictures/requestPicture.ts'

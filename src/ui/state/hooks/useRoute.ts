@@ -15,7 +15,7 @@ export type Route =
   | { readonly page: 'lab'; readonly text: string | null }
   /** `system` is the system to scroll to, or null for the top of the page. */
   | { readonly page: 'gallery'; readonly system: string | null }
-  /** `term` is any name of the term to show, or null for the top of the page. */
+  /** `term` is the name or an alias of the glossary term to show, or null for the top of the page. */
   | { readonly page: 'glossary'; readonly term: string | null }
   | { readonly page: 'audience'; readonly talk: string }
   | { readonly page: 'set'; readonly link: string }
@@ -35,7 +35,7 @@ export function routeOf(hash: string): Route {
   return { page: 'lab', text: hash === '' || hash === '#' || hash === '#/' ? null : hash }
 }
 
-/** The URL hash that this page last wrote. Navigating back to it does not reopen the run. */
+/** The URL hash that this page last wrote. Navigating back to this hash does not reopen the run. */
 let lastWrittenHash = ''
 /**
  * The URL hash that the page last handled. If the current hash differs, a navigation is in progress and the URL must
@@ -83,7 +83,7 @@ export function useRoute(workspace: Workspace, home: string): Route {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
       // The user may follow a link that equals the last written URL, although the run has changed since. That link must
-      // be reopened. The history state distinguishes this case from the Back button: Back restores the state, but
+      // be reopened. `history.state` distinguishes this case from the Back button: Back restores `history.state`, but
       // following a link does not.
       const isOpen = text === lastWrittenHash && (isReturningToLab || readHistorySession() !== null)
       isReturningToLab = false
@@ -114,7 +114,7 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (route.page !== 'lab' || route.text === null || route.text === lastWrittenHash) return
     void openLink(workspace, route.text, readHistorySession())
   }, [workspace, route])
-  // `route` is a deliberate extra dependency. Once the effects above have run for a new route, mark its hash as
+  // `route` is a deliberate extra dependency. Once the effects above have run for a new route, mark the route's hash as
   // handled.
   useEffect(() => {
     lastHandledHash = location.hash
@@ -140,7 +140,10 @@ export function readHistorySession(): StoredSession | null {
 const MIN_WRITE_INTERVAL_MS = 500
 let writtenMs = Number.NEGATIVE_INFINITY
 
-/** Writes the URL and stores the session in its history entry, so that it survives a reload or navigating away. */
+/**
+ * Writes the URL and stores the session in the URL's history entry, so that the session survives a reload or navigating
+ * away.
+ */
 function write(lab: Lab, address: string, isNew = false): void {
   const to = (state: unknown) =>
     isNew ? history.pushState(state, '', address) : history.replaceState(state, '', address)
@@ -153,7 +156,7 @@ function write(lab: Lab, address: string, isNew = false): void {
       lastHandledHash = location.hash
       return
     } catch {
-      // If both attempts fail, leave the URL unchanged: some browsers do not let a framed page write it.
+      // If both attempts fail, leave the URL unchanged: some browsers do not let a page in an iframe change its URL.
     }
   }
 }
@@ -183,12 +186,13 @@ const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
 function writeLink(lab: Lab, link: string): void {
   const at = link.indexOf('#')
-  // If the URL changed in the meantime, a navigation is in progress and must not be overwritten.
+  // If the URL changed while the link was being generated, a navigation is in progress and the URL must not be
+  // overwritten.
   if (at >= 0 && location.hash === lastHandledHash) writeAddress(lab, link.slice(at))
 }
 
 /**
- * Writes the URL as soon as the open run is edited. It asks for the link before the lab starts on slower work, such as
+ * Writes the URL as soon as the open run is edited. The link is requested before the lab starts on slower work, such as
  * simulating the rest of the run. Returns an unsubscribe function.
  */
 function followEdits(workspace: Workspace, linkOf: typeof linkHere): () => void {
@@ -231,8 +235,8 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   const restingUs = isPlaying ? null : frame.atUs
   const restingRow = isPlaying ? null : frame.row
   useEffect(() => (isLab ? followEdits(workspace, linkOf) : undefined), [workspace, isLab, linkOf])
-  // Deliberate extra dependency. Store the session right away, because generating the link takes a while, and at the
-  // latest when the page unloads.
+  // Deliberate extra dependency. Store the session right away instead of waiting for the link, which takes a while to
+  // generate. Store the session again when the page unloads.
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {
@@ -245,7 +249,7 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
       for (const leaving of UNLOAD_EVENTS) removeEventListener(leaving, keep)
     }
   }, [workspace, isLab, tree, restingRow, beside])
-  // Deliberate extra dependency: the link changes with the moment, the run and the view
+  // Deliberate extra dependency: the link changes with the playhead position, the run and the view
   useEffect(() => {
     if (!isTrue) return
     let isStale = false

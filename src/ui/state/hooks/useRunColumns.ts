@@ -19,7 +19,7 @@ export function useRunColumns(): ShownColumns {
   const columns = getCachedColumns(useLabPart((state) => state.scenario))
   const [, rerender] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<unknown>(null)
-  // Answering the prediction reveals more of the run without changing it.
+  // Answering the prediction question reveals more of the run, although the run itself does not change.
   const isAnswered = useLabPart(
     ({ prediction }) => prediction !== null && (prediction.chosen !== null || prediction.skipped),
   )
@@ -30,7 +30,7 @@ export function useRunColumns(): ShownColumns {
     let shown = columns.version
     fillColumns(lab, columns, ({ version }) => {
       // Re-render synchronously, because the columns are mutated in place. A canvas drawn before the next render would
-      // otherwise index them with a stale model.
+      // otherwise read the new columns using indexes from a stale model.
       if (version !== shown) flushSync(rerender)
       shown = version
       return !isStale

@@ -1,5 +1,5 @@
-// Provides the label for a design that is simulated at 1:N scale (a slice). Its metrics are a fraction of the full
-// design's, so every picture of the run must show this label.
+// Provides the label for a design that is simulated at 1:N scale (a slice). A slice's metrics are a fraction of the
+// full design's, so every picture of the run must show this label.
 
 import { useEffect, useState } from 'react'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
@@ -19,7 +19,7 @@ export function useSliceLabel(): string | null {
   const { lab } = useWorkspace()
   const text = useLabPart(({ line }) => line?.text)
   const [label, setLabel] = useState<string | null>(null)
-  // `text` is a deliberate extra dependency: the label follows the design.
+  // `text` is a deliberate extra dependency: the label changes when the design's text does.
   useEffect(() => void fetchSliceLabel(lab).then(setLabel), [lab, text])
   return label
 }

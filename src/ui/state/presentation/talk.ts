@@ -7,7 +7,10 @@ import type { Workspace } from '../workspace.ts'
 import type { Timer } from './timer.ts'
 
 export interface Talk {
-  /** A secret shared by the two windows. Every message between them carries it. */
+  /**
+   * A secret shared by the speaker's window and the audience's window. Every message between the windows includes this
+   * secret.
+   */
   readonly id: string
   readonly timer: Timer
 }

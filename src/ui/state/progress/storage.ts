@@ -9,7 +9,7 @@ export interface StoredProgress {
   readonly progress: Progress
   /** Whether the browser is persisting the progress. */
   readonly isKept: boolean
-  /** The progress last erased on this page, for undo. */
+  /** The progress that the user most recently erased in this tab, kept for undo. */
   readonly erased: Progress | null
 }
 
@@ -19,7 +19,10 @@ window.addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) progressStore.set(load(progressStore.get().progress))
 })
 
-/** Applies `how` to the progress and saves it. Reloads first, because another tab may have changed it. */
+/**
+ * Applies `how` to the progress and saves the result. Re-reads the progress from storage first, because another tab may
+ * have changed it.
+ */
 export function updateProgress(how: (progress: Progress) => Progress): void {
   const before = progressStore.get()
   const progress = how(before.isKept ? load(before.progress).progress : before.progress)

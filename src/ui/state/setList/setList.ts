@@ -20,7 +20,9 @@ export const MAX_STORIES = 20
 /** Only in-page links are valid, so that untrusted input cannot navigate elsewhere. */
 export const PageLink = v.pipe(v.string(), v.startsWith('#/'))
 
-/** `answer` is the candidate's answer, for the overview. It is also encoded in the item's link. */
+/**
+ * `answer` is the candidate's answer, shown in the set list's overview. The answer is also encoded in the item's link.
+ */
 const Item = v.object({ title: v.string(), link: PageLink, answer: v.optional(v.string()) })
 const Schema = v.object({
   title: v.string(),

@@ -16,7 +16,7 @@ import { idOf, saveEdit, saveShelfEntry, shelfStore } from './storage.ts'
 
 /** The autosave state of one run, since it was opened. */
 interface AutosaveState {
-  /** The run's entry in My runs, as this tab last read or wrote it. Null until the run has one. */
+  /** The run's entry in My runs, as this tab last read or wrote the entry. Null until the run has an entry. */
   entry: { id: string; content: string } | null
   content: string
   /**
@@ -89,7 +89,7 @@ export async function autosaveEdits({ lab, view }: Workspace): Promise<void> {
 
 /**
  * Whether the run is a built-in sandbox whose design is unedited. Some sandbox settings are design options, so changing
- * them alters the design's text but does not count as an edit.
+ * such a setting alters the design's text but does not count as an edit.
  */
 async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: LabState): Promise<boolean> {
   return !isOwnStory && isSandboxId(scenario.id) && !(await lab.sandbox()).isLineEdited

@@ -21,8 +21,8 @@ const EntrySchema = v.object({
 })
 
 /**
- * An item of the draft set list. `of` is either a scenario id or the id of a saved entry. In the latter case, the item
- * is updated whenever that entry is edited.
+ * An item of the draft set list. `of` is either a scenario id or the id of a saved entry. An item that refers to a
+ * saved entry is updated whenever that entry is edited.
  */
 const Pick = v.object({ id: v.string(), of: v.string(), title: v.string(), link: PageLink })
 const Schema = v.object({
@@ -44,7 +44,10 @@ export function nameOf({ name, title }: Entry): string {
   return name || title
 }
 
-/** Adds the entry, or replaces the one with the same id and retains its name. Entries are sorted newest first. */
+/**
+ * Adds the entry. If an entry with the same id exists, it is replaced, but its user-chosen name is kept. Entries are
+ * sorted newest first.
+ */
 export function withEntry(shelf: Shelf, entry: Entry): Shelf {
   const whole = { ...shelf.entries.find(({ id }) => id === entry.id), ...entry }
   const entries = [whole, ...withoutEntry(shelf, entry.id).entries].sort((a, b) => b.keptMs - a.keptMs)
@@ -70,7 +73,7 @@ export function withoutEntry(shelf: Shelf, id: string): Shelf {
 
 /**
  * Merges two shelves without overwriting anything. If a run has conflicting versions, both are kept. The draft set list
- * of `shelf` is kept unless it is empty.
+ * comes from `shelf`, or from `other` if the draft in `shelf` is empty.
  */
 export function mergeShelves(shelf: Shelf, other: Shelf): Shelf {
   let all = shelf.draft.picks.length === 0 ? { ...shelf, draft: other.draft } : shelf
@@ -95,8 +98,8 @@ export function listOf({ draft }: Shelf): SetList {
 }
 
 /**
- * Makes `list` the draft set list. Items that match a saved entry are linked to that entry again, so that they pick up
- * later edits to it.
+ * Makes `list` the draft set list. An item that matches a saved entry is linked to that entry again, so that the item
+ * picks up later edits to the entry.
  */
 export function withList(shelf: Shelf, list: SetList): Shelf {
   const picks = list.items.map(({ title, link }) => {

@@ -77,7 +77,7 @@ describe('each system', () => {
     ).toMatchInlineSnapshot(`
       [
         "You crashed n2 → 27 of 127 keys could not be read or written without n2",
-        "You removed n2 → dir published a new cluster map → Rebalancing waited for n2, which was down: keys have no replicas, so only their old owner can hand them over → 27 of 127 keys were unavailable without n2 (a moving key needs its old and new owners)",
+        "You removed n2 → dir published a new cluster map → Rebalancing waited for n2, which was down: keys have no replicas, so only their old owner can hand them over → 27 of 127 keys were unavailable without n2 (a migrating key needs its old and new owners)",
         "You restarted n2 → dir published a new cluster map → Every key ends up with its owner from before this rebalancing → No client was affected",
       ]
     `)
@@ -114,7 +114,7 @@ describe('each system', () => {
     expect(await run('leases', { settings: IDLE }, script)).toMatchInlineSnapshot(`
       [
         "You asked to add 1 to the file → The job finished and left the file at 2",
-        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → No client got a reply for over 1 s → w1’s lease expired → w2 got the lock while w1 still had its old token → Outcome of c1’s interrupted request: the job finished and left the file at 2",
+        "You paused the lock holder, w1 → w2 waited for w1’s lease to expire → No client got a reply for over 1 s → w1’s lease expired → w2 got the lock while w1 still had its old token → Requests succeeded again",
         "You asked to add 1 to the file → The job finished and left the file at 1",
         "You resumed w1 → w1 saw that its lease had expired and did not write → Requests succeeded again",
       ]

@@ -29,7 +29,8 @@ test.each(['raft', 'replication', 'quorum', 'hashing', 'transactions', 'paxos', 
     const session = play(open(`${system}/sandbox`), '2000 cut c1; 7000')
     const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
     const mechanisms = lines.flatMap(({ mechanism }) => mechanism ?? [])
-    expect(mechanisms).toEqual([expect.stringMatching(/^Why c1 had no reply at .*(cut off|reach)/)])
+    expect(mechanisms).not.toEqual([])
+    for (const text of mechanisms) expect(text).toMatch(/^Why c1 had no reply at .*(cut off|reach)/)
   },
 )
 

@@ -190,7 +190,7 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
   expect(await run('paxos', IDLE, script)).toMatchInlineSnapshot(`
     [
       "You wrote x=1 → c1 got no reply within its timeout → Chosen: 3 of 3 acceptors accepted it",
-      "You crashed p1 → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2 → Outcome of c1’s interrupted write x=1: chosen (3 of 3 acceptors accepted it)",
+      "You crashed p1 → p2 adopted x=1, which p1 had proposed → 1 request waited past the client timeout → c1 timed out on p1 and retried at p2 → Outcome of c1’s interrupted write x=1: chosen (3 of 3 acceptors accepted it) → Requests succeeded again",
       "You wrote x=2 → Declined: x=1 had been chosen",
       "You crashed a1 → No request failed: 2 of 3 acceptors still formed a majority",
       "You wrote y=3 → Chosen without a1",

@@ -94,22 +94,30 @@ async function checkRun(system: string, seed: number) {
   return { harms: harms.length, contradictions: contradictions.map(label), wrongCauses }
 }
 
-test.each(Object.keys(SETUPS))(
-  '%s: every harm is counted once, under a minimal set of causes',
-  async (system) => {
-    const runs: Awaited<ReturnType<typeof checkRun>>[] = []
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) runs.push(await checkRun(system, seed))
-    const harms = runs.reduce((sum, run) => sum + run.harms, 0)
-    const contradictions = runs.flatMap((run) => run.contradictions)
-    const wrongCauses = runs.flatMap((run) => run.wrongCauses)
-    if (process.env.RUNS) {
-      const equal = runs.filter((run) => run.contradictions.length === 0).length
-      const summary = `${system}: totals equal in ${equal} of ${RUNS} runs, causes confirmed for ${harms - wrongCauses.length} of ${harms} lines`
-      console.log([summary, ...contradictions, ...wrongCauses].join('\n  '))
-    }
-    expect(contradictions).toEqual([])
+async function checkSystem(system: string) {
+  const runs: Awaited<ReturnType<typeof checkRun>>[] = []
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) runs.push(await checkRun(system, seed))
+  const harms = runs.reduce((sum, run) => sum + run.harms, 0)
+  const contradictions = runs.flatMap((run) => run.contradictions)
+  const wrongCauses = runs.flatMap((run) => run.wrongCauses)
+  if (process.env.RUNS) {
+    const equal = runs.filter((run) => run.contradictions.length === 0).length
+    const summary = `${system}: totals equal in ${equal} of ${RUNS} runs, causes confirmed for ${harms - wrongCauses.length} of ${harms} lines`
+    console.log([summary, ...contradictions, ...wrongCauses].join('\n  '))
+  }
+  return { harms, contradictions: contradictions.map((text) => `${system}, ${text}`), wrongCauses }
+}
+
+test(
+  'every harm is counted once, and at least 90% of the lines have a minimal set of causes',
+  async () => {
+    const systems: Awaited<ReturnType<typeof checkSystem>>[] = []
+    for (const system of Object.keys(SETUPS)) systems.push(await checkSystem(system))
+    const harms = systems.reduce((sum, system) => sum + system.harms, 0)
+    expect(harms).toBeGreaterThan(20)
+    expect(systems.flatMap(({ contradictions }) => contradictions)).toEqual([])
     // Any change shifts the timing of a run, so a plain rerun sometimes has a similar harm by chance.
-    expect(wrongCauses.slice(Math.max(2, Math.floor(0.1 * harms)))).toEqual([])
+    expect(systems.flatMap(({ wrongCauses }) => wrongCauses).slice(Math.floor(0.1 * harms))).toEqual([])
   },
   TIMEOUT_MS,
 )
