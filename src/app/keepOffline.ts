@@ -1,12 +1,12 @@
-// Registers the service worker for offline use. It waits until the first run is ready, so that it does not compete for
-// bandwidth.
+// Registers the service worker for offline use. Registration is delayed until the first run is ready, so that the
+// worker's downloads do not compete for bandwidth.
 
 import type { Lab } from '../lab/remote/lab.ts'
 
 const REGISTER_DELAY_MS = 3000
 
 export function keepOffline(lab: Lab): void {
-  // Skip this in development and in the single-file build.
+  // Skip registration in development and in the single-file build.
   if (import.meta.env.MODE !== 'production') return
   const stop = lab.subscribe(() => {
     if (lab.getState().status !== 'ready') return

@@ -1,6 +1,6 @@
 // The service worker. It caches the build so that the lab opens offline, and so that an open page can still load its
-// assets after a new version is deployed. The page itself is fetched network-first, so a new version appears on the
-// next load.
+// assets after a new version is deployed. The HTML page is fetched network-first, so a new version appears on the next
+// load.
 
 /** The build manifest, injected at the end of the build. */
 declare const BUILD: { readonly id: string; readonly page: string; readonly files: readonly string[] }

@@ -1,5 +1,5 @@
-// The format of lesson thumbnails, which `dev/thumbnails` generates from real runs. Coordinates are pixels. Frequent
-// items are tuples, to keep the download small.
+// The format of lesson thumbnails, which `dev/thumbnails` generates from real runs. Coordinates are pixels. Elements
+// that occur many times are stored as tuples, to keep the download small.
 
 import type { Glyph, Hue, LanePicture, Mark, NodePicture } from '../kit/pictures/picture.ts'
 import type { HoldPicture } from '../kit/pictures/transactionsPicture.ts'

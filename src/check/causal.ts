@@ -63,8 +63,8 @@ function constraintsFromRead(read: Event, events: readonly Event[], past: Reach)
 }
 
 /**
- * Checks each session separately. All of its reads must be consistent with a single order of the events in the causal
- * past of its last completed operation. Returns the first cycle found, or null.
+ * Checks each session separately. All of a session's reads must be consistent with a single order of the events in the
+ * causal past of the session's last completed operation. Returns the first cycle found, or null.
  */
 function firstBrokenSession(
   events: readonly Event[],
@@ -103,7 +103,10 @@ function brokenUpTo(
   }
 }
 
-/** Orders a list read before each write to its key that is missing from the returned list. */
+/**
+ * Adds ordering constraints for a list read: the read must precede every write to the same key whose item is missing
+ * from the returned list.
+ */
 function missingItemLinks({ index, isList, key, saw }: Event, view: readonly Event[]): Link[] {
   if (!isList) return []
   const missing = view.filter((write) => write.isWrite && write.key === key && !saw.includes(write.index))

@@ -132,8 +132,8 @@ function evidenceIn(
 }
 
 /**
- * Explains an operation's role in the violation, using its first outgoing link in the cycle. If it has none, states the
- * value that it read or wrote.
+ * Explains an operation's role in the violation, using its first outgoing link in the cycle. If the operation has no
+ * such link, states the value that it read or wrote.
  */
 function explainOperation(operation: HistoryOperation, { events, links }: CycleViolation): CitedOperation {
   const { id, f, input, output } = operation
@@ -150,7 +150,10 @@ function explainOperation(operation: HistoryOperation, { events, links }: CycleV
   }
 }
 
-/** Ids of the other operations involved in the cycle. Their results do not matter for the violation. */
+/**
+ * Ids of the operations that are involved in the cycle but are not in `chosen`. Their results do not matter for the
+ * violation.
+ */
 function contextOf(
   chosen: readonly HistoryOperation[],
   { events, links }: CycleViolation,

@@ -9,7 +9,7 @@ export interface CheckContext {
   readonly consistency: string
   readonly model: Model
   readonly initialOf: (key: string) => Value
-  /** Step budget for reaching a verdict. Finding the evidence gets a separate budget of the same size. */
+  /** Step budget for reaching a verdict. Finding the evidence gets a separate budget with the same number of steps. */
   readonly steps: number
   /**
    * Operation ids in the order in which they took effect, if known (for example from a replicated log). Otherwise

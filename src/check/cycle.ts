@@ -23,8 +23,8 @@ export function link(from: number, to: number, why: CheckMessageCode, ...because
 }
 
 /**
- * Maximum number of start nodes tried. In a large graph, a cycle through any of them is good enough, even if it is not
- * the shortest.
+ * Maximum number of start nodes tried. In a large graph, a cycle through any of these nodes is good enough, even if it
+ * is not the shortest cycle.
  */
 const MAX_STARTS = 50
 
@@ -46,8 +46,8 @@ export function shortestCycle<E extends Edge>(size: number, links: readonly E[])
     best = cycle
     most = cycle.length - 1
   }
-  // If no start node was on a cycle, they all lay on paths between cycles. Retry with only the edges that lie on a
-  // cycle.
+  // If no start node was on a cycle, all the start nodes lay on paths between cycles. Retry with only the edges that
+  // lie on a cycle.
   return best ?? shortestCycle(size, cyclicEdges(size, tangle))
 }
 

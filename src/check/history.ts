@@ -22,7 +22,9 @@ export interface HistoryOperation {
   readonly outcome: 'ok' | 'fail' | 'unknown'
   /** Position of the invocation in the total order of invocations and completions. A unique integer. */
   readonly calledAt: number
-  /** Position of the completion in the same order, or null if the outcome is unknown. */
+  /**
+   * Position of the completion in the total order of invocations and completions, or null if the outcome is unknown.
+   */
   readonly endedAt: number | null
   /** Invocation and completion times in µs, or null if the history has no timestamps. */
   readonly invokedUs: number | null
@@ -38,7 +40,7 @@ export function nonFailedOperations(history: History): HistoryOperation[] {
 
 /**
  * Copies an operation. V8 may give each object created by a spread its own hidden class, which makes field access many
- * times slower. These copies share one hidden class.
+ * times slower. The copies made by this function share one hidden class.
  */
 export function copyOf(operation: HistoryOperation): HistoryOperation {
   return Object.assign({}, operation)
@@ -61,7 +63,6 @@ export function withUnknownOutcome(operation: HistoryOperation): HistoryOperatio
   })
 }
 
-/** Position of the completion, or Infinity if the outcome is unknown. */
 export function endOf({ endedAt }: HistoryOperation): number {
   return endedAt ?? Number.POSITIVE_INFINITY
 }
@@ -78,7 +79,7 @@ export function isBefore(a: HistoryOperation, b: HistoryOperation): boolean {
   return a.process === b.process && precedes(a, b)
 }
 
-/** Groups operations by name. The groups are in order of first appearance. */
+/** Groups operations by the string that `nameOf` returns. The groups are in order of first appearance. */
 export function groupOperations(
   operations: readonly HistoryOperation[],
   nameOf: (operation: HistoryOperation) => string,

@@ -69,12 +69,12 @@ export interface JudgeOptions extends Partial<Omit<CheckContext, 'model' | 'cons
   readonly initialByKey?: ReadonlyMap<string, Value>
 }
 
-/** Default step budget, after which the verdict is `undecided`. It amounts to a few seconds at most. */
+/** Default step budget, after which the verdict is `undecided`. This many steps take a few seconds at most. */
 const DEFAULT_STEPS = 5_000_000
 
 /**
- * Checks a history. The same history and options give the same verdict on every machine. Throws if the model does not
- * support an operation; use `firstProblem` to detect that beforehand.
+ * Checks a history. The verdict is deterministic across machines. Throws if the model does not support an operation;
+ * use `firstProblem` to detect such an operation beforehand.
  */
 export function judge(history: History, options: JudgeOptions): Verdict {
   const { consistency, initialByKey } = options

@@ -36,7 +36,10 @@ export interface ObservedRead {
 export interface KeyTimeline {
   readonly key: string
   readonly isList: boolean
-  /** True if the list was also overwritten. Its expected contents are then unknown, so the key is not checked. */
+  /**
+   * True if the key was both appended to and overwritten. Its expected contents are then unknown, so the key is not
+   * checked.
+   */
   readonly isMixed: boolean
   readonly initial: string
   readonly changes: readonly Change[]
@@ -78,7 +81,7 @@ function changedTo({ f, input, output }: HistoryOperation): string | null {
 
 /**
  * True if the read missed the update, and the update is certainly newer than the value that was read. For a list, it is
- * enough that the item is absent.
+ * enough that the appended item is absent from the read's result.
  */
 export function isNewer(
   { operation, value }: Change,

@@ -18,8 +18,8 @@ import { Trial } from './search/trial.ts'
 import type { Verdict } from './verdict.ts'
 
 /**
- * Step budget for each key's search in the first round. It grows every round, so that a hard key cannot hide an easy
- * violation on another key.
+ * Step budget for each key's search in the first round. The budget grows every round, so that a key that is hard to
+ * search cannot hide an easily found violation on another key.
  */
 const FIRST_ROUND_STEPS = 1_000
 const ROUND_GROWTH_FACTOR = 8

@@ -32,8 +32,8 @@ const PROOF_STEPS = 150_000
 const MAX_TO_PROVE = 200
 
 /**
- * How many nearby operations to try as evidence, around the first operation that the trial could not place. If that
- * fails, a better starting point is computed.
+ * How many operations to try as evidence, taken from around the first operation that the trial could not place. If they
+ * show no violation, a better starting point is computed.
  */
 const MAX_NEARBY_SUSPECTS = 64
 
@@ -93,8 +93,8 @@ function brokenSet(
 }
 
 /**
- * Returns two candidate sets. The first holds only the conflicting operations. The second adds operations that changed
- * nothing but could change the state if treated as open, such as a failed cas.
+ * Returns two candidate sets of evidence. The first set holds only the conflicting operations. The second set adds
+ * operations that changed nothing but could change the state if treated as open, such as a failed cas.
  */
 function candidateSets(
   seen: readonly HistoryOperation[] | null,

@@ -16,14 +16,14 @@ export interface InitialReads {
   readonly accepted: ReadonlyMap<string, HistoryOperation>
   /**
    * Reads that precede every write but cannot be trusted to show the initial value, because some operation in the
-   * history writes that same value.
+   * history writes the value that they returned.
    */
   readonly rejected: readonly HistoryOperation[]
 }
 
 /**
  * Infers initial values from reads that precede every write. A value is never accepted as initial if some operation in
- * the history writes it, because that would hide an aborted read or a read from the future.
+ * the history writes it, because accepting the value would hide an aborted read or a read from the future.
  */
 export function findInitialReads(history: History): InitialReads {
   const accepted = new Map<string, HistoryOperation>()
@@ -40,7 +40,7 @@ export function findInitialReads(history: History): InitialReads {
 export interface ImpossibleRead {
   readonly read: HistoryOperation
   readonly write: HistoryOperation
-  /** True if the write failed. False if it started after the read had completed. */
+  /** True if the write failed. False if the write started after the read had completed. */
   readonly isAborted: boolean
 }
 
@@ -79,7 +79,8 @@ function readsBeforeAnyWrite(history: History): HistoryOperation[] {
 
 /**
  * Returns a lookup function for reads. For a read's value, and for each element if the value is a list, the function
- * returns the operations that tried to write it. Values and elements contained in `initial` are skipped.
+ * returns the operations that tried to write that value or element. Values and elements contained in `initial` are
+ * skipped.
  */
 function indexSources(
   history: History,

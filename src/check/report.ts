@@ -67,7 +67,8 @@ function requireSuccess(verdict: Verdict, history: History): Verdict {
 
 /**
  * Checks whether the evidence shows an aborted read or a read from the future, and labels the verdict accordingly. This
- * is a separate step because the non-transactional checkers ignore failed writes, and so cannot cite them.
+ * is a separate step because the non-transactional checkers ignore failed writes, and so cannot cite those writes as
+ * evidence.
  */
 function diagnose(
   verdict: Verdict,

@@ -1,13 +1,14 @@
 // The four session guarantees of Terry et al., as far as clients can observe them. A guarantee holds if each key's
-// writes can be ordered so that every read returns the latest of the writes that it must see.
+// writes can be ordered so that every read returns the latest of the writes that the read must see.
 // - Read your writes: a read must see the earlier writes of its session.
 // - Monotonic reads: a read must see the writes that its session saw earlier.
 // - Monotonic writes: once a session sees a write, it must see the earlier writes of the writer's session.
 // - Writes follow reads: once a session sees a write, it must see the writes that the writer's session had seen,
 // transitively.
-// Unless the order is given, each session's own writes are assumed to be in program order. A client that reads one key
-// at a time cannot distinguish a write applied too early from a read that went back in time, so both guarantees are
-// then reported as violated.
+// Unless the write order is given, each session's own writes are assumed to be in program order. A client that reads
+// one key at a time cannot distinguish a write applied too early from a read that went back in time. A history that
+// fits both explanations is reported as violating the guarantee behind each, such as monotonic writes and monotonic
+// reads.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
 import type { CheckMessageCode } from './messages.ts'
@@ -189,7 +190,7 @@ function* monotonicReadRequirements(
   }
 }
 
-/** Requires a session that has seen a write to see that write's dependencies too, in that read and all later reads. */
+/** Once a read sees a write, requires that read and the session's later reads to see the write's dependencies too. */
 function* dependencyRequirements(
   session: readonly Event[],
   dependences: ReadonlyMap<number, readonly Dependence[]>,

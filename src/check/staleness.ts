@@ -1,6 +1,6 @@
 // Measures the staleness of each read: how many newer versions had certainly been acknowledged before the read, and how
-// long ago the earliest of them was acknowledged. If the order in which writes took effect is known, that order is
-// used. Otherwise only real time is used, and the result is a lower bound.
+// long before the read the earliest of those versions was acknowledged. If the order in which writes took effect is
+// known, that order is used. Otherwise only real time is used, and the result is a lower bound.
 
 import { type CheckContext, commonVerdictFields } from './checkContext.ts'
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
@@ -90,8 +90,8 @@ function lagOf(sight: ObservedRead, story: KeyTimeline, places: ReadonlyMap<numb
 }
 
 /**
- * True if the write is newer than the value read. Uses positions in the known order if both have one, and real time
- * otherwise.
+ * True if the write is newer than the value that was read. Compares positions in the known order if both writes have a
+ * position, and uses real time otherwise.
  */
 function isLater(
   change: Change,

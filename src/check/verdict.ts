@@ -17,7 +17,6 @@ export interface VerdictBase {
   readonly keys: number
   /** Total steps taken by all searches. This is deterministic for a given history. */
   readonly steps: number
-  /** Checker-specific measurements, by name. */
   readonly figures: Readonly<Record<string, number>>
 }
 
@@ -66,17 +65,18 @@ export interface Evidence {
   /** A one-sentence description of the violation. */
   readonly claim: CheckMessage
   /**
-   * The operations that prove the violation, each with its role, in invocation order. They contradict each other no
-   * matter what the other operations returned or when, if ever, those took effect.
+   * The operations that prove the violation, each with its role, in invocation order. They contradict each other
+   * regardless of what the rest of the history's operations returned, and of whether or when those operations took
+   * effect.
    */
   readonly operations: readonly CitedOperation[]
   /** Ids of supporting operations, such as the writes whose values the operations above returned. */
   readonly context: readonly number[]
-  /** All violations found, for checkers that report many. The other fields describe only one of them. */
+  /** All violations found, for checkers that report many. The other fields describe only one of the violations. */
   readonly all?: readonly CitedOperation[]
   /**
-   * `isTight`: no operation can be removed from the evidence. `isShortest`: no smaller set proves a violation. Each is
-   * false if the budget was too small to establish it.
+   * `isTight`: no operation can be removed from the evidence. `isShortest`: no smaller set proves a violation. Each
+   * flag is false if the budget was too small to prove the property.
    */
   readonly isTight: boolean
   readonly isShortest: boolean
@@ -91,7 +91,7 @@ export interface CitedOperation {
 
 export interface LongestOrder {
   readonly placed: readonly PlacedOperation[]
-  /** True if the search was exhaustive. Otherwise this is the longest order found within the budget. */
+  /** True if the search was exhaustive. Otherwise `placed` is only the longest order found within the budget. */
   readonly isLongest: boolean
   /** The candidates for the next position, in completion order, each with the reason why it cannot be placed. */
   readonly stuck: readonly CitedOperation[]

@@ -100,7 +100,10 @@ function withoutDocuments(result: SearchResult): unknown {
   return { ...result, document: undefined, safer: result.safer && { ...result.safer, document: undefined } }
 }
 
-/** Returns what is left to print when the search ends. A failure has already been printed. */
+/**
+ * Returns the lines that remain to be printed when the search ends. If a failure was found, it has already been
+ * printed.
+ */
 function describeEnding(result: SearchResult, isStopped: boolean): string[] {
   if (result.found) return result.safer === null ? [describeNoSafer(isStopped)] : describeSafer(result.safer)
   return [

@@ -17,8 +17,8 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
   /** The grammar version used to parse `cluster`. Defaults to the latest. */
   readonly grammar?: string | undefined
   /**
-   * Vary the cluster and the other settings too. This is implied if the source is a system, `rules` is given and
-   * `cluster` is not.
+   * Makes the search vary the cluster and the settings too. This is implied if the source is a system, `rules` is given
+   * and `cluster` is not.
    */
   readonly anyCluster?: boolean | undefined
   readonly settings?: Readonly<Record<string, SettingValue>>

@@ -11,19 +11,27 @@ import { BadInput } from './badInput.ts'
 const MEGABYTE = 1024 * 1024
 /** V8's heap limit includes the young generation, which cannot hold long-lived data. */
 const YOUNG_GENERATION_BYTES = 48 * MEGABYTE
-/** V8 aborts before the heap is completely full, once garbage collection stops making progress. */
+/**
+ * The fraction of the heap that a check may use. V8 aborts before the heap is completely full, once garbage collection
+ * stops making progress.
+ */
 const USABLE_SHARE = 0.9
-/** These two were measured as the smallest heap in which a check finishes, and rounded up. */
+/** These two costs were derived from the smallest heap in which a check finishes, and rounded up. */
 const BYTES_PER_OPERATION = 1_400
 const BYTES_PER_GRAPH_STEP = 1_400
-/** The other checkers build a graph or a search over the whole history, rather than over one key at a time. */
+/**
+ * The checkers that process one key at a time. All other checkers build a graph or run a search over the whole history.
+ */
 const PER_KEY_CHECKS: readonly Consistency[] = ['linearizable', 'convergence', 'lost-writes', 'staleness']
 
-/** Each method throws `BadInput` if the check is not expected to fit. */
+/**
+ * Estimates the memory that a check needs. Each method throws `BadInput` if the check is not expected to fit in the
+ * heap.
+ */
 export class HeapBudget {
   private readonly file: string
   private readonly limitBytes = findHeapLimit()
-  /** The program itself, and the text of the history once its size is known. */
+  /** The memory used by the program itself, plus the size of the history's text once that size is known. */
   private baseBytes = getHeapStatistics().used_heap_size
 
   constructor(file: string) {
@@ -35,7 +43,10 @@ export class HeapBudget {
     this.require(this.baseBytes)
   }
 
-  /** The heap in use counts too, because large values take more than the estimate. */
+  /**
+   * Checks the actual heap usage as well as the estimate, because operations with large values take more memory than
+   * estimated.
+   */
   checkOperations(count: number): void {
     this.require(Math.max(this.baseBytes + count * BYTES_PER_OPERATION, getHeapStatistics().used_heap_size))
   }
@@ -57,7 +68,10 @@ export class HeapBudget {
   }
 }
 
-/** Prefers the flag, because the size of the young generation varies between versions of Node. */
+/**
+ * Returns the heap limit in bytes. Uses `--max-old-space-size` if it is set, because the size of the young generation
+ * varies between versions of Node.
+ */
 function findHeapLimit(): number {
   const flags = [process.env.NODE_OPTIONS ?? '', ...process.execArgv].join(' ')
   const megabytes = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1] ?? 0)

@@ -54,7 +54,7 @@ function endUsOf(document: RunDocument, until: string | undefined): number {
   return endUs
 }
 
-/** Returns the document with its fingerprint and marks recomputed at the playhead. */
+/** Returns the document with its final and intermediate fingerprints (marks) recomputed up to the playhead. */
 function withRecomputedFingerprint(document: RunDocument): RunDocument {
   if (document.at === null) return { ...document, fingerprint: null, marks: [] }
   const world = createWorld(specOf(document))
@@ -75,8 +75,8 @@ function recordForExport(document: RunDocument, { until }: ExportOptions): Expor
 }
 
 /**
- * True if the run's fingerprint differs from the one in the link even though no option changed the run. This means that
- * a different version of Netsplit created the link.
+ * True if the run's fingerprint differs from the link's fingerprint even though no option changed the run. Such a
+ * mismatch means that a different version of Netsplit created the link.
  */
 function divergesFromLink(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
   const { cluster, grammar, seed, until, set, switch: rules } = options

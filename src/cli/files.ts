@@ -7,7 +7,10 @@ import { BadInput } from './badInput.ts'
 const MEGABYTE = 1_000_000
 const MAX_MEGABYTES = 200
 
-/** Reads a file, or standard input for `-`. `checkSize` may refuse it before it is decoded. Throws `BadInput`. */
+/**
+ * Reads a file, or standard input for `-`. `checkSize` may reject the input by its size before the bytes are decoded.
+ * Throws `BadInput`.
+ */
 export function textFrom(file: string, checkSize?: (bytes: number) => void): string {
   const bytes = bytesFrom(file)
   checkSize?.(bytes.length)
@@ -30,7 +33,7 @@ function bytesFrom(file: string): Buffer {
   }
 }
 
-/** Reads in chunks and checks the size limit after each, because the size of a pipe is not known in advance. */
+/** Reads in chunks and checks the size limit after each chunk, because the size of a pipe is not known in advance. */
 function contentOf(descriptor: number, file: string): Buffer {
   const chunks: Buffer[] = []
   const size = fstatSync(descriptor).size

@@ -4,7 +4,7 @@ import { getHeapStatistics } from 'node:v8'
 import { setStateCeiling } from '../engine/stateSize.ts'
 
 /**
- * The share of the heap that a run's state may use. The rest leaves room for a second copy of the state, and for
+ * The fraction of the heap that a run's state may use. The rest leaves room for a second copy of the state, and for
  * garbage.
  */
 const STATE_SHARE_OF_HEAP = 1 / 3

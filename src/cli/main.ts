@@ -1,5 +1,6 @@
-// The command line, which computes the same runs as the page. Exit codes: 0 success, 1 a guarantee was violated or two
-// runs differed, 2 bad input, 3 undecided, 70 internal error. Each command's code is imported only when it runs.
+// The command-line interface, which computes the same runs as the web app. Exit codes: 0 success, 1 a guarantee was
+// violated or two runs differed, 2 bad input, 3 undecided, 70 internal error. Each command's code is imported only when
+// that command runs.
 
 import { Command, CommanderError } from 'commander'
 import about from '../../package.json' with { type: 'json' }

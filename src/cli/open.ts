@@ -83,7 +83,7 @@ function serveRequest({ url = '/', method }: IncomingMessage, response: ServerRe
   else createReadStream(file).pipe(response)
 }
 
-/** The file for a request URL, or null if it does not exist or lies outside the page's folder. */
+/** The file for a request URL, or null if the file does not exist or lies outside the web app's directory. */
 function fileAt(url: string): string | null {
   try {
     const path = decodeURIComponent(new URL(url, `http://${HOST}`).pathname)

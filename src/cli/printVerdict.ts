@@ -62,7 +62,7 @@ function printLongest({ placed, stuck, isLongest }: LongestOrder, nameOf: NameOf
 
 /**
  * Returns a function that names operations, such as "process 3 write x=1 (line 12)". Transactions are numbered, because
- * a file may have all of them on one line.
+ * a file may list all its transactions on one line.
  */
 export function operationNames({ history, lines, isKeyed, hasProcesses }: ReadHistory): NameOf {
   return (id) => {

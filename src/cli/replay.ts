@@ -1,5 +1,5 @@
-// The `replay` command: runs a link or a saved file up to its playhead and compares the fingerprint with the recorded
-// one. If they differ, the intermediate fingerprints (marks) show where the runs diverged.
+// The `replay` command: runs a link or a saved file up to its playhead and compares the resulting fingerprint with the
+// recorded fingerprint. If they differ, the intermediate fingerprints (marks) show where the runs diverged.
 
 import { SYSTEMS } from '../app/systems.ts'
 import { scenarioOf } from '../document/document.ts'

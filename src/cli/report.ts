@@ -68,7 +68,7 @@ export async function accountOf(sim: Sim, scenario: Scenario, world: World): Pro
   if (spec.interventions.length === 0) return { actions: [] }
   const { AccountBuilder, loadSystem, lookAheadOf } = await import('../lab/explain/account/account.ts')
   const { Timeline } = await import('../lab/run/timeline/timeline.ts')
-  // The timeline's checkpoints keep the builder's reruns short.
+  // `AccountBuilder` replays parts of the run, and the timeline's checkpoints keep those replays short.
   const timeline = new Timeline(spec)
   timeline.extendTo(nowUs)
   const plannedIds = new Set(scenario.interventions.map(({ id }) => id))
@@ -78,8 +78,8 @@ export async function accountOf(sim: Sim, scenario: Scenario, world: World): Pro
 }
 
 /**
- * Prints the account only if the user added an intervention, since the scenario's story already covers the planned
- * ones.
+ * Prints the "What happened" account only if the user added an intervention, since the scenario's story already covers
+ * the scenario's own interventions.
  */
 export function printAccount(account: Account): void {
   if (account.actions.every(({ isPlanned }) => isPlanned)) return

@@ -34,7 +34,10 @@ export interface ChangeOptions {
   readonly switch?: readonly string[]
 }
 
-/** Matches a file name such as "run.json": it has an extension, which no scenario id has, and no link syntax. */
+/**
+ * Matches a file name such as "run.json": text that has a file extension and contains no "#" or "?". No scenario id has
+ * an extension.
+ */
 const FILE_NAME = /^[^#?]*\.\w+$/
 
 /** Loads a scenario, a link or a file, and applies the command-line options. */
@@ -68,7 +71,8 @@ export async function documentFrom(source: string): Promise<RunDocument> {
   const text = isFromFile ? textFrom(source) : source
   if (text.trim() === '') throw new BadInput(`${quoted(source) || 'the link'} is empty`)
   const read = await readRun(text, await SYSTEMS.of(text))
-  // The message for an unknown scenario suggests those of every system.
+  // On an error, read the run again with all systems loaded, so that the message for an unknown scenario can suggest
+  // scenarios from every system.
   const { document, problem } = read.problem === null ? read : await readRun(text, await SYSTEMS.all())
   if (problem !== null) throw new BadInput(isFromFile ? `${source}: ${problem}` : problem)
   return document

@@ -111,7 +111,6 @@ function withCommands(answer: SweepAnswer, target: string, options: SweepOptions
   }
 }
 
-/** Prints the result and returns the exit code. */
 function report(answer: SweepAnswer, { json }: Pick<SweepOptions, 'json'>): number {
   console.log(json ? JSON.stringify(answer) : describeSweep(answer).join('\n'))
   if (!answer.whole) return INTERRUPTED

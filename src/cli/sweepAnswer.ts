@@ -46,7 +46,7 @@ export interface SweepAnswer {
    */
   readonly harmLinks: Readonly<Record<string, string | null>>
   readonly violations: readonly SweepViolation[]
-  /** Seeds in which no client received a reply after all faults were healed. */
+  /** The seeds in which the system stayed stuck: even after all faults were healed, no client received a reply. */
   readonly stuck: readonly string[]
   /** The cluster, link and command for the first stuck seed. */
   readonly stuckCluster?: string | undefined
@@ -55,8 +55,8 @@ export interface SweepAnswer {
   /** Number of seeds that stopped early at the event limit. */
   readonly truncated: number
   /**
-   * Set if this is the result of one shard. The `sweep` field identifies the sweep, and is the same in all of its
-   * shards.
+   * Set if this is the result of one shard. The `sweep` field identifies the whole sweep, and has the same value in
+   * every shard.
    */
   readonly shard?: (Shard & { readonly sweep: string }) | undefined
 }
@@ -109,8 +109,8 @@ export function combineAnswers(parts: readonly SweepAnswer[]): SweepAnswer {
 }
 
 /**
- * Merges entries that have the same key: keeps the one with the lowest seed and adds up the counts. Entries with equal
- * seeds keep their order.
+ * Merges entries that have the same key: keeps the entry with the lowest `firstSeed` and adds up the seed counts.
+ * Entries with equal `firstSeed` keep their order.
  */
 function mergeCounts<T extends { readonly seeds: number; readonly firstSeed: string }>(
   entries: T[],

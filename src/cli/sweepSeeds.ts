@@ -40,7 +40,7 @@ export async function sweepSeeds(
 ): Promise<SweepAnswer> {
   const { sim } = scenarioOf(await SYSTEMS.of(job.document.scenario), job.document)
   const work = batches(range)
-  // A worker must load the system before it can run, so none is started without a batch.
+  // Start no more workers than there are batches of seeds, because each worker must first load the system.
   const workerCount = Math.min(availableParallelism(), Math.ceil(countSeeds(range) / BATCH_SIZE))
   const workers = Array.from({ length: workerCount }, () => startWorker('sweepWorker', job))
   let total = EMPTY_SWEEP

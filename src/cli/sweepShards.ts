@@ -1,5 +1,5 @@
-// Splits a sweep into shards for several machines, and merges their results. The merged result is identical to that of
-// an unsharded sweep.
+// Splits a sweep into shards for several machines, and merges the shards' results. The merged result is identical to
+// the result of an unsharded sweep.
 
 import * as v from 'valibot'
 import { schemaErrorText } from '../document/schema.ts'
@@ -44,7 +44,10 @@ const seed = v.pipe(v.string(), v.digits())
 const link = v.nullable(v.string())
 const optionalText = v.optional(v.string())
 
-/** The fields must be in the same order as in the printed JSON, because parsing outputs them in schema order. */
+/**
+ * The schema must list its fields in the same order as the printed JSON, because the parsed result has its fields in
+ * schema order.
+ */
 const shardSchema = v.object({
   shard: v.object({ index: count, count: v.pipe(count, v.maxValue(MAX_SHARDS)), sweep: v.string() }),
   target: optionalText,

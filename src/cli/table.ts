@@ -51,7 +51,6 @@ function print(title: string, source: string, rows: readonly TableRow[]): void {
     )
 }
 
-/** Formats a number with four significant digits. */
 function figure(value: number): string {
   return String(Number(value.toPrecision(4)))
 }

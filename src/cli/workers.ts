@@ -11,7 +11,7 @@ export function startWorker(name: string, workerData?: unknown): Worker {
   const file = `${name}.${isBuilt ? 'js' : 'ts'}`
   const url = new URL(file, import.meta.url)
   if (isBuilt) return new Worker(url, { workerData })
-  // Workers do not inherit the TypeScript loader, so each registers it for itself.
+  // Workers do not inherit the TypeScript loader, so each worker registers the loader itself.
   const loader = JSON.stringify(new URL('../../dev/stripTypes.js', url))
   const boot = `import(${loader}).then(({ install }) => { install(); return import(${JSON.stringify(url)}) })`
   return new Worker(boot, { workerData, eval: true })

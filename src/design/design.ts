@@ -1,5 +1,5 @@
-// A design as plain data. It holds only what the design text specifies, without defaults. The canvas edits it, and the
-// load system compiles it.
+// A design as plain data. It holds only what the design text specifies, without defaults. The canvas edits the design,
+// and the load system compiles it.
 
 import type { Distance } from '../kit/topology/topology.ts'
 import { groupSizeOf } from './database.ts'
@@ -45,7 +45,7 @@ export interface Design {
   readonly connections: readonly Connection[]
   /** Only the distances that were set explicitly. */
   readonly distances: readonly Distance[]
-  /** The slice factor N: the run simulates 1/N of the design. 1 simulates all of it. */
+  /** The slice factor N: the run simulates 1/N of the design. A factor of 1 simulates the whole design. */
   readonly slice: number
 }
 
@@ -109,7 +109,7 @@ export function spread(servers: number, regions: readonly string[]): Placement[]
     .filter(({ count }) => count > 0)
 }
 
-/** True if the component uses leader election. A lease or fencing tokens imply it. */
+/** True if the component uses leader election. Setting a lease or fencing tokens implies leader election. */
 export function isElected({ options }: Component): boolean {
   return Boolean(options.leaderElection ?? ('leaseUs' in options || options.fencing))
 }

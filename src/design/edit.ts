@@ -34,7 +34,10 @@ function isTaken({ components }: Design, name: string): boolean {
   return components.some((component) => component.name.toLowerCase() === name.toLowerCase())
 }
 
-/** Returns an unused name: "api", then "api-2". It avoids "api2", which could collide with the second server of api. */
+/**
+ * Returns an unused component name: "api", then "api-2". The form "api2" is avoided because it could collide with the
+ * id of api's second server.
+ */
 export function findFreeName(design: Design, name: string): string {
   let free = name
   for (let n = 2; isTaken(design, free); n++) free = `${name}-${n}`
@@ -196,8 +199,8 @@ export function setOption(
     value === null ? '' : (EXCLUSIVE_OPTIONS[key] ?? ''),
     null,
   )
-  // Without replication, the count is the number of shards. Move it to the `shards` option when replication is turned
-  // on.
+  // Without replication, the server count is the number of shards. Move that count to the `shards` option when
+  // replication is turned on.
   const isSharded = key === 'replication' && groupSizeOf(component.options) === null && component.count > 1
   const all = isSharded ? { shards: component.count, ...changed } : changed
   const options = keepOptions(all, componentOptions({ ...component, options: all }))

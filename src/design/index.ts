@@ -1,5 +1,5 @@
-// The design model's exports for the load system. They are separate from the kit's index, so that other systems do not
-// load them.
+// The design model's exports for the load system. These exports are separate from `src/kit`'s index module, so that
+// other systems do not load them.
 
 export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
 export { createDrillId } from '../kit/challenge/drillId.ts'

@@ -15,7 +15,7 @@ export interface OptionField {
   /** The heading under which the option is shown, such as "Rate limiting". */
   readonly group: string
   readonly type: OptionType
-  /** The unit of `value`, `min` and `max`. A share ranges from 0 to 1. */
+  /** The unit of `value`, `min` and `max`. 'share' means a fraction from 0 to 1. */
   readonly unit: 'µs' | 'req/s' | 'share' | null
   readonly min: number
   readonly max: number
@@ -40,7 +40,7 @@ export interface ComponentModel {
   readonly nodes: readonly string[]
   readonly options: readonly OptionField[]
   readonly database: Database | null
-  /** The component's first mention in the text, or null if it was added automatically. */
+  /** The component's first mention in the text, or null if the component was added automatically. */
   readonly span: Span | null
 }
 
@@ -78,7 +78,7 @@ export interface ComponentTotal {
   readonly kind: Kind
   /**
    * The number of attempts that reached any of the component's servers, including retries and jobs. For the users
-   * component, it is the number of requests sent.
+   * component, this field counts the requests sent.
    */
   readonly requests: number
 }

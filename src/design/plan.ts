@@ -9,7 +9,7 @@ export type LimiterKind = 'bucket' | 'gcra' | 'leaky' | 'fixed' | 'sliding' | 'l
 type CacheCall = {
   /**
    * With `lookaside`, the caller reads the origin on a miss. With `inline`, the cache reads the origin on a miss, and
-   * the caller does so only while the cache is down.
+   * the caller reads the origin only while the cache is down.
    */
   readonly mode: 'lookaside' | 'inline'
   /** The bit that identifies this cache among the caller's caches. */
@@ -26,7 +26,7 @@ export type GroupPlan = {
   /** Servers per shard. */
   readonly size: number
   readonly routing: 'leader' | 'replicaReads' | 'any'
-  /** If a call takes longer than this, the caller probes the servers for their roles. */
+  /** If a call takes longer than this, the caller probes the servers to learn their roles. */
   readonly probeUs: number
 }
 
@@ -37,14 +37,17 @@ export interface CallPlan {
   readonly on?: number
   /** The servers that an autoscaler has not started yet. Used when `to` contains the servers of several components. */
   readonly off?: readonly NodeId[]
-  /** The servers in the caller's region. Others are called only when none of these is healthy. */
+  /**
+   * The callee's servers in the caller's region. Servers in other regions are called only when no local server is
+   * healthy.
+   */
   readonly local?: readonly NodeId[]
-  /** Each server's share of the traffic, if a balancer has weighted targets. */
+  /** Each server's fraction of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
   readonly groups?: readonly GroupPlan[]
   /**
-   * Set if the callee stores the caller's leader lease. `also` means that it stores data too, and `only` means that it
-   * stores just the lease.
+   * Set if the callee stores the caller's leader lease. `also` means that the callee stores data too, and `only` means
+   * that it stores just the lease.
    */
   readonly lease?: 'also' | 'only'
   /** Restricts the call to reads or to writes. Omitted for both. */
@@ -52,15 +55,18 @@ export interface CallPlan {
   /** Set if the callee is a cache, in which case a hit or miss determines which later calls are made. */
   readonly cache?: CacheCall
   /**
-   * A bitmask of lookaside caches. This call is skipped on a hit in any of them. Otherwise its reply is used to fill
-   * them.
+   * A bitmask of lookaside caches. This call is skipped on a hit in any of these caches. Otherwise the call's reply is
+   * used to fill the caches.
    */
   readonly unlessHit?: number
-  /** A bitmask of inline caches. This call is made only if one of them is down. */
+  /** A bitmask of inline caches. This call is made only if one of these caches is down. */
   readonly onlyIfDown?: number
-  /** Calls in the same step run in parallel. The next step waits for all of them. */
+  /**
+   * The call's position in the caller's sequence. Calls with the same step run in parallel, and the next step waits for
+   * all of them.
+   */
   readonly step: number
-  /** The share of requests that make this call. */
+  /** The fraction of requests that make this call. */
   readonly share: number
   /** If true, the request can succeed even if this call fails. */
   readonly optional: boolean
@@ -79,7 +85,7 @@ export interface CallPlan {
   readonly backoffUs: number
   /** Randomizes the backoff, so that calls that failed together do not retry together. */
   readonly jitter: boolean
-  /** The retry budget: the number of retries that each success earns. */
+  /** The retry budget: the number of retries that each successful call earns. */
   readonly budget: number
   /** Propagates the deadline, so that servers can skip requests whose caller has given up. */
   readonly deadline: boolean
@@ -99,8 +105,8 @@ export interface CallPlan {
   /** The health check interval, or 0 for no health checks. */
   readonly checkUs: number
   /**
-   * The number of consecutive failed checks that mark a server down (`fall`), and of successful ones that mark it up
-   * again (`rise`).
+   * The number of consecutive failed health checks that mark a server down (`fall`), and the number of consecutive
+   * successful checks that mark it up again (`rise`).
    */
   readonly fall: number
   readonly rise: number
@@ -108,7 +114,8 @@ export interface CallPlan {
   readonly ejectAfter: number
   readonly ejectUs: number
   /**
-   * The panic threshold: if the share of healthy servers falls below it, traffic goes to all servers, healthy or not.
+   * The panic threshold: if the fraction of healthy servers falls below this value, traffic goes to all servers,
+   * healthy or not.
    */
   readonly panic: number
 }
@@ -133,15 +140,15 @@ export interface WorkPlan {
   readonly workUs: number
   readonly spread: 'exponential' | 'constant'
   /**
-   * The share of requests that draw a new service time on each attempt. The other requests have the same service time
-   * on every attempt.
+   * The fraction of requests that draw a new service time on each attempt. Each of the other requests keeps one service
+   * time across all its attempts.
    */
   readonly luck: number
   /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
   readonly threads: number
   /** The factor by which service times are multiplied. */
   readonly slower: number
-  /** The share of requests that fail immediately. */
+  /** The fraction of requests that fail immediately. */
   readonly errors: number
   /** If true, the server queues requests but processes none. */
   readonly hangs: boolean
@@ -209,9 +216,9 @@ export interface QueuePlan {
   readonly visibleUs: number
   /** The number of deliveries after which a job is dead-lettered, or 0 for never. */
   readonly mostReceives: number
-  /** The number of partitions. 0 means a plain queue, which deletes jobs when they are done. */
+  /** The number of partitions. 0 means a plain queue, which deletes each job once the job is done. */
   readonly partitions: number
-  /** The session timeout: a group member that is silent for this long loses its partitions. */
+  /** The session timeout: a consumer group member that is silent for this long loses its partitions. */
   readonly sessionUs: number
   /** Enables cooperative rebalancing, in which members give up only the partitions that move. */
   readonly isCooperative: boolean
@@ -229,8 +236,8 @@ export interface CachePlan extends BoxPlan {
   /** The maximum number of entries, or 0 for no limit. */
   readonly size: number
   /**
-   * The write policy: invalidate the old value (cache-aside), store the new one (write-through), or flush it later
-   * (write-back).
+   * The write policy: invalidate the old value (cache-aside), store the new value (write-through), or store the new
+   * value and flush it to the origin later (write-back).
    */
   readonly policy: 'aside' | 'through' | 'back'
   /** Request coalescing: concurrent misses for a key share one fetch. */
@@ -247,7 +254,8 @@ export interface CachePlan extends BoxPlan {
   /** The origin nodes of a lookaside cache. On a miss, the caller reads from the origin and then fills the cache. */
   readonly origins?: readonly NodeId[]
   /**
-   * True if there is no database behind the cache. Responses then carry no version, and any successful one is cached.
+   * True if there is no database behind the cache. Responses then carry no version, and every successful response is
+   * cached.
    */
   readonly isUnversioned?: boolean
   /**
@@ -284,7 +292,7 @@ export interface UsersPlan {
   readonly thinkUs: number
   /** The number of keys, whose popularity follows Zipf's law. With 0, requests have no key. */
   readonly keys: number
-  /** The share of requests that write their key. */
+  /** The fraction of requests that are writes. */
   readonly writes: number
   /** The number of jobs that each request creates in a queue. */
   readonly jobs: number

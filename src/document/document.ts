@@ -1,5 +1,5 @@
-// The run document: exactly the data needed to reproduce a run. Links, saved files and undo are all based on it.
-// Reading a document never throws: invalid parts are reported and dropped, and the rest is retained.
+// The run document: exactly the data needed to reproduce a run. Links, saved files and undo are all based on run
+// documents. Reading a document never throws: invalid parts are reported and dropped, and the rest is retained.
 
 import * as v from 'valibot'
 import { type DiceVersion, LATEST_DICE } from '../engine/dice.ts'
@@ -18,7 +18,10 @@ import { linePart, lineProblem, type Place, placeOf } from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
 import { documentSchema, parseIntervention, schemaErrorText } from './schema.ts'
 
-/** An edit to one of the scenario's interventions: null removes it, and an object moves it. */
+/**
+ * An edit to one of the scenario's interventions: null removes the intervention, and an object moves it to another
+ * time.
+ */
 export type PlannedEdit = null | { readonly atUs: number; readonly after?: number }
 
 /** The playhead position. If `row` is null, the playhead is after all events up to `us`. */
@@ -82,7 +85,7 @@ export function stockSeed({ seed, seedOfDice1 = seed }: Scenario, dice: DiceVers
   return dice === 1 ? seedOfDice1 : seed
 }
 
-/** A document for the unmodified scenario. */
+/** A run document for the unmodified scenario. */
 export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATEST_DICE): RunDocument {
   const own = linePart({ sim, scenario }, undefined, LATEST_GRAMMAR)
   return {
@@ -124,7 +127,10 @@ export function versionOf({ line, grammar, story, handout }: Partial<RunDocument
   return (story ?? handout) !== undefined ? 4 : line === undefined ? 2 : 3
 }
 
-/** The first scenario, used when none is requested or the requested one is unknown. */
+/**
+ * The first scenario of the first system. It is used when no scenario is requested or the requested scenario is
+ * unknown.
+ */
 export function defaultPlace(sims: readonly Sim[]): Place {
   const sim = sims.find((candidate) => candidate.scenarios.length > 0)
   const scenario = sim?.scenarios[0]
@@ -264,8 +270,8 @@ function goodInterventions(place: Place, list: readonly unknown[], problems: str
 }
 
 /**
- * Drops unknown ids from the list of disabled interventions. They are reported only if there is no other problem,
- * because they may refer to an intervention that was already rejected.
+ * Drops unknown ids from the list of disabled interventions. An unknown id is reported only if there is no other
+ * problem, because the id may refer to an intervention that was already rejected.
  */
 function goodDisabled(list: readonly Intervention[], ids: readonly string[], problems: string[]): string[] {
   const known = new Set(list.map(({ id }) => id))
@@ -295,7 +301,7 @@ function orderProblem(
     return 'the order names __proto__, which is not a valid key'
   const target = scenario.topology.find(({ id }) => id === node)
   if (target === undefined) return unknownNode(node, scenario)
-  // START_WORKLOAD is valid for the clients of every system, because the kit handles it.
+  // START_WORKLOAD is valid for the clients of every system, because the shared code in `src/kit` handles it.
   if (target.process === 'client' && order.name === START_WORKLOAD.name) return null
   return sim.orderProblem?.(target, order, scenario.topology) ?? null
 }
@@ -309,7 +315,6 @@ function latencyProblem(latency: Extract<Command, { kind: 'latency' }>['latency'
   return `minUs is ${formatThousands(latency.minUs)}: it must be at most ${key}, ${formatThousands(limit)}`
 }
 
-/** Returns an error message if the scenario has no such node, and null otherwise. */
 export function nodeProblem(scenario: Scenario, node: string): string | null {
   return scenario.topology.some(({ id }) => id === node) ? null : unknownNode(node, scenario)
 }
@@ -348,7 +353,10 @@ export function specOfRun(
   return { ...worldSpec(sim, scenario, seed, start, broken, interventions), dice }
 }
 
-/** All interventions in execution order, including disabled ones and planned ones that were removed. */
+/**
+ * All interventions in execution order, including disabled interventions and scenario interventions that the user
+ * removed.
+ */
 export function listedInterventions(document: RunDocument, scenario: Scenario): Intervention[] {
   const planned = scenario.interventions.map((intervention) => {
     const edit = document.planned[intervention.id] ?? null

@@ -29,7 +29,10 @@ function inGrammar(scenario: Scenario, grammar: Grammar): Scenario {
   return releasedForms.get(scenario)!
 }
 
-/** The `line` and `grammar` fields to store for a valid line. Values that the scenario already implies are omitted. */
+/**
+ * The `line` and `grammar` fields to store for a valid topology line. Values that the scenario already implies are
+ * omitted.
+ */
 export function linePart({ sim, scenario }: Place, line: string | undefined, grammar: Grammar): LinePart {
   const stock = inGrammar(scenario, grammar)
   const isSameNodes = () => {
@@ -51,7 +54,9 @@ export function grammarForEdits({ line, grammar }: LinePart): Grammar {
 
 let latest: { readonly of: Scenario; readonly place: Place } | null = null
 
-/** Applies the document's custom line and grammar version to the scenario. The line must already be validated. */
+/**
+ * Applies the document's custom topology line and grammar version to the scenario. The line must already be validated.
+ */
 export function placeOf(place: Place, { line, grammar: named }: LinePart): Place {
   const grammar = named ?? 1
   const { sim } = place
@@ -71,7 +76,7 @@ export function placeOf(place: Place, { line, grammar: named }: LinePart): Place
   return latest.place
 }
 
-/** Returns the parse error for a line, or null if the line is valid. */
+/** Returns the parse error for a topology line, or null if the line is valid. */
 export function findRefusal({ nodesOf }: Sim, line: string, grammar: Grammar): Refusal | null {
   const nodes = nodesOf?.(line, grammar)
   if (nodes === undefined || nodes.ok) return null
@@ -79,7 +84,7 @@ export function findRefusal({ nodesOf }: Sim, line: string, grammar: Grammar): R
   return isNewer ? { ...nodes, error: `${nodes.error}. This text needs grammar ${LATEST_GRAMMAR}` } : nodes
 }
 
-/** Returns an error message if the line cannot be used with this scenario, and null otherwise. */
+/** Returns an error message if the topology line cannot be used with this scenario, and null otherwise. */
 export function lineProblem({ sim, scenario }: Place, line: string, grammar: Grammar): string | null {
   if (scenario.isOwn !== true || sim.nodesOf === undefined)
     return `${scenario.id} has a fixed cluster, which cannot be replaced`

@@ -6,10 +6,12 @@ import type { Result } from '../kit/util/result.ts'
 import { MAX_RUN_TIME_US, schemaErrorText } from './schema.ts'
 import { STORY_LIMITS } from './storyLimits.ts'
 
-/** A position in a run. It is a time rather than a trace row, so that it stays in place when the run changes. */
+/**
+ * A position in a run. The position is a time rather than a trace row, so that it does not shift when the run changes.
+ */
 export interface StoryMoment {
   readonly us: number
-  /** Number of events that have already run in that microsecond. */
+  /** Number of events that have already run at time `us`. */
   readonly after: number
 }
 
@@ -33,7 +35,10 @@ export interface OwnQuestion {
   readonly at: StoryMoment
   readonly text: string
   readonly options: readonly string[]
-  /** Index of the option that the author marked as correct. The probe's result takes precedence if there is one. */
+  /**
+   * Index of the option that the author marked as correct. If the question has a `probe`, the probe's result takes
+   * precedence.
+   */
   readonly answer: number | null
   readonly probe: Probe | null
   /** How long after `at` the probe is evaluated. */

@@ -11,7 +11,7 @@ export interface Registry {
    */
   of(text: string): Promise<readonly Sim[]>
   all(): Promise<readonly Sim[]>
-  /** The systems that `of` and `all` have returned so far, for code that cannot wait. */
+  /** The systems that `of` and `all` have returned so far, for synchronous code. */
   loaded(): readonly Sim[]
 }
 
@@ -54,7 +54,6 @@ async function complete(sim: Sim): Promise<Sim> {
   return completed.get(sim)!
 }
 
-/** A registry of systems that are already loaded. */
 export function registryWith(sims: readonly Sim[]): Registry {
   return registryOf(Object.fromEntries(sims.map((sim) => [sim.id, async () => sim])))
 }

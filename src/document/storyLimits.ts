@@ -1,4 +1,4 @@
-// Size limits for custom stories. They are in a separate module so that the page can use them without loading the
+// Size limits for custom stories. The limits are in a separate module so that the page can use them without loading the
 // schema.
 
 /** Text limits are in characters, and list limits are in items. */

@@ -20,8 +20,8 @@ export function copyFields(record: Record<string, unknown>, copy: (value: unknow
 }
 
 /**
- * Copies a list, applying `copy` to each item that is an object. It calls `slice` first, which copies the numbers in
- * bulk.
+ * Copies a list, applying `copy` to each item that is an object. The list is first copied with `slice`, which handles
+ * numeric items in bulk.
  */
 export function copyItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
   const result = list.slice()

@@ -1,5 +1,5 @@
-// The per-node context that handlers use for all side effects. Handlers call it many times per event, so it is a class:
-// all nodes then share the same methods, and the JIT can inline them.
+// The per-node context that handlers use for all side effects. Handlers call the context many times per event, so it is
+// a class: all nodes then share the same methods, and the JIT can inline those methods.
 
 import type { DiceVersion } from './dice.ts'
 import { appendItem, discardItems, putEntry, truncateLog, writeField } from './disk.ts'

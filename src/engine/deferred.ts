@@ -60,7 +60,10 @@ function mustWait(world: World, node: Node, slot: number): boolean {
   return node.paused || ((world.queue.flags[slot]! & SERVED) === 0 && serviceUs(world, node, slot) > 0)
 }
 
-/** The node's service time for this event: its own processing time plus any delay added by a slow-node fault. */
+/**
+ * The node's service time for this event: the process's normal processing time plus any delay added by a slow-node
+ * fault.
+ */
 function serviceUs({ queue, settings }: World, node: Node, slot: number): number {
   if (queue.kind[slot] !== DELIVER || node.code.serviceUs === undefined) return node.serviceUs
   return node.serviceUs + node.code.serviceUs(queue.payload[slot] as Message, settings)
@@ -73,7 +76,10 @@ function isHeld(world: World, slot: number): boolean {
   return linkBetween(world, queue.peer[slot]!, queue.node[slot]!).heldBy !== null
 }
 
-/** Requeues a message for delivery because the partition healed before the message reached it. */
+/**
+ * Requeues a message for delivery, because the partition healed before the message reached the point where it would
+ * have been dropped.
+ */
 function resumeAfterHeal(world: World, slot: number): void {
   world.queue.kind[slot] = DELIVER
   requeue(world, slot, world.queue.dueUs[slot]!)

@@ -1,4 +1,5 @@
-// Versions of the random stream algorithm. Every saved run records its version and always replays with it.
+// Versions of the random stream algorithm. Every saved run records the version that it used, and always replays with
+// that version.
 
 /** In version 1, streams with similar names produced correlated first values. */
 export type DiceVersion = 1 | 2

@@ -1,12 +1,11 @@
 // A node's disk: the latest written state, plus an undo journal of the writes since the last sync. Discarding unsynced
-// writes takes time proportional to their number, regardless of the length of the log.
+// writes takes time proportional to the number of those writes, regardless of how long the node's logs are.
 
 import { clone } from './clone.ts'
 import type { Json } from './json.ts'
 
 type Record_ = Record<string, unknown>
 
-/** Undo record for one write. */
 type Undo =
   | { readonly op: 'write'; readonly key: string; readonly before: unknown }
   | { readonly op: 'put'; readonly key: string; readonly name: string; readonly before: unknown }
@@ -68,7 +67,10 @@ export function markDurable(disk: DiskState, writes: number): void {
   dropFirst(disk.journal, disk.journal.length - (disk.writes - writes))
 }
 
-/** Removes the first `count` items. Emptying the list with `pop` preserves its capacity for the next write. */
+/**
+ * Removes the first `count` items. If no items remain, the list is emptied with `pop`, which preserves the array's
+ * allocated capacity for the next write.
+ */
 export function dropFirst(list: unknown[], count: number): void {
   if (count < list.length) list.splice(0, count)
   else while (list.length > 0) list.pop()

@@ -13,8 +13,8 @@ export const LOSE = 2
 export const TIMER = 3
 export const SYNCED = 4
 /**
- * A message reaching a partition, halfway along the link. It is dropped if the link is still cut, and continues
- * otherwise.
+ * A message that has reached the midpoint of a link cut by a partition. The message is dropped if the link is still
+ * cut, and continues otherwise.
  */
 export const WALL = 5
 export const ORDER = 6
@@ -36,7 +36,7 @@ export class EventQueue {
   node = new Uint16Array(FIRST_CAPACITY)
   /** The sender of a message. */
   peer = new Uint16Array(FIRST_CAPACITY)
-  /** For a timer event, the timer's index. For a disk sync, the node's epoch. */
+  /** For a timer event, the timer's index. For a disk sync or an order, the node's epoch (its crash count). */
   ref = new Int32Array(FIRST_CAPACITY)
   /** Trace row of the event that caused this one, or -1 if there is none. */
   cause = new Int32Array(FIRST_CAPACITY)
@@ -78,7 +78,8 @@ export class EventQueue {
   }
 
   /**
-   * Removes the first event and returns its slot, which stays valid until released. Call `topUs` first to get its time.
+   * Removes the first event and returns its slot, which stays valid until released. Call `topUs` first to get the
+   * event's time.
    */
   pop(): number {
     if (this.isRootOpen) this.closeRoot()

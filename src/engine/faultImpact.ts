@@ -7,7 +7,7 @@ import type { World } from './world.ts'
 
 /** Receives each message, timer and write that a fault affects. */
 export interface FaultListener {
-  /** A message was lost, delayed, held or duplicated. `id` is its number within the run. */
+  /** A message was lost, delayed, held or duplicated. `id` is the message's id within the run. */
   readonly message: (fault: string, id: number) => void
   /** A message was lost at the sender, before it was transmitted. */
   readonly unsent: (fault: string, from: Node, waiting: OutboxEntry) => void
@@ -44,7 +44,6 @@ export function countWrites(world: World, fault: string | null, node: Node, amou
     world.faultListener?.writes(fault, node, amount)
 }
 
-/** Records that the node read a skewed wall clock. */
 export function countReading(world: World, node: Node): void {
   const fault = faultOn(world, node, 'clock')
   if (fault !== null) count(world, fault, 'readings', 1)

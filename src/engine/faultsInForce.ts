@@ -1,5 +1,6 @@
-// Computes how an intervention changes the set of active faults. The engine uses this during a run. Other code applies
-// it to a list of interventions to find when each fault started and which intervention ended it.
+// Computes how an intervention changes the set of active faults. The engine uses this module during a run. Other code
+// applies the module to a list of interventions, to find when each fault started and which intervention ended that
+// fault.
 
 import { type ActiveFault, type Command, type Intervention, PERSISTENT } from './intervention.ts'
 import { isSameFaultTarget } from './network.ts'
@@ -17,7 +18,7 @@ export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervent
     case 'resume':
       return without(faults, isOn('pause', command.node))
     case 'crash':
-      // The node is already down, so a second crash starts no new fault. It can only wipe the disk.
+      // The node is already down, so a second crash starts no new fault. The second crash can only wipe the disk.
       if (faults.some(isOn('crash', command.node))) return faults
       return [...without(faults, isOn('pause', command.node)), newActiveFault(id, atUs, command)]
     case 'pause':

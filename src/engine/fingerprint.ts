@@ -1,6 +1,6 @@
-// Rolling hash of every event in a run: its time, kind and node, and the messages, requests and replies involved. It
-// uses two 32-bit lanes of integer multiplication, so it is identical in every JavaScript engine. Equal fingerprints
-// mean equal runs.
+// Rolling hash of every event in a run: the event's time, kind and node, and the messages, requests and replies
+// involved. The hash uses two 32-bit lanes of integer multiplication, so it is identical in every JavaScript engine.
+// Equal fingerprints mean equal runs.
 
 const LANE_A = 0x9e3779b1 | 0
 const LANE_B = 0x85ebca6b | 0
@@ -23,7 +23,6 @@ export class Fingerprint {
   a = 0x811c9dc5 | 0
   b = 0x1b873593 | 0
 
-  /** Mixes one 32-bit integer into the hash. */
   int(x: number): void {
     const a = Math.imul(this.a ^ x, LANE_A)
     this.a = a ^ (a >>> 15)
@@ -37,8 +36,8 @@ export class Fingerprint {
   }
 
   /**
-   * Hashes a number by its IEEE 754 bits. Used for fractions and for integers that do not fit in 32 bits. The low word
-   * comes first on all supported machines.
+   * Hashes a number by its IEEE 754 bits. Used for non-integers and for integers that do not fit in 32 bits. The low
+   * word comes first on all supported machines.
    */
   bits(x: number): void {
     scratch[0] = x
@@ -79,7 +78,7 @@ export class Fingerprint {
   }
 
   record(fields: Readonly<Record<string, unknown>>): void {
-    // Most fields are small integers, so keep the lanes in local variables and mix those fields inline.
+    // Most fields are small integers, so keep the two hash lanes in local variables and mix those fields inline.
     let { a, b } = this
     for (const key in fields) {
       const v = fields[key]
@@ -101,7 +100,6 @@ export class Fingerprint {
     this.b = b
   }
 
-  /** Formats the hash as sixteen hexadecimal digits. */
   toString(): string {
     return hex(this.a) + hex(this.b)
   }

@@ -1,5 +1,6 @@
 // Interventions: everything that a user, a scenario or a generator does to a run, as timestamped, serializable data. A
-// persistent fault is identified by the id of its intervention and stays active until a `heal` ends it.
+// persistent fault is identified by the id of the intervention that started it, and stays active until a `heal` command
+// ends the fault.
 
 import type { Distribution } from './distribution.ts'
 import type { NodeId, Order, Plan } from './process.ts'
@@ -46,9 +47,9 @@ export type Command =
   /** Messages on these links wait until the fault is healed; none is lost. */
   | { readonly kind: 'hold'; readonly links: readonly Link[] }
   | { readonly kind: 'message'; readonly act: MessageAct; readonly message: MessageRef }
-  /** Passes an order to the node's process, such as a client write or read, or an early timeout. */
+  /** Passes an instruction (an `Order`) to the node's process, such as a client write or read, or an early timeout. */
   | { readonly kind: 'tell'; readonly node: NodeId; readonly order: Order }
-  /** Makes the named timer fire on all of these nodes at the same moment, `inUs` from now. */
+  /** Makes the named timer fire on all of these nodes simultaneously, `inUs` from now. */
   | {
       readonly kind: 'align'
       readonly timer: string
@@ -109,7 +110,7 @@ export interface FaultImpact {
   messages: number
   /** Timers cancelled or delayed. */
   timers: number
-  /** Writes lost before they were synced, delayed, or falsely reported as synced. */
+  /** Writes that were delayed, falsely reported as synced, or lost before being synced. */
   writes: number
   /** The number of times a skewed wall clock was read. Omitted if zero. */
   readings?: number

@@ -1,7 +1,7 @@
 // Links between nodes: latency, loss, duplication, reordering and the faults applied to each link. The nth message on a
 // link always uses the nth draw of each of the link's four random streams, so a fault or a latency change does not
-// affect any other draw. The loss, duplication and reordering streams are not advanced while their probability is zero;
-// they skip ahead when they are next needed.
+// affect any other draw. The loss, duplication and reordering streams are not advanced while the corresponding
+// probability is zero; each stream skips ahead when it is next needed.
 
 import type { Distribution } from './distribution.ts'
 import type { ActiveFault, Command, Link, Links } from './intervention.ts'
@@ -33,7 +33,7 @@ type LinkAnomaly = 'loss' | 'duplicate' | 'reorder'
 export interface LinkState {
   readonly from: NodeId
   readonly to: NodeId
-  /** Inter-region delay added to every message's latency. No setting or fault reduces it. */
+  /** Inter-region delay added to every message's latency. No setting or fault reduces this delay. */
   readonly farUs: number
   /** Number of messages sent on this link so far. */
   nth: number
@@ -136,8 +136,8 @@ export function drawExtraUs(link: LinkState, streams: Streams): number {
 }
 
 /**
- * True if both faults have the same kind and target, in which case the newer one replaces the older. Cuts never replace
- * each other.
+ * True if both faults have the same kind and target, in which case the newer fault replaces the older. Partitions
+ * (`cut` faults) never replace each other.
  */
 export function isSameFaultTarget(a: Command, b: Command): boolean {
   if (a.kind !== b.kind) return false

@@ -6,15 +6,15 @@ import type { AnyProcess, Ctx, Message, NodeId, NodeState, Plan } from './proces
 import type { Streams } from './random.ts'
 
 /**
- * A named timer with at most one deadline. Its queue entry may be scheduled earlier than the deadline, and is
- * rescheduled when it is popped.
+ * A named timer with at most one deadline. The timer's queue entry may be scheduled earlier than the deadline, in which
+ * case the entry is rescheduled when it is popped.
  */
 export interface Timer {
   readonly name: string
   isArmed: boolean
   dueUs: number
   setUs: number
-  /** Tie-breaker for equal times, assigned when the timer is set. */
+  /** The sequence number that breaks ties between events due at the same time. It is assigned when the timer is set. */
   seq: number
   /** Queue slot, reused between firings, or -1 if none has been allocated yet. */
   slot: number
@@ -73,7 +73,7 @@ export class Node {
   clock: ClockState = { baseUs: 0, sinceUs: 0, driftPpm: 0, offsetUs: 0 }
   up = false
   paused = false
-  /** True if the node's options changed while it was paused, and it has not been notified yet. */
+  /** True if the node's options changed while the node was paused, and the node has not been notified yet. */
   hasPlanChanged = false
   /** Incremented on each crash, so that a sync that began before a crash never completes afterwards. */
   epoch = 0
@@ -122,7 +122,7 @@ export class Node {
 
   /** Returns the index of the named timer, creating the timer on first use. */
   timerIndex(name: string): number {
-    // Fast path: a handler usually sets the timer that has just fired, or the one that it set last.
+    // Fast path: a handler usually sets the timer that has just fired, or the timer that was set most recently.
     if (this.timers[this.lastTimer]?.name === name) return this.lastTimer
     this.lastTimer = this.timerIndices.get(name) ?? this.addTimer(name)
     return this.lastTimer
@@ -150,7 +150,6 @@ export class Node {
   }
 }
 
-/** A message in flight. */
 export interface Flight {
   /** The message's id, which is unique within the run. */
   readonly id: number
@@ -162,8 +161,8 @@ export interface Flight {
   readonly arrivesUs: number
   readonly isHeld: boolean
   /**
-   * Set if the message will be dropped halfway along its link unless conditions change: the time and the reason.
-   * Otherwise null. Nodes cannot see this field.
+   * When and why the message will be dropped halfway along its link, unless conditions change. Null if no drop is
+   * expected. Nodes cannot see this field.
    */
   readonly doom: { readonly atUs: number; readonly why: 'cut' | 'loss' } | null
 }

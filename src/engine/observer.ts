@@ -20,7 +20,6 @@ export interface NodeView {
   readonly process: string
   readonly up: boolean
   readonly paused: boolean
-  /** The node's options. */
   readonly plan: Plan
   // biome-ignore lint/suspicious/noExplicitAny: observers belong to a sim and know the state types of its processes
   readonly disk: any
@@ -65,7 +64,7 @@ export interface Operation {
 
 export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
-  /** Row of the event that just happened. */
+  /** Trace row of the event that just happened. */
   readonly row: number
   readonly nodes: readonly NodeOf<S>[]
   readonly history: readonly Operation[]
@@ -87,7 +86,10 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly farthestUs?: number
 }
 
-/** The observer's interface for reporting. Only the first violation of each invariant is recorded, with its event. */
+/**
+ * The observer's interface for reporting. Only the first violation of each invariant is recorded, together with the
+ * event at which the violation occurred.
+ */
 export interface Report<S extends SystemTypes = AnySystem> {
   violate<Id extends GuaranteeId<S>>(guarantee: Id, ...params: S['guarantees'][Id]['params']): void
   /** Records a note about the global state rather than about one node, such as "x=7 is committed". */
@@ -103,8 +105,8 @@ export interface Observer<State = Json, S extends SystemTypes = AnySystem> {
    */
   after(state: State, world: WorldView<S>, node: number, report: Report<S>): void
   /**
-   * Estimates the memory needed to compute the run's outcome. Implement it if that memory can far exceed the size of
-   * the state. The estimate counts toward the size limit.
+   * Estimates the memory needed to compute the run's outcome. Implement this method if that memory can far exceed the
+   * size of the simulation state. The estimate counts toward the run's state size limit.
    */
   outcomeBytes?(truth: State, nodes: readonly NodeOf<S>[]): number
 }

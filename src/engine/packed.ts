@@ -1,5 +1,5 @@
-// Compact message storage for the trace. The type and keys (the shape) are stored once, and each message stores only
-// its values. Shapes are append-only, so runs with a common prefix can share them.
+// Compact message storage for the trace. A message's type and keys (its shape) are stored once, and each message stores
+// only its values. The list of shapes is append-only, so runs with a common prefix can share it.
 
 import { UNHASHED_FIELD } from './fingerprint.ts'
 import type { Message } from './process.ts'
@@ -17,8 +17,8 @@ export class Shapes {
   pack(message: Message, values: Scalars): number {
     const { shapes } = this
     const { type } = message
-    // The stored values are the same whichever shape matches, so write them only once, during the comparison with the
-    // first candidate shape.
+    // The stored values do not depend on which shape matches, so write the values only once, during the comparison with
+    // the first candidate shape.
     let target: Scalars | null = values
     for (let i = 0; i < shapes.length; i++) {
       if (shapes[i]!.type !== type) continue

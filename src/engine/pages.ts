@@ -8,7 +8,7 @@ export const IN_PAGE = PAGE_ROWS - 1
 
 export class Pages<Page extends object> {
   private readonly pages: Page[] = []
-  /** For each page, true if it may be shared with another table. */
+  /** For each page, true if the page may be shared with another table. */
   private readonly shared: boolean[] = []
   private isShared = false
   private readonly make: () => Page
@@ -88,7 +88,7 @@ export class Pages<Page extends object> {
 export abstract class Column<Values extends Int32Array | Uint8Array> {
   length = 0
   protected pages: Pages<{ readonly values: Values }>
-  /** The page that receives the next value. It is stale if the next value starts a new page. */
+  /** The page that receives the next value. This reference is stale if the next value starts a new page. */
   protected tail: Values
 
   constructor(Values: new (length: number) => Values) {
@@ -102,7 +102,7 @@ export abstract class Column<Values extends Int32Array | Uint8Array> {
     this.tail[at] = value
   }
 
-  /** Initializes this empty column as a copy-on-write fork of another. */
+  /** Initializes this empty column as a copy-on-write fork of another column. */
   protected beginAs({ pages, length }: Column<Values>): this {
     this.pages = pages.fork(length)
     this.length = length

@@ -75,7 +75,7 @@ export interface Ctx<
   /** The other nodes that run the same process, in the order of the topology. */
   readonly peers: readonly NodeId[]
   readonly settings: SettingsOf<S>
-  /** This node's options, with active `degrade` faults applied. They survive crashes. */
+  /** This node's options, with active `degrade` faults applied. The options survive crashes. */
   readonly plan: Plan
   /** Rule switches. True means that the rule is disabled. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
@@ -117,7 +117,7 @@ export interface Ctx<
 
   /** Sets a field of the disk record. The write is lost in a crash unless it has been synced. */
   write<K extends keyof Disk & string>(key: K, value: Disk[K]): void
-  /** Changes one entry of a field that is a record, without copying the others. */
+  /** Changes one entry of a disk field that is a record, without copying the other entries. */
   put<K extends keyof Disk & string>(key: K, name: string, value: Entry<Disk[K]>): void
   /** Adds one immutable item to a log on disk. */
   append<K extends LogKey<Disk>>(key: K, item: Item<Disk[K]>): void
@@ -132,18 +132,21 @@ export interface Ctx<
   readonly isSynced: boolean
 
   /**
-   * True if notes are being recorded. Use it only to skip building expensive notes; no other behavior may depend on it.
+   * True if notes are being recorded. Use this flag only to skip building expensive notes; no other behavior may depend
+   * on the flag.
    */
   readonly isRecorded: boolean
   /**
-   * Records the reason for a decision in the trace, as a code with parameters rather than as text. Also use it to
-   * record why the node rejected a request or chose not to act.
+   * Records the reason for a decision in the trace, as a code with parameters rather than as text. Also use this method
+   * to record why the node rejected a request or chose not to act.
    */
   note<Code extends NoteCode<S>>(code: Code, ...params: S['notes'][Code]['params']): void
 
   /** For clients: records the start of an operation and returns its id in the history. */
   invoke(request: Request): number
-  /** For clients: records the end of an operation. The outcome 'unknown' means that it may still take effect. */
+  /**
+   * For clients: records the end of an operation. The outcome 'unknown' means that the operation may still take effect.
+   */
   complete(operation: number, outcome: Outcome, result: Json): void
 }
 

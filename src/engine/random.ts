@@ -1,5 +1,5 @@
-// Named random streams, one per purpose and entity ("latency n1→n2", "election n3"). Each is seeded from the run's seed
-// and its own name, so adding a fault, node or client does not shift the draws of any other stream.
+// Named random streams, one per purpose and entity ("latency n1→n2", "election n3"). Each stream is seeded from the
+// run's seed and the stream's name, so adding a fault, node or client does not shift the draws of any other stream.
 //
 // The generator is seedrandom's Alea. The state of all streams is stored in one table for memory locality, because a
 // thousand clients have many thousands of streams.
@@ -59,8 +59,8 @@ export class Streams {
   }
 
   /**
-   * One Alea step: multiplies s0 and adds the carry c. The integer part is the new carry, and the fraction is the
-   * result.
+   * One Alea step: multiplies s0 by a constant and adds the carry c. The integer part of the sum is the new carry, and
+   * the fractional part is the result.
    */
   next(at: number): number {
     const { table } = this

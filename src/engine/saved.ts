@@ -1,5 +1,6 @@
 // The checkpoint representation of state: a deep copy in which long lists are split into chunks. A chunk of frozen
-// items is shared between all copies that contain it. Logs and histories grow by appending, so most chunks are shared.
+// items is shared between all checkpoints that contain that chunk. Logs and histories grow by appending, so most chunks
+// are shared.
 
 import { copyFields, copyItems, isMutable } from './clone.ts'
 

@@ -11,7 +11,10 @@ const OTHER = 3
 const SMALL = 1 << 30
 const MAX_BYTES = 5
 
-/** Values for the tag OTHER. FLOAT is followed by eight bytes. An array is stored as ARRAY plus its length. */
+/**
+ * The codes stored under the type tag OTHER. FLOAT is followed by eight bytes. An array is stored as the single code
+ * ARRAY + length.
+ */
 const NULL = 0
 const FALSE = 1
 const TRUE = 2

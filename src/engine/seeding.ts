@@ -1,5 +1,6 @@
 // Seeds each random stream from a hash of the run's seed and the stream's name, so that streams with similar names are
-// independent. Version 1 uses the hash built into seedrandom's Alea, which is nearly linear in the last characters.
+// independent. Random stream version 1 uses the hash built into seedrandom's Alea, which is nearly linear in the last
+// characters of the name.
 
 import alea from 'seedrandom/lib/alea.js'
 import type { DiceVersion } from './dice.ts'
@@ -42,7 +43,7 @@ function hash(text: string, from: Words): Words {
   return spread(e, f, g, h)
 }
 
-/** Mixes each word with all the others. The step is invertible, so no entropy is lost. */
+/** Mixes each 32-bit word with the other three. The mixing is invertible, so no entropy is lost. */
 function spread(a: number, b: number, c: number, d: number): Words {
   const sum = (a + b + c + d) | 0
   return [sum, (b + sum) | 0, (c + sum) | 0, (d + sum) | 0]

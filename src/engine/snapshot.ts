@@ -1,5 +1,5 @@
 // Saves a world as a plain value and restores it. A snapshot shares immutable data (log entries, messages, finished
-// operations), so its cost is proportional to the mutable state.
+// operations) with the world, so a snapshot's cost is proportional to the size of the mutable state.
 
 import { clone } from './clone.ts'
 import { type DiskState, saveDisk } from './disk.ts'
@@ -16,7 +16,7 @@ import type { StateSize } from './stateSize.ts'
 import { linkMessageCounts, refreshLinks } from './transport.ts'
 import type { World } from './world.ts'
 
-/** One pending event. `place` says whether it is in the queue, in the held list or in a paused node's inbox. */
+/** One pending event. `place` says whether the event is in the queue, in the held list or in a paused node's inbox. */
 interface SavedEvent {
   readonly atUs: number
   readonly place: 'queue' | 'held' | 'inbox'
@@ -63,7 +63,7 @@ export interface Snapshot {
   readonly stateSize: StateSize
   readonly sizeCheckRow: number
   readonly print: readonly [number, number]
-  /** The seed of the random streams: the run's seed, or the one derived by the latest `dice` intervention. */
+  /** The seed of the random streams: the run's seed, or the seed derived by the latest `dice` intervention. */
   readonly seed: string
   readonly streams: readonly SavedStream[]
   readonly sentOn: LinkMessageCounts

@@ -13,7 +13,10 @@ export interface StateSize {
 const MB = 1_000_000
 /** The limit is chosen so that two worlds of this size fit in a 512 MB heap. */
 const MAX_STATE_BYTES = 200 * MB
-/** A trace is stored outside the JavaScript heap, but at this many rows it takes gigabytes. */
+/**
+ * The limit on trace rows. A trace is stored outside the JavaScript heap, but a trace with this many rows takes
+ * gigabytes.
+ */
 export const MAX_TRACE_ROWS = 50_000_000
 
 export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the queue sizes.'
@@ -24,7 +27,10 @@ export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the q
  */
 export const MIN_CHECK_INTERVAL = 30_000
 const MAX_CHECK_INTERVAL = 200_000
-/** An appended log item counts as this many events, because every reader of the log may track it. */
+/**
+ * When scheduling size checks, an appended log item counts as this many events, because every reader of the log may
+ * keep state for the item.
+ */
 export const EVENTS_PER_APPEND = 8
 const EVENTS_PER_VISIT = 16
 /**
@@ -37,7 +43,7 @@ const WORD_BYTES = 8
 const HEADER_BYTES = 24
 const MESSAGE_BYTES = 200
 const BATCHED_ITEM_BYTES = 80
-/** Records with more keys than this are stored as hash tables, which cost more memory per key. */
+/** The JavaScript engine stores objects with more keys than this as hash tables, which cost more memory per key. */
 const MAX_INLINE_FIELDS = 64
 const TABLE_ENTRY_BYTES = 64
 
@@ -56,8 +62,8 @@ const STEADY_BYTES_PER_EVENT = 400
 let ceilingBytes = MAX_STATE_BYTES
 
 /**
- * Sets the ceiling for the state size limit, which grows with the number of events. A host with a large heap can raise
- * the ceiling to let long, steadily growing runs exceed `MAX_STATE_BYTES`.
+ * Sets the ceiling for the state size limit. The limit grows with the number of events, up to this ceiling. A host with
+ * a large heap can raise the ceiling to let long, steadily growing runs exceed `MAX_STATE_BYTES`.
  */
 export function setStateCeiling(bytes: number): void {
   ceilingBytes = bytes
@@ -71,7 +77,8 @@ export function stateLimitBytes(events: number, ceiling = ceilingBytes): number 
 export function checkStateSize(world: World): void {
   const estimator = new SizeEstimator()
   const parts = partsOf(world, estimator)
-  // Halve the estimate, because the limits allow for two copies of the state, whereas the outcome is held only once.
+  // Halve the outcome's size estimate, because the limits allow for two copies of the state, whereas the outcome is
+  // held only once.
   const outcomeBytes = (world.spec.observer?.outcomeBytes?.(world.truth, world.nodes) ?? 0) / 2
   const bytes = parts.reduce((sum, part) => sum + part.bytes, outcomeBytes)
   const limitBytes = stateLimitBytes(world.rows)
@@ -153,8 +160,7 @@ class SizeEstimator {
 }
 
 /**
- * Returns the sampling stride. It is a power of two, so that the same items are sampled in every list that contains
- * them.
+ * Returns the sampling stride. The stride is a power of two, so that lists with a common prefix sample the same items.
  */
 function strideFor(length: number): number {
   let stride = 1

@@ -1,6 +1,6 @@
-// Simulated fsync. Only one sync runs at a time, and it covers all sync requests made before it started. A message sent
-// after a sync request is held until that request completes, so that a node never acknowledges state that is not yet
-// durable.
+// Simulated fsync. Only one sync runs at a time, and each sync covers all the requests made before the sync started. A
+// message sent after a sync request is held until that request completes, so that a node never acknowledges state that
+// is not yet durable.
 
 import { dropFirst, markDurable } from './disk.ts'
 import { sample } from './distribution.ts'

@@ -1,5 +1,6 @@
 // Named timers, each with at most one deadline. Postponing a timer leaves its queue entry in place, and the entry is
-// rescheduled when it is popped. This is cheaper because election timers are reset far more often than they fire.
+// rescheduled when it is popped. This is cheaper than moving the entry on every reset, because election timers are
+// reset far more often than they fire.
 
 import { TIMER, VOID } from './eventQueue.ts'
 import { countTimer, faultOn } from './faultImpact.ts'

@@ -19,7 +19,10 @@ export function hueOfName(name: string): Hue {
   return hueOf(Number(/\d{1,6}$/.exec(client)?.[0] ?? 1) + 2 * (number - 1))
 }
 
-/** Returns the hue of a finished transaction, or null once a later request from the same client has reused that hue. */
+/**
+ * Returns the hue of a finished transaction, or null once a later request from the transaction's client has reused that
+ * hue.
+ */
 export function hueOfFinished(name: string, requests: readonly string[]): Hue {
   const own = parseName(name)
   const isReused = requests

@@ -32,7 +32,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   const { lost } = auditRequests(view)
   return [
     { ...count('committed', committed, committed + aborted), insteadOf: 'writes answered' },
-    // Sagas do not guarantee a correct total while one is in progress.
+    // Sagas do not guarantee a correct audit total while a transfer is in progress.
     {
       ...count('wrong audit totals', truth.wrong.length, audits.length),
       isBroken: !isSaga && truth.wrong.length > 0,

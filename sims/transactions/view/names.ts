@@ -45,7 +45,10 @@ const FAILURES: Readonly<Record<string, string>> = {
   restarted: 'restarted',
 }
 
-/** `isStock` says whether the row holds inventory or money. A message does not tell, so its caption omits it. */
+/**
+ * Describes a failure. `isStock` is true if the row holds inventory and false if it holds money. Message captions omit
+ * `isStock`, because a message does not carry that information.
+ */
 export function failureText(why: string, isStock?: boolean): string {
   if (why === 'tooFew' && isStock !== undefined) return isStock ? 'out of stock' : 'insufficient funds'
   return FAILURES[why] ?? 'refused'

@@ -78,8 +78,8 @@ function findFinished(site: Site): Progress | undefined {
 }
 
 /**
- * The saga's latest record of this kind. The search stops at its 'begun' record, so the cost does not grow with the
- * log.
+ * The saga's latest log record of this kind. The backward search stops at the saga's 'begun' record, so the cost does
+ * not grow with the log.
  */
 function findRecord({ node }: Site, tx: string, kind: SagaRecord['kind']): SagaRecord | undefined {
   const isIts = (record: LogRecord): record is SagaRecord =>
@@ -102,7 +102,7 @@ function stepState(
   if (direction === 'forward')
     return i === step ? [isUp ? 'running' : 'unconfirmed', 'pending'] : ['not started']
   if (i === step) return ['compensating', 'pending']
-  // A step that timed out may have run, so it is compensated like those before it.
+  // A step that timed out may have run, so it is compensated like the steps before it.
   const hasTimedOut = why === 'noStep' || why === 'lockTimeout'
   if (i <= lastToUndo) return [hasTimedOut && i === lastToUndo ? 'cancelled' : 'compensated', 'stale']
   return i === lastToUndo + 1 && !hasTimedOut ? ['refused', 'stale'] : ['not started']

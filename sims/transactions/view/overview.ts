@@ -78,8 +78,8 @@ function describeSaga(site: Site, { direction, step, parts, attempts }: Saga): s
 }
 
 /**
- * Lists the pinned transactions that the coordinator has no record of. Under 2PC, a participant that inquires about one
- * of them gets the presumed outcome.
+ * Lists the pinned transactions that the coordinator has no record of. Under 2PC, a participant that inquires about
+ * such a transaction gets the presumed outcome.
  */
 function listForgotten({ settings, pinned = [], state, recent }: Site): RowPicture[] {
   if (settings.protocol !== 'twoPhase' || settings.place === 'replicated') return []

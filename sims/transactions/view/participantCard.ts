@@ -99,7 +99,8 @@ function listOutcomes(site: Site, lines: number, taken: number): RowPicture[] {
 }
 
 /**
- * Lists the pinned transactions that aborted here without a log record, which happens if they abort before the vote.
+ * Lists the pinned transactions that aborted at this participant without a log record, which happens if they abort
+ * before the participant votes.
  */
 function listRolledBack(site: Site, pinned: readonly string[], logged: readonly RowPicture[]): RowPicture[] {
   return [...new Set(pinned)]
@@ -142,8 +143,8 @@ function describeOtherWork(site: Site): string | null {
 }
 
 /**
- * Returns the request id if the latest change applied that request a second time, under the same transaction id or a
- * new one. Otherwise returns null.
+ * Detects a duplicate: returns the request ID if the participant's latest change applied a request that it had already
+ * applied, whether or not the transaction ID differs. Otherwise returns null.
  */
 function findDuplicate({ recent, state }: Site): string | null {
   const applied = recent.flatMap(({ record }) => {

@@ -104,7 +104,7 @@ function contextOf(view: PictureView): Context {
 
 /**
  * Marks a split decision on a participant's card. The verdict comes from the observer, because no participant knows
- * that another reached the opposite outcome.
+ * that another participant reached the opposite outcome.
  */
 function splitVerdict({ id }: Node, { truth, nowUs }: PictureView): Partial<DrawnNode> {
   if (truth.parted === 0) return {}
@@ -121,8 +121,6 @@ function splitVerdict({ id }: Node, { truth, nowUs }: PictureView): Partial<Draw
     outcome === 'commit' ? `committed ${fate!.tx}, others aborted` : `aborted ${fate!.tx}, others committed`
   return { detail, isBroken: true }
 }
-
-// Clients.
 
 const NO_ISOLATION =
   'Sagas have no isolation: an audit reads one account at a time, and can see half of a transfer'
@@ -174,8 +172,6 @@ export function resultText({
   if (outcome === 'fail') return ABORTED[String(result)] ?? 'aborted'
   return result === null ? 'done' : `total $${String(result)}`
 }
-
-// The logs.
 
 function logTable(view: PictureView): TablePicture {
   const sites = view.nodes.filter((node) => isSite(node) || isProvider(node))

@@ -11,7 +11,10 @@ import type { Site } from './siteState.ts'
 const MAX_SEARCHED = 40
 /** A transaction counts as stuck after this long. A healthy transaction finishes much sooner. */
 const STUCK_US = 1_000_000
-/** How long the explanation of an abort is shown. It is long enough to span a restart and the timeout that follows. */
+/**
+ * How long the explanation of an abort is shown. The duration is long enough to span a restart and the timeout that
+ * follows.
+ */
 export const ABORT_SHOWN_US = 5_000_000
 
 /** The ids of the transactions to pin, the most important first. */
@@ -41,7 +44,10 @@ export function pinnedFor({ pinned = [] }: Site, lines: number): readonly string
   return lines > 1 ? pinned : []
 }
 
-/** Returns the first `count` items. If the most important pinned item is not among them, it replaces the last item. */
+/**
+ * Returns the first `count` items. If the most important pinned item is not among them, that item replaces the last one
+ * returned.
+ */
 export function takeWithPinned<T>(
   items: readonly T[],
   count: number,

@@ -62,7 +62,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
   }
 }
 
-/** The totals of all cards, such as "c1 paid 40, reserved on c2: 40". */
+/** The totals of all payment cards, such as "c1 paid 40, reserved on c2: 40". */
 function cardTotalsText(memory: ProviderMemory): string {
   const cards = Object.keys(memory.cards)
   const texts = cards.flatMap((card) => [

@@ -27,7 +27,7 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   ].find(Boolean)
 }
 
-/** Whether a reply is overdue. `sinceUs` is when the site began waiting, on its own clock. */
+/** Whether a reply is overdue. `sinceUs` is when the site began waiting, on the site's own clock. */
 export function isLate({ node, settings }: Site, sinceUs: number): boolean {
   return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
 }

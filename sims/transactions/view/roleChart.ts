@@ -1,6 +1,7 @@
 // State charts for each role in a transaction: the two-phase commit coordinator and participants, the Paxos Commit
-// leaders and acceptors, the saga orchestrator, and a saga step at its site. They are drawn beside the run, and tests
-// check every state change against them. A transition that passes through several states in one event is not drawn.
+// leaders and acceptors, the saga orchestrator, and a saga step at its site. The charts are drawn beside the run, and
+// tests check every state change against them. A transition that passes through several states in one event is not
+// drawn.
 
 import { undoName } from '../protocol/site/step.ts'
 import type { Memory } from '../protocol/state.ts'
@@ -13,14 +14,17 @@ interface Move {
   readonly from: string
   readonly to: string
   readonly event: string
-  /** Null hides the arrow. Used for transitions that combine several others or can start in any state. */
+  /**
+   * The arrow's label, or null to hide the arrow. Transitions that combine several others or can start in any state are
+   * hidden.
+   */
   readonly label: string | null
 }
 
 export interface RoleChart {
   readonly title: string
   /**
-   * State titles by id, in drawing order. The first is the idle state, in which the node has no record of the
+   * State titles by id, in drawing order. The first entry is the idle state, in which the node has no record of the
    * transaction.
    */
   readonly roles: Readonly<Record<string, string>>

@@ -1,5 +1,5 @@
-// Draws the state charts with the current states highlighted. They show the transaction that the latest event touched,
-// or else the newest transaction.
+// Draws the state charts with the current states highlighted. The charts show the transaction that the latest event
+// touched, or else the newest transaction.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { stepName } from '../protocol/site/step.ts'
@@ -11,7 +11,10 @@ const THREE_PHASE_STATES = ['precommits', 'warned']
 /** States that exist only with a payment provider. */
 const PROVIDER_STATES = ['pays', 'unknown']
 
-/** A node that takes part in a transaction, and the transaction id or step name that it uses for its part. */
+/**
+ * A node that takes part in a transaction. `name` is the transaction id or step name under which the node tracks its
+ * work.
+ */
 interface Party {
   readonly node: SiteView
   readonly name: string

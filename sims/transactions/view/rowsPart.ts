@@ -39,8 +39,8 @@ function listKeys({ state, recent, isBanking, settings }: Site): string[] {
   const written = recent.flatMap(({ record }) => committedEffects(record).map(({ key }) => key))
   // Accounts keep a fixed order, because users compare them over time.
   const ordered = isBanking ? inUse : [...written.filter((key) => inUse.includes(key)), ...inUse]
-  // An order locks both the customer's card and the shop's row. The customer's card is more informative, so it comes
-  // first.
+  // An order locks both the customer's payment card row and the shop's row. The customer's row is more informative, so
+  // it comes first.
   const locked = Object.keys(state.locks).sort((a, b) => Number(a === 'shop') - Number(b === 'shop'))
   const isCrowded = ordered.length > 2 || !isBanking || locked.some((key) => !inUse.includes(key))
   return [...new Set(isCrowded ? [...locked, ...ordered] : ordered)]

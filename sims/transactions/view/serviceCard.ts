@@ -33,8 +33,6 @@ export function eventText({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'
   return kind === 'ended' ? `${tx} end` : `${tx} ${kind === 'do' ? 'step' : 'undo'} ${step + 1}`
 }
 
-// Steps.
-
 function listSteps(site: Site, lines: number): RowPicture[] {
   // Skip steps that are waiting for the disk, because they are already listed through their log records.
   const running = Object.values(site.state.errands)
@@ -98,8 +96,6 @@ function recordText(
   return `${change} done${times > 1 ? ` ${times}×` : ''}`.trim()
 }
 
-// The outbox.
-
 function listEvents(site: Site, lines: number): RowPicture[] {
   const rows = Object.values(site.state.outbox).map((outgoing) => drawOutgoing(site, outgoing))
   for (const { record } of site.recent) {
@@ -146,7 +142,7 @@ export function describeService(site: Site): string | null {
   return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
 }
 
-/** Describes a compensation, but only while it is the latest step record. */
+/** Describes the participant's latest step record if that record is a compensation. Otherwise returns null. */
 export function describeCompensation(site: Site): string | null {
   const undone = listRecords(site, 1).find(({ record }) => record.kind === 'undone')
   if (undone === undefined) return null

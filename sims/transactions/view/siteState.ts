@@ -12,8 +12,8 @@ import { hueOfFinished, hueOfName } from './hue.ts'
 export type SiteNode = PictureView['nodes'][number] & SiteView
 
 /**
- * The data that a card needs in addition to its node. It is used to select what is shown and to explain aborts, never
- * as a source of node state.
+ * The data that a node's card needs in addition to the node itself. This data is used to select what is shown and to
+ * explain aborts, never as a source of node state.
  */
 export interface Context {
   readonly settings: TransactionSettings
@@ -25,7 +25,10 @@ export interface Context {
   readonly isBanking: boolean
   /** The latest requests of all clients, the newest first. */
   readonly requests: readonly string[]
-  /** Each participant's last record, if it is a yes vote or an abort. The coordinator's card shows that transaction. */
+  /**
+   * Each participant's last log record, if that record is a yes vote or an abort. The coordinator's card uses these
+   * records to choose which transaction to show.
+   */
   readonly awaited: readonly ParticipantRecord[]
   /** Transactions that remain listed on the cards, the most important first. */
   readonly pinned?: readonly string[]
@@ -42,7 +45,7 @@ interface RecentRecord {
 export interface Site extends Context {
   readonly node: SiteNode
   readonly isUp: boolean
-  /** The site's memory or, if it has crashed, the state recovered from its log. */
+  /** The site's memory or, if the site has crashed, the state recovered from its log. */
   readonly state: Memory
   /** The latest records of the site's log, newest first. */
   readonly recent: readonly RecentRecord[]
@@ -79,7 +82,6 @@ export function committedEffects(record: LogRecord): readonly Effect[] {
   return isCommit || record.role === 'step' ? record.effects : []
 }
 
-/** The hue of a transaction on its coordinator's card. */
 export function hueAt({ state, requests }: Site, tx: string): Hue {
   return tx in state.deals || tx in state.sagas ? hueOfName(tx) : hueOfFinished(tx, requests)
 }

@@ -120,7 +120,7 @@ function rowsText(rows: Memory['rows']): string {
 }
 
 /**
- * The sum of all account balances. If it differs from the initial total while any lock is held, the difference is
+ * The sum of all account balances. If the sum differs from the initial total while any lock is held, the difference is
  * attributed to a transfer in progress.
  */
 function totalOf(keepers: readonly Node[], truth: Truth): LedgerPicture['total'] {

@@ -29,8 +29,6 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...inDoubtQuestions(view), ...missingReplyQuestions(view)]
 }
 
-// Participants in doubt.
-
 function inDoubtQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return nodesRunning(view.nodes, 'participant').flatMap(({ id, memory }) =>
     Object.values(memory?.tasks ?? {})
@@ -76,8 +74,6 @@ function coordinatorFact(coordinator: NodeId, tx: string, transaction: Transacti
     return { holds: true, text: `${coordinator} has decided: ${transaction.outcome}` }
   return { holds: false, text: `${coordinator} has not decided yet` }
 }
-
-// Clients waiting for a reply.
 
 function missingReplyQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return noAnswerQuestions(view.history, (operation) => noAnswer(view, operation))

@@ -1,4 +1,4 @@
-// Explains why a client's saga has not replied yet: which step or compensation it is waiting for.
+// Explains why a client has no reply yet, by naming the step or compensation that its saga is waiting for.
 
 import {
   type Fact,

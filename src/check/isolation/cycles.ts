@@ -74,7 +74,7 @@ export function explainCycle(found: Cycle, history: History): Violation {
 
 /**
  * Explains a set of alternative cycles. Every possible version order contains at least one of these cycles, but it is
- * not known which. Only the least severe of their anomalies is therefore proven, and that anomaly is reported.
+ * not known which. Only the least severe of the cycles' anomalies is therefore proven, and that anomaly is reported.
  */
 export function explainAlternatives(cycles: readonly Cycle[], history: History): Violation {
   const rank = ({ anomaly }: Violation): number => ANOMALY_NAMES.indexOf(anomaly.name)

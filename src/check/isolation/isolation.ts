@@ -62,8 +62,8 @@ export function isolation(level: IsolationLevel): Checker {
 }
 
 /**
- * Determines which transactions committed. A transaction with an unknown outcome must have committed if its write was
- * read, unless the level allows dirty reads.
+ * Determines which transactions committed. A transaction with an unknown outcome must have committed if one of its
+ * writes was read, unless the isolation level allows dirty reads.
  */
 function inferCommitted(history: History, keys: readonly KeyHistory[], level: IsolationLevel): boolean[] {
   const isCommitted = history.map(({ outcome }) => outcome === 'ok')

@@ -58,6 +58,6 @@ export interface Violation {
   readonly operations: readonly CitedOperation[]
   /** A specific description of the violation, shown instead of the isolation level's generic message. */
   readonly claim?: CheckMessage
-  /** The evidence comes from a search, and may include more transactions than necessary. */
+  /** True if the evidence comes from a search, in which case it may include more transactions than necessary. */
   readonly isFromSearch?: boolean
 }

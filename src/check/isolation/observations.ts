@@ -11,7 +11,7 @@ import { type Step, stepsOf } from './steps.ts'
 export interface Write {
   readonly writer: number
   readonly text: string
-  /** The same transaction's preceding write to this key. */
+  /** The preceding write to this key by the same transaction, or null if there is none. */
   readonly previous: Write | null
   /** Whether this is the transaction's last write to this key. */
   isFinal: boolean
@@ -22,7 +22,7 @@ export interface Read {
   readonly value: Value
   /** The writes that produced the value: one per list element, or one for a register. Initial contents are excluded. */
   readonly writes: readonly Write[]
-  /** The latest of those writes made by another transaction, or null for the initial value. */
+  /** The latest write in `writes` that another transaction made, or null if the read saw the initial value. */
   readonly version: Write | null
 }
 
@@ -106,7 +106,7 @@ interface ReadStep {
   readonly reader: number
   readonly id: number
   readonly value: Value
-  /** The reader's writes to the key so far. */
+  /** The writes that the reading transaction has made to the key so far. */
   readonly own: readonly Write[]
 }
 

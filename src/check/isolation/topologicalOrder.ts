@@ -8,7 +8,6 @@ import type { Edge } from '../cycle.ts'
 const MOVES_PER_STEP = 64
 
 export class TopologicalOrder<E extends Edge> {
-  /** The position of each node in the order. */
   readonly positions: Int32Array
   private readonly nodes: Int32Array
   private readonly incoming: E[][]

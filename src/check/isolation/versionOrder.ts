@@ -1,7 +1,7 @@
 // Searches for an order of the unordered writes that keeps the dependency graph acyclic. The problem is NP-complete,
-// but completion order is usually almost right. The search starts from that order, and makes decisions only about pairs
-// of writes that conflict. At a dead end, it reverses the latest decision involved and keeps the unrelated decisions
-// (dynamic backtracking).
+// but completion order is usually almost right. The search starts from completion order, and makes decisions only about
+// pairs of writes that conflict. At a dead end, the search reverses the latest decision that contributed to the
+// conflict, and keeps the unrelated decisions (dynamic backtracking).
 
 import type { Budget } from '../checkContext.ts'
 import { endOf, type History } from '../history.ts'
@@ -17,7 +17,10 @@ import {
 } from './graph.ts'
 import { TopologicalOrder } from './topologicalOrder.ts'
 
-/** The result of the search. A list of cycles means that every version order contains at least one of them. */
+/**
+ * The result of the search. If the result is a list of cycles, every version order contains at least one of those
+ * cycles.
+ */
 export type SearchResult = 'found' | 'out-of-steps' | readonly Cycle[]
 
 interface Ordering {
@@ -117,8 +120,8 @@ export class VersionOrderSearch {
   }
 
   /**
-   * Adds an ordering, and backtracks over earlier decisions if it causes a conflict. Returns a conflict only if no
-   * decision is left to reverse.
+   * Adds an ordering, and backtracks over earlier decisions if the ordering causes a conflict. Returns a conflict only
+   * if no decision is left to reverse.
    */
   private decide(ordering: Ordering): Conflict | null {
     let conflict = this.choose(ordering, null)

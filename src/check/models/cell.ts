@@ -5,7 +5,7 @@ import { isList, textOf, type Value } from '../values.ts'
 
 export type Cell = string | List
 
-/** Maximum number of items shown. For a longer list, only the last ones are shown. */
+/** Maximum number of list items shown. For a longer list, only the last items are shown. */
 const MAX_SHOWN = 12
 
 /** A list item: a number, or the serialized form of any other value. */

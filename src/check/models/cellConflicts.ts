@@ -33,8 +33,8 @@ export function findCellConflict(
 }
 
 /**
- * Checks whether a value was replaced more often than it had been written. Returns the operations that replaced it if
- * so, and null otherwise. `given` is 1 for the initial value and 0 otherwise.
+ * Checks whether a value was replaced more often than it had been written. If so, returns the operations that replaced
+ * the value, and otherwise null. `given` is 1 if the value is the initial value, and 0 otherwise.
  */
 function findExcessReplacements(
   takers: readonly HistoryOperation[],
@@ -83,7 +83,7 @@ function findStaleObservation(
 
 /**
  * Adds an operation's observation to `latest`. At most two observations are kept: the newest by invocation time, and
- * the newest that has a different value.
+ * the newest whose value differs from that observation's value.
  */
 function addObservation(
   latest: readonly ValueObservation[],

@@ -42,7 +42,7 @@ export function createHelperLookup(
 }
 
 /**
- * Adds the open operations that could explain the result of `operation`. Returns false if the index cannot answer that,
+ * Adds the open operations that could explain the result of `operation`. Returns false if the index cannot find them,
  * which happens for a list that is also overwritten and for a cas that returned false.
  */
 function collectHelpers(

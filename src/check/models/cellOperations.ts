@@ -10,7 +10,10 @@ import type { Step } from './model.ts'
 export interface CellStep extends Step<Cell> {
   /** The only state in which the operation is legal, or null if there are several. */
   readonly needs: Cell | null
-  /** The state after the operation, or null if it depends on the previous state or is unchanged. */
+  /**
+   * The state after the operation, or null if the new state depends on the previous state or the operation changes
+   * nothing.
+   */
   readonly gives: Cell | null
   /** The appended item, or null if the operation is not an append. */
   readonly item: Item | null

@@ -13,11 +13,11 @@ export class CellPruner implements Pruner<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isInTime: boolean
   private readonly isPlaced: Uint8Array
-  /** Completed operations, grouped by the cell that they must observe, in completion order. */
+  /** Completed operations, grouped by the cell value that they must observe, in completion order. */
   private readonly needers = new Queues<Cell>()
   /**
-   * Operations grouped by the cell that they write (`givers`) or the item that they append (`appenders`), in invocation
-   * order.
+   * Operations grouped by the cell value that they write (`givers`) or the item that they append (`appenders`), in
+   * invocation order.
    */
   private readonly givers = new Queues<Cell>()
   private readonly appenders = new Queues<Item>()
@@ -76,8 +76,8 @@ export class CellPruner implements Pruner<Cell> {
   }
 
   /**
-   * True if overwriting this value would be a dead end: an operation other than `exception` must still observe it, and
-   * no other operation can write it again in time.
+   * True if overwriting this value would be a dead end: an operation other than `exception` must still observe the
+   * value, and no other operation can write the value again in time.
    */
   private isMissed(cell: Cell, exception: number): boolean {
     const needer = this.needers.first(cell, this.isPlaced, exception)

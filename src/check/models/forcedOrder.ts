@@ -52,7 +52,8 @@ function orderOfWrites(
 
 /**
  * Sorts writes by the lower bound of their zones. A write with a backward zone can take effect at that bound. If the
- * bound lies inside another write's forward zone, the write takes effect just after that zone.
+ * bound lies inside another write's forward zone, the write with the backward zone takes effect just after the forward
+ * zone ends.
  */
 function writesByZone(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)

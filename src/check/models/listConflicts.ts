@@ -35,8 +35,8 @@ export function findListConflict(
 }
 
 /**
- * Finds a read that returned a list that is too short, given an operation that completed before it. Returns both
- * operations, or null.
+ * Finds a read whose list is shorter than the list implied by an operation that completed before the read began.
+ * Returns both operations, or null.
  */
 function findShrunkenList(
   closed: readonly HistoryOperation[],

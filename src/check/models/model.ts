@@ -29,7 +29,7 @@ export interface Model {
 export interface Machine<S = unknown> {
   /** The state of a part that holds `value`. */
   holding(value: Value): S
-  /** Compiles an operation. The same operation always yields the same step. */
+  /** Compiles an operation. Repeated calls for one operation return the same `Step`. */
   stepOf(operation: HistoryOperation): Step<S>
   /** Filters one part's operations, dropping the open ones that cannot affect any completed operation. */
   serving(operations: readonly HistoryOperation[]): readonly HistoryOperation[]
@@ -40,7 +40,8 @@ export interface Machine<S = unknown> {
   seenAtOnce(operations: readonly HistoryOperation[], state: S): readonly HistoryOperation[] | null
   /**
    * Indexes the open operations and returns a lookup function. Given a few completed operations, that function returns
-   * a superset of the open operations that could affect them, or null if finding them would take a full scan.
+   * a superset of the open operations that could affect them, or null if finding those open operations would take a
+   * full scan.
    */
   helpers(
     open: readonly HistoryOperation[],

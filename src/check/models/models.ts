@@ -3,12 +3,10 @@
 import { cellModel } from './cellModel.ts'
 import type { Model } from './model.ts'
 
-/** A read/write register. */
 const register = cellModel('register', ['read', 'write'], null)
 
 const cas = cellModel('cas', ['read', 'write', 'cas'], null)
 
-/** A key of a key-value store. */
 const kv = cellModel('kv', ['read', 'write', 'delete', 'cas', 'append'], null)
 
 const append = cellModel('append', ['read', 'append'], [])

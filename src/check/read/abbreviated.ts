@@ -6,7 +6,7 @@ import { NO_PROCESS, type ParsedOp } from './parseOps.ts'
 
 export interface Expanded {
   readonly ops: readonly ParsedOp[]
-  /** Whether the history names its processes. If it does not, each operation was assigned a process of its own. */
+  /** Whether the history names its processes. If it does not, each operation was assigned a separate process. */
   readonly hasProcesses: boolean
   /** Why the real-time order of operations is unknown; null if it is known. */
   readonly realTimeGap: string | null
@@ -34,7 +34,7 @@ export function expand(ops: readonly ParsedOp[]): Expanded {
   }
 }
 
-/** Matches each completion to the oldest pending invocation of the same request. */
+/** Matches each completion to the oldest pending invocation that describes an identical request. */
 function assignProcesses(ops: readonly ParsedOp[]): Expanded {
   const pending = new Map<string, string[]>()
   let realTimeGap: string | null = null

@@ -8,7 +8,7 @@ import { functionNameOf, nameOf, type ParsedOp } from './parseOps.ts'
 
 interface Request {
   readonly f: string
-  /** Null if the line names no key. */
+  /** The operation's key, or null if the line names no key. */
   readonly key: string | null
   readonly value: Value
 }
@@ -21,9 +21,12 @@ interface Difference {
 
 const WRITING_FUNCTIONS: readonly string[] = ['write', 'append', 'cas']
 
-/** Throws `BadHistory` if the completion names another key, written value or transaction step than its invocation. */
+/**
+ * Throws `BadHistory` if the completion and its invocation differ in the key, the written value or a transaction step.
+ */
 export function checkCompletion(begin: ParsedOp, end: ParsedOp, arePairs: boolean): void {
-  // The functions differ only if a failed transaction omits its steps, which leaves nothing to compare.
+  // The two lines have different `f` fields only if a failed transaction omits its steps, which leaves nothing to
+  // compare.
   if (begin.f !== end.f) return
   const invoked = listRequests(begin, arePairs)
   const completed = listRequests(end, arePairs)
@@ -58,7 +61,10 @@ function findDifference(invoked: Request, completed: Request, isOk: boolean): Di
   return isAllowed ? null : { field: 'value', invoked: invoked.value, completed: completed.value }
 }
 
-/** Some clients record the reply in place of the request: nothing, "ok", true, or the list after an append. */
+/**
+ * True if the completion's value is only an acknowledgement. Some clients record the reply in place of the written
+ * value: nothing, "ok", true, or the list after an append.
+ */
 function isAcknowledgement({ f, value: written }: Request, reply: Value): boolean {
   if (f === 'append' && isList(reply)) return textOf(reply.at(-1) ?? null) === textOf(written)
   return reply === null || (typeof reply !== typeof written && /^(?:ok|true)$/i.test(String(reply)))

@@ -8,7 +8,7 @@ export interface Pair {
   readonly begin: ParsedOp
   /** Position of the invocation among all invocations and completions. */
   readonly calledAt: number
-  /** Null while the operation is pending. */
+  /** The completion, or null while the operation is pending. */
   readonly end: ParsedOp | null
   readonly endedAt: number | null
 }

@@ -20,7 +20,6 @@ export interface ParsedOp {
   readonly answer: Value
   /** The line's timestamp, or null if the history has no timestamps. */
   readonly time: Nanoseconds | null
-  /** The line's `:index` field, or null if it has none. */
   readonly index: number | null
   /** The initial value of the operation's key, if the line declares it. */
   readonly initial?: Value
@@ -156,8 +155,8 @@ export function nameOf(value: Value): string {
 }
 
 /**
- * The fields of a map, or null for any other value. Names are lowercased if necessary, because some languages
- * capitalize them.
+ * The fields of a map, or null for any other value. Field names are lowercased if necessary, because some programming
+ * languages capitalize them.
  */
 function fieldsOf(value: Value): Fields | null {
   if (typeof value !== 'object' || value === null || isList(value)) return null

@@ -19,7 +19,6 @@ export interface ReadHistory extends Omit<Expanded, 'ops'> {
   readonly hasTransactions: boolean
   /** The line number of each operation's invocation, indexed by operation id. */
   readonly lines: readonly number[]
-  /** Whether operations name their keys. */
   readonly isKeyed: boolean
   /** The initial values that the history declares. */
   readonly initialByKey: ReadonlyMap<string, Value>
@@ -36,8 +35,9 @@ const PROGRESS_INTERVAL = 50_000
 const SIZE_CHECK_INTERVAL = 100
 
 /**
- * Parses a history. `isKeyed` says whether values are `[key value]` pairs; pass null to detect it. Throws `BadHistory`.
- * `checkSize` receives the number of operations as it becomes known, starting before the parse, and may throw.
+ * Parses a history. `isKeyed` says whether values are `[key value]` pairs; pass null to detect the format
+ * automatically. Throws `BadHistory`. `checkSize` is called with the estimated number of operations before, during and
+ * after parsing, and may throw.
  */
 export function readHistory(
   given: string,
@@ -81,7 +81,7 @@ export function readHistory(
   }
 }
 
-/** A quick size check before parsing, which would take a minute on an oversized history. */
+/** Counts the invocations as a quick size check, because parsing an oversized history would take a minute. */
 function countInvocations(text: string): number {
   let count = 0
   for (let at = text.indexOf('invoke'); at >= 0 && count <= MAX_LINES / 2; count++)

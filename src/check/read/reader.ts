@@ -105,7 +105,6 @@ class Reader {
     return found
   }
 
-  /** Parses the value that starts with `token`. */
   form(token: string): Value | typeof NOTHING {
     if (this.notation.quotes.includes(token)) return this.quoted(token)
     switch (token) {

@@ -6,7 +6,7 @@ import type { Value } from '../values.ts'
 const STAMP =
   /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,9})\d*)?)?\s*(?:Z|([+-])(\d\d):?(\d\d))?$/i
 
-/** A timestamp in nanoseconds. It is a `bigint` if the value is too large for a number. */
+/** A timestamp in nanoseconds. It is a `bigint` if the value is too large for a JavaScript `number`. */
 export type Nanoseconds = number | bigint
 
 /** Parses a number or an ISO 8601 timestamp. Returns null for anything else. */
@@ -26,7 +26,7 @@ export function nanosecondsOf(value: Value): Nanoseconds | null {
 
 /**
  * Returns a function that converts the history's timestamps to microseconds. Wall-clock times are made relative to the
- * earliest one, so that they fit in a number without losing precision.
+ * earliest timestamp, so that they fit in a JavaScript `number` without losing precision.
  */
 export function microsecondsIn(
   times: Iterable<Nanoseconds | null>,

@@ -1,4 +1,4 @@
-// Repeatedly searches for a legal order of the same operations, each time treating a subset as completed and the rest
+// Repeatedly searches for a legal order of one set of operations, each time treating a subset as completed and the rest
 // as open.
 
 import type { Budget } from '../checkContext.ts'
@@ -24,7 +24,7 @@ export class Attempts {
   private readonly rules: Rules
   private readonly budget: Budget
   private readonly whenOpen: ReadonlyMap<HistoryOperation, HistoryOperation>
-  /** Built on first use. */
+  /** Looks up the open operations that could affect a set of completed operations. Built on first use. */
   private helpersOf: ReturnType<Rules['machine']['helpers']> | null = null
 
   constructor(operations: readonly HistoryOperation[], rules: Rules, budget: Budget) {

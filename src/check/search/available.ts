@@ -2,7 +2,7 @@
 // removed element keeps its own links, so removals can be undone in reverse order (Knuth's dancing links).
 
 export class AvailableOperations {
-  /** The sentinel index of each ring. */
+  /** The sentinel indexes of the two rings: read-only operations (`pure`) and updates (`changing`). */
   readonly pure: number
   readonly changing: number
   private readonly isPure: readonly boolean[]

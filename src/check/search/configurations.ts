@@ -44,7 +44,10 @@ export class Configurations {
   private used = 0
   private count = 0
 
-  /** Adds a copy of the configuration and returns true if it is new. Equal configurations must have equal `hash`. */
+  /**
+   * Adds a copy of the configuration, and returns true if the set did not already contain it. Equal configurations must
+   * have equal `hash`.
+   */
   add(hash: number, sets: readonly Bits[], states: Int32Array): boolean {
     const begin = this.used
     this.write(hash, sets, states)

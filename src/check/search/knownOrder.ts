@@ -14,8 +14,8 @@ export interface Placement {
 }
 
 /**
- * Interleaves one part's other operations with its updates, which are given in order in `changes`. `operations` must
- * not be empty. Open operations that are not in `changes` are omitted.
+ * Builds an order for one part by placing its other operations between its updates. `changes` lists the updates in
+ * order. `operations` must not be empty. Open operations that are not in `changes` are omitted.
  */
 export function placeAroundUpdates(
   changes: readonly HistoryOperation[],

@@ -1,5 +1,5 @@
 // Finds the legal prefix of an order. The rest of the order may be illegal because some operations were treated as open
-// when it was built, or because it ends in a contradiction.
+// when the order was built, or because the order ends in a contradiction.
 
 import { endOf, groupOperations, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'

@@ -38,8 +38,8 @@ export function missingFrom(
 
 /**
  * Sorts the operations by completion, and binary-searches for the longest prefix that has a legal order. Returns that
- * order. A prefix that includes all of `broken` has no legal order. The next shorter prefix usually has one, so it is
- * tried first.
+ * order. A prefix that includes all of `broken` has no legal order. The longest prefix that does not include all of
+ * `broken` usually has a legal order, so that prefix is tried first.
  */
 export function orderOfLongestPrefix(
   operations: readonly HistoryOperation[],

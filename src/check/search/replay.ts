@@ -1,4 +1,5 @@
-// Replays an order of operations to get the state after each one, and to explain why another operation cannot follow.
+// Replays an order of operations to get the state after each operation, and to explain why a given operation cannot
+// come next.
 
 import type { HistoryOperation } from '../history.ts'
 import { type CheckMessage, checkMessage } from '../messages.ts'
@@ -20,7 +21,6 @@ export class Replay {
     })
   }
 
-  /** Explains why the operation cannot be placed next. */
   refusal(operation: HistoryOperation): CheckMessage {
     const state = this.stateFor(operation)
     const isRefused = this.rules.machine.stepOf(operation).apply(state) === undefined

@@ -32,7 +32,6 @@ export class Rules {
     return this.machine.holding(this.initialOf(part))
   }
 
-  /** Runs `Machine.seenAtOnce` on the operations of one part, starting from its initial state. */
   seenAtOnce(operations: readonly HistoryOperation[]): readonly HistoryOperation[] | null {
     return this.machine.seenAtOnce(operations, this.stateAtFirst(this.model.partOf(operations[0]!)))
   }

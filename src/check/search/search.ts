@@ -17,7 +17,7 @@ import type { Edges } from './precedence.ts'
 import type { Twins } from './twins.ts'
 
 export interface Problem {
-  /** The first `mustPlace` steps are required, and the rest are optional. */
+  /** The compiled operations. The first `mustPlace` of them must be placed, and the rest are optional. */
   readonly steps: readonly Step[]
   readonly mustPlace: number
   /** The part index of each operation, and the initial state of each part. */
@@ -50,7 +50,7 @@ interface Frame {
 }
 
 export class Search {
-  /** Operations tried so far. */
+  /** The number of operations tried so far. */
   steps = 0
   private readonly problem: Problem
   /** The longest legal prefix that ended in a dead end. */
@@ -73,7 +73,7 @@ export class Search {
   /** For each equivalence class, the number of required operations that are available to be placed. */
   private readonly availableOf = new Map<number, number>()
   private readonly waits: Int32Array
-  /** The next candidate to try, or a ring's sentinel once that ring is exhausted. */
+  /** The next candidate to try. Once a circular list of candidates is exhausted, the cursor is that list's sentinel. */
   private cursor: number
   /**
    * Among the required operations that are available, `goal` is the one that completes first. While `isAiming` is true,
@@ -82,8 +82,8 @@ export class Search {
   private goal = -1
   private isAiming = false
   /**
-   * An available blind write that no operation could observe, or -1. It is placed before any other blind write to its
-   * part.
+   * An available blind write that no operation could observe, or -1. This write is placed before any other blind write
+   * to the same part.
    */
   private dead = -1
   private isOver: boolean
@@ -188,8 +188,8 @@ export class Search {
   }
 
   /**
-   * True if an available equivalent operation should be tried instead of this one. An equivalent is preferred if it
-   * blocks more successors, or if it is required and this operation is optional.
+   * True if an available equivalent operation should be tried instead of this one. The equivalent operation is
+   * preferred if it blocks more successors, or if it is required and this operation is optional.
    */
   private hasBetter(index: number): boolean {
     const { mustPlace, twins } = this.problem

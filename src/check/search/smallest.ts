@@ -1,5 +1,6 @@
 // Finds the smallest subset for which `isBroken` holds. `isBroken` must be monotone: a superset of a failing set also
-// fails. It may return false when undecided, in which case the result still fails but may not be the smallest.
+// fails. `isBroken` may return false when undecided, in which case the returned subset still fails but may not be the
+// smallest.
 
 export interface MinimalSubset<T> {
   readonly chosen: readonly T[]
@@ -36,7 +37,7 @@ export function quickXplain<T>(all: readonly T[], isBroken: (chosen: readonly T[
 /**
  * Looks for a failing set smaller than `chosen`, using implicit hitting sets. Each set that passes is grown to a
  * maximal passing set, and every failing set must intersect the complement of that maximal set. The smallest set that
- * intersects all such complements is tested next. If it fails, it is the minimum; if it passes, it yields another
+ * intersects all such complements is tested next. If that set fails, it is the minimum; if it passes, it yields another
  * complement.
  */
 export function findSmallerFailingSubset<T>(

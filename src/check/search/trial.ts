@@ -45,7 +45,7 @@ export class Trial {
 
   /**
    * The complete order if one was found, and otherwise the longest legal prefix. Open operations are included only if
-   * needed.
+   * the order needs them to be legal.
    */
   best(): readonly HistoryOperation[] {
     return this.order

@@ -1,15 +1,15 @@
-// Symmetry reduction. Twins are operations with the same input and result. If two twins can both be placed next and the
-// first blocks at least as many successors as the second, only the first needs to be tried, because they can be swapped
-// in any legal order.
+// Symmetry reduction. Twins are operations with the same input and result. If twins A and B can both be placed next and
+// A blocks at least as many successors as B, only A needs to be tried, because A and B can be swapped in any legal
+// order.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 
 export interface Twins {
-  /** The equivalence class of each operation. Twins have the same value. */
+  /** The equivalence class id of each operation. Twins have the same id. */
   readonly kinds: Int32Array
   /**
-   * The twins to prefer over each operation. For a completed operation, these are the overlapping twins that complete
-   * earlier (under real-time order only). For an open operation, it is the previously invoked open twin.
+   * The twins to prefer over each operation. A completed operation yields to the overlapping twins that complete
+   * earlier (under real-time order only). An open operation yields to the previously invoked open twin.
    */
   readonly sooner: readonly (readonly number[])[]
 }

@@ -10,8 +10,8 @@ import { lastWrite, type Read, type TransactionHistory } from './history.ts'
  * G1a: a read of an aborted write.
  * G1b: a read of an intermediate write.
  * G1c: circular information flow.
- * G-single (read skew): a transaction saw only part of another.
- * G2 (write skew): each transaction read data that another then overwrote.
+ * G-single (read skew): a transaction saw only some of another transaction's writes.
+ * G2 (write skew): each transaction read data that another transaction then overwrote.
  */
 export type AnomalyName = 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G-single' | 'G2'
 

@@ -32,8 +32,8 @@ export interface TransactionHistory {
 }
 
 /**
- * The `nth` of the transaction's last write to the key, which is the only one that others may see. -1 if it did not
- * write the key.
+ * The `nth` of the transaction's last write to the key, which is the only write to that key that other transactions may
+ * see. -1 if the transaction did not write the key.
  */
 export function lastWrite({ writes }: Transaction, key: string): number {
   return writes.filter((each) => each === key).length - 1

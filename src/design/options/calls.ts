@@ -1,4 +1,4 @@
-// The options of calls: how a caller picks a server, and how it protects itself from a slow or failing one.
+// The options of calls: how a caller picks a server, and how the caller protects itself from a slow or failing server.
 
 import { MS } from '../../kit/util/time.ts'
 import { SERVER_KINDS } from './servers.ts'

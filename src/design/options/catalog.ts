@@ -14,7 +14,7 @@ export interface OptionGroup {
   readonly options: readonly OptionSpec[]
 }
 
-/** If two applicable options share a spelling, such as a bare time, the one listed first wins. */
+/** If two applicable options share a spelling, such as a bare duration, the option listed first wins. */
 export const COMPONENT_GROUPS: readonly OptionGroup[] = [
   { title: 'Users', options: USERS_OPTIONS },
   { title: 'Caches and CDNs', options: CACHE_OPTIONS },
@@ -38,7 +38,9 @@ export function optionsOfKind(kind: Kind): readonly OptionSpec[] {
   return COMPONENT_OPTIONS.filter(({ kinds }) => kinds.includes(kind))
 }
 
-/** The options that apply to a component, excluding those of other replication modes. */
+/**
+ * The options that apply to a component, excluding the options of replication modes that the component does not use.
+ */
 export function componentOptions({
   kind,
   options,

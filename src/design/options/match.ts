@@ -41,7 +41,7 @@ function defineForm(spelling: string, read: Form['read']): Form {
 
 /**
  * Returns the quantity's value for this option, or null if the unit does not fit. A unitless number is always accepted
- * as a count. It is accepted as a share or a per-second rate only if it comes with a keyword.
+ * as a count. The number is accepted as a fraction or a per-second rate only if it comes with a keyword.
  */
 function valueFor({ type }: OptionSpec, spelling: string, { type: unit, value }: Quantity): number | null {
   if (unit !== 'number') return unit === type ? value : null
@@ -121,7 +121,7 @@ function matchSequence(tokens: readonly Token[], forms: readonly Form[]): Match[
 
 /**
  * True if the phrase is a single quantity other than a rate. Such a quantity probably belongs to the neighboring words:
- * the time in "retry 100ms" is not a service time.
+ * the duration in "retry 100ms" is not a service time.
  */
 function isLoneQuantity([first, ...rest]: readonly Token[]): boolean {
   return rest.length === 0 && typeof first !== 'string' && first!.type !== 'rate'

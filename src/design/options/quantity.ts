@@ -5,7 +5,7 @@ import { S } from '../../kit/util/time.ts'
 import type { NumberType } from './spec.ts'
 
 export interface Quantity {
-  /** A plain 'number' can be a count or a share. No option accepts 'bytes'. */
+  /** A plain 'number' can be a count or a fraction. No option accepts 'bytes'. */
   readonly type: 'number' | 'time' | 'rate' | 'share' | 'bytes'
   readonly value: number
 }
@@ -126,7 +126,7 @@ export function withSpelledNumbers(tokens: readonly Token[]): Token[] {
   return tokens.map((token) => (isNumber(token) ? { type: 'number', value: parseSmallNumber(token) } : token))
 }
 
-/** Formats a quantity so that `tokenize` parses it back to exactly this value. */
+/** Formats a quantity so that `tokenize` parses the text back to exactly `value`. */
 export function formatQuantity(type: NumberType, value: number): string {
   if (type === 'count') return String(value)
   if (type === 'share') return `${decimal(removeRoundingError(value * 100))}%`

@@ -1,4 +1,5 @@
-// Bracket phrases that do not map to a single option: they set the server count, set several options, or are ignored.
+// Phrases in a component's brackets that do not map to a single option: they set the server count, set several options,
+// or are ignored.
 
 import type { Kind } from '../kinds.ts'
 import { DATABASE_OPTIONS } from './data.ts'

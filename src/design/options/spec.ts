@@ -1,11 +1,11 @@
-// Types and helpers for declaring options. Spellings are separated by "|", with the standard one first, and "#" stands
-// for the number.
+// Types and helpers for declaring options. An option's spellings are separated by "|", with the standard spelling
+// first, and "#" stands for the option's numeric value.
 
 import type { ReplicationMode } from '../database.ts'
 import type { OptionValue } from '../design.ts'
 import type { Kind } from '../kinds.ts'
 
-/** Times are in µs, rates per second, and shares from 0 to 1. */
+/** A 'time' is a duration in µs, a 'rate' is per second, and a 'share' is a fraction from 0 to 1. */
 export type NumberType = 'count' | 'time' | 'rate' | 'share'
 export type OptionType = NumberType | 'switch' | 'choice' | 'region'
 
@@ -24,7 +24,7 @@ export interface OptionSpec {
   readonly kinds: readonly Kind[]
   /** Accepted spellings. Used only by number and region options. */
   readonly spellings: readonly string[]
-  /** The values of a choice option. A switch has two: on, then off. */
+  /** The values of a choice option. An on/off switch has two values: on, then off. */
   readonly choices: readonly Choice[]
   readonly min: number
   readonly max: number

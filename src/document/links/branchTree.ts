@@ -1,5 +1,5 @@
-// Packs a session's other branches and its comparison run into a link. Each branch is stored as a diff against the
-// displayed run, so a branch of an unmodified scenario takes only a few characters.
+// Packs a session's comparison run, and its branches other than the displayed one, into a link. Each branch is stored
+// as a diff against the displayed run, so a branch of an unmodified scenario takes only a few characters.
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
@@ -24,7 +24,10 @@ export interface LinkBranch {
   readonly document: RunDocument
 }
 
-/** The run to compare with: either the index of a branch, or the same run with different initial settings and rules. */
+/**
+ * The run to compare with: either the index of a branch, or a variant of the displayed run with different initial
+ * settings and rules.
+ */
 export type LinkComparison =
   | number
   | { readonly name: string; readonly settings: Settings; readonly broken: readonly string[] | null }
@@ -32,7 +35,6 @@ export type LinkComparison =
 export interface LinkBranchTree {
   /** The main branch comes first, and parents come before their children. */
   readonly branches: readonly LinkBranch[]
-  /** The index of the displayed branch in `branches`. */
   readonly shown: number
   readonly beside: LinkComparison | null
 }
@@ -88,7 +90,8 @@ function isWhole(value: unknown, most: number): value is number {
 }
 
 /**
- * Unpacks a comparison run that has its own settings and rules, and validates them like those of any other document.
+ * Unpacks a comparison run that overrides the settings and rules, and validates those overrides as for any run
+ * document.
  */
 function unpackLinkComparison(value: unknown, own: RunDocument, sims: readonly Sim[]): LinkComparison | null {
   if (!Array.isArray(value)) return null
@@ -104,8 +107,8 @@ function unpackLinkComparison(value: unknown, own: RunDocument, sims: readonly S
 }
 
 /**
- * Encodes `document` as a diff against `own`: the number of leading interventions that they share (-1 for all), the
- * remaining interventions, and any other fields that differ.
+ * Encodes `document` as a diff against `own`: the number of leading interventions that the two documents share (-1 for
+ * all), the remaining interventions, and any other fields that differ.
  */
 function packDifference(document: RunDocument, own: RunDocument): Json[] {
   const shared = document.added.findIndex((one, i) => !isSameJson(one, own.added[i]))

@@ -50,7 +50,10 @@ export async function unpack(bytes: Uint8Array): Promise<Uint8Array | null> {
   }
 }
 
-/** Returns null if the stream cannot be created. Some browsers have the class but do not support 'deflate-raw'. */
+/**
+ * Returns null if the stream cannot be created. Some browsers have the compression stream classes but do not support
+ * 'deflate-raw'.
+ */
 function tryCreateStream(make: () => GenericTransformStream): GenericTransformStream | null {
   try {
     return make()
@@ -67,7 +70,7 @@ async function pipeBytes(
 ): Promise<Uint8Array | null> {
   const writer = (stream.writable as WritableStream<Uint8Array>).getWriter()
   const feeding = Promise.all([writer.write(bytes), writer.close()])
-  // The stream's reader receives the same error, so ignore it here to avoid an unhandled rejection.
+  // A write error also reaches the stream's reader, so ignore the error here to avoid an unhandled rejection.
   feeding.catch(() => undefined)
   return readAllBytes((stream.readable as ReadableStream<Uint8Array>).getReader(), mostBytes)
 }

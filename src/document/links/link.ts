@@ -1,6 +1,7 @@
 // Reads and writes links that restore a run, such as `#/raft/two-leaders?seed=7&dice=2&t=3400ms`. Changed settings and
-// rules are human-readable. User interventions and other branches are packed and compressed in `x`. Works in browsers
-// and in Node, and never throws. Links from every earlier version remain readable, and the test data has samples.
+// rules are human-readable. User interventions and other branches are packed and compressed in the `x` parameter. This
+// module works in browsers and in Node, and never throws. Links from every earlier version remain readable, and the
+// test data has sample links.
 
 import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 import type { Sim } from '../../kit/system/sim.ts'
@@ -113,8 +114,8 @@ export function writeFile(document: RunDocument): string {
 const ADDRESS = /^[\w/.:~-]+$/
 
 /**
- * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that omits
- * these parameters was created before they existed, so it uses version 1 of both.
+ * Parses a link fragment. A bare scenario name uses the latest random stream version and the latest grammar. A link
+ * that omits the `dice` and `grammar` parameters was created before they existed, so the link uses version 1 of both.
  */
 async function readFragment(
   fragment: string,
@@ -173,8 +174,8 @@ function unknownParameterProblems(query: URLSearchParams): string[] {
 }
 
 /**
- * Reads a link's branches. They are stored as diffs against the run, so they are dropped if the run itself had any
- * problem.
+ * Reads a link's branches. The branches are stored as diffs against the link's run, so they are dropped if reading that
+ * run reported any problem.
  */
 function readBranchTree(
   packed: unknown,
@@ -268,7 +269,8 @@ function escaped(text: string): string {
   // A lone surrogate cannot be encoded, so replace it with U+FFFD, as browsers do.
   const wellFormed = text.replace(/[\uD800-\uDFFF]/gu, '\uFFFD')
   const encoded = encodeURIComponent(wellFormed)
-  // Encode parentheses, because a trailing one can be mistaken for punctuation when the link is pasted into text.
+  // Encode parentheses, because a trailing parenthesis can be mistaken for punctuation when the link is pasted into
+  // text.
   return encoded.replace(/%3A/g, ':').replace(/%2C/g, ',').replace(/%2F/g, '/').replace(/[()]/g, bracket)
 }
 

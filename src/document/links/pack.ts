@@ -7,7 +7,7 @@ import { between, oneWay } from '../../kit/chaos/partitions.ts'
 
 /**
  * The fields of each command, in packing order. Only append to this table, because existing links depend on the order
- * of both kinds and fields.
+ * of the command kinds and of their fields.
  */
 const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record<string, readonly string[]>> =
   {
@@ -117,8 +117,8 @@ function packLinks(links: readonly (readonly [string, string])[]): string {
 }
 
 /**
- * The two-sided form is used only if the number of network links is in this range. Shorter lists are compact enough
- * without it, and the maximum stops a short URL from expanding to millions of network links.
+ * The two-sided form ("n1,n2|n3,n4") is used only if the number of network links is in this range. Shorter lists are
+ * compact enough without that form, and the maximum stops a short URL from expanding to millions of network links.
  */
 const MIN_BY_SIDES = 16
 const MAX_BY_SIDES = 500
@@ -135,7 +135,10 @@ function packSides(links: readonly Link[]): string | null {
   return spellings.find((text) => String(unpackLinks(text)) === String(links)) ?? null
 }
 
-/** True if any intervention is packed in the two-sided form, which requires link version 5. */
+/**
+ * True if any intervention's network links are packed in the two-sided form ("n1,n2|n3,n4"), which requires version 5
+ * of the URL format.
+ */
 export function isPackedBySides(list: readonly Intervention[]): boolean {
   return list.some(
     ({ do: command }) =>

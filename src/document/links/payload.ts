@@ -1,5 +1,5 @@
-// The `x` parameter of a link: user interventions, edits to planned ones, other branches, a custom story and a long
-// topology line, as deflated JSON in base64url. The decoded content is not validated here.
+// The `x` parameter of a link: user interventions, edits to the scenario's interventions, other branches, a custom
+// story and a long topology line, as deflated JSON in base64url. The decoded content is not validated here.
 
 import type { Json } from '../../engine/json.ts'
 import { quoted } from '../../kit/util/result.ts'
@@ -19,8 +19,8 @@ interface Payload {
 const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
 
 /**
- * Longer topology text goes into the compressed payload. It would be unreadable in a URL, where percent-encoding turns
- * each symbol into three characters.
+ * Topology text longer than this goes into the compressed payload. Such text would be unreadable in a URL, where
+ * percent-encoding turns each symbol into three characters.
  */
 const MAX_READABLE_LINE_LENGTH = 200
 

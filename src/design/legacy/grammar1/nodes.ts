@@ -1,4 +1,5 @@
-// Builds runnable nodes from a topology in grammar 1. Each component becomes one node per server, with all its options.
+// Builds runnable nodes from a topology in grammar 1. Each server of a component becomes one node, which carries all of
+// the component's options.
 
 import { distanceBetween, distancesProblem, locatedIn } from '../../../kit/cluster/distances.ts'
 import type { Json, Plan, ScenarioNode } from '../../../kit/index.ts'
@@ -181,7 +182,7 @@ function planOf(
   const takes: Record<string, Json> = {}
   mentions.forEach((mention, i) => {
     const fields = (which: string) => fieldsOf(said[i]!.filter(({ spec }) => spec.about === which))
-    // Calls to stores and caches are routed by key, because each server holds its own keys.
+    // Calls to stores and caches are routed by key, because each server holds a different subset of the keys.
     const choose = KEYED_KINDS.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
     const ownsKeys = kinds.get(mention.box) === 'store' || isLog(optionsOf(mention.box))
     const wire = { ...CALL_DEFAULTS, choose, ownsKeys, ...asks, ...fields('asked') }

@@ -8,7 +8,7 @@ import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
 
 /**
  * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), its incoming calls (`asked`),
- * or the way it consumes a queue (`takes`).
+ * or the way the component consumes a queue (`takes`).
  */
 type OptionScope = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
 
@@ -18,7 +18,6 @@ export interface OptionSpec {
   readonly key: string
   /** The value to set if the phrase contains no number. */
   readonly value: Json | null
-  /** The allowed range of the value. */
   readonly min: number
   readonly max: number
   /** The description in docs/designs.md. */
@@ -177,8 +176,8 @@ export const OPTIONS: readonly OptionSpec[] = [
 ]
 
 /**
- * The options that are valid for a component of this kind. `by` is the kind of its caller, or null at the start of a
- * line.
+ * The options that are valid for a component of this kind. `by` is the kind of the component's caller, or null if the
+ * component starts a line.
  */
 export function optionsFor(kind: string, by: string | null): readonly OptionSpec[] {
   return OPTIONS.filter(({ about, key }) => {

@@ -1,5 +1,5 @@
-// Parses and formats option phrases such as "4 workers", "20ms" or "at most 100/s a user". Parsing and formatting use
-// the same template, such as "{count} workers", so they always agree.
+// Parses and formats option phrases such as "4 workers", "20ms" or "at most 100/s a user". The parser and the formatter
+// share one template per phrase, such as "{count} workers", so they always agree.
 
 const NUMBER = String.raw`(\d+(?:\.\d+)?)`
 
@@ -32,8 +32,8 @@ export function phrase(template: string): Phrase {
 }
 
 /**
- * Parses text against a phrase. Returns its number (times in µs, shares from 0 to 1), true if the phrase has no number,
- * or null if the text does not match.
+ * Matches text against a phrase template. Returns the captured number (durations in µs, fractions from 0 to 1), true if
+ * the template has no numeric placeholder, or null if the text does not match.
  */
 export function readPhrase({ unit, pattern }: Phrase, text: string): number | true | null {
   const match = pattern.exec(text.trim())

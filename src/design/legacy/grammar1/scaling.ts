@@ -1,5 +1,5 @@
-// Adds autoscaling to a component. All of its servers exist from the start, but only the minimum number are running. An
-// autoscaler node starts and stops the others.
+// Adds autoscaling to a component. All of the component's servers exist from the start, but only the minimum number are
+// running. An autoscaler node starts and stops the other servers.
 
 import type { Json, ScenarioNode } from '../../../kit/index.ts'
 import type { CallPlan, ScaledPlan, ScalerPlan } from '../../plan.ts'

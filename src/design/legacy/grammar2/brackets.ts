@@ -77,8 +77,8 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
 
 /**
  * Parses an option that has descriptive words before or after it, such as "1500 rps during exams", "Tomcat 200 threads"
- * or "bcrypt 250ms", and warns that those words are ignored. A bare time followed by words, as in "80ms away", is
- * rejected because the words change its meaning. Returns true on success.
+ * or "bcrypt 250ms", and warns that those words are ignored. A bare duration followed by words, as in "80ms away", is
+ * rejected because the words change the duration's meaning. Returns true on success.
  */
 function parseWithRemark(
   text: string,
@@ -241,7 +241,8 @@ function unknownOption(source: Fragment, name: string, kind: Kind): ParseError {
   const owners = KINDS.filter(
     (other) => matchOptions(rephrase(source.text, other.kind), optionsOfKind(other.kind)) !== null,
   )
-  // Many kinds share the server options. Suggest another kind only if at most two kinds support this option.
+  // Many component kinds support the generic server options. Suggest another kind only if at most two kinds support
+  // this option.
   const owner = owners.length < 3 ? owners[0] : undefined
   if (owner !== undefined && !/^[\d.]+$/.test(text)) {
     const subject = owner.kind === 'users' ? 'users' : `a ${nounOf(owner.kind)}`
@@ -291,7 +292,7 @@ function exampleOf({ type, choices }: OptionSpec): Setting['value'] {
 
 /**
  * Merges settings into an options record. If an option is set twice, the later value wins, but an explicit value always
- * overrides an assumed one.
+ * overrides a value that the parser assumed.
  */
 export function collectOptions(
   settings: readonly Setting[],

@@ -1,4 +1,5 @@
-// Builds a component from everything that the text says about it: its options, its server count and its regions.
+// Builds a component from everything that the text says about the component: its options, its server count and its
+// regions.
 
 import { type Notice, note, ParseError, warning } from '../../../kit/topology/grammar.ts'
 import { isUnnamedZone } from '../../../kit/topology/regionText.ts'

@@ -88,7 +88,7 @@ function isCall({ from, to, callee }: Call, types: Builder['types'], notices: No
   return false
 }
 
-/** Applies the call options in a component's brackets to the calls that it receives or makes. */
+/** Applies the call options in a component's brackets to the component's incoming or outgoing calls. */
 function assign(subject: Subject, mention: Mention, settings: readonly Setting[], builder: Builder): void {
   const { calls, types, notices } = builder
   const isModern = ({ spec, source }: Setting) =>
@@ -155,9 +155,9 @@ const FRONT: readonly Kind[] = ['users', 'balancer', 'limiter', 'cdn']
 
 /**
  * Guesses whether a call option such as retries applies to a component's incoming or outgoing calls. On a balancer or
- * an entry-point service, the option applies to outgoing calls. On a downstream service, it applies to incoming calls
- * if an arrow leads to this mention, or else to outgoing calls if an arrow starts from it. Throws if the mention has no
- * adjacent arrow.
+ * an entry-point service, the option applies to outgoing calls. On a downstream service, the option applies to incoming
+ * calls if an arrow leads to this mention of the service, or else to outgoing calls if an arrow starts from the
+ * mention. Throws if the mention has no adjacent arrow.
  */
 function guessDirection(
   subject: Subject,
@@ -216,8 +216,8 @@ const BEHAVIOR =
   /(?:^|[^\p{L}\d])\d|fail|fall ?back|error|back ?up|stand ?by|passive|retr[yi]|time ?out|sticky|fan[ -]?out|broadcast|\b(?:all|each|only|if|when|cdc)\b/iu
 
 /**
- * True if a label looks like a setting. Most labels are only descriptions, but one that looks like a setting must not
- * be dropped silently.
+ * True if an arrow label looks like a setting. Most labels are only descriptions, but a label that looks like a setting
+ * must not be dropped silently.
  */
 function looksLikeSetting(label: string, from: Kind, to: Kind): boolean {
   return BEHAVIOR.test(label) || (/async|fire/i.test(label) && !isQueueKind(from) && !isQueueKind(to))
@@ -233,7 +233,8 @@ function operationOf({ label, to }: Call): 'reads' | 'writes' | null {
 
 /**
  * Infers a reads-only or writes-only setting from "read" or "write" in a label or component name. This applies only if
- * the caller has both a read call and a write call and states no traffic shares. A lone "write" is just a description.
+ * the caller has both a read call and a write call and states no traffic percentages. A lone "write" is just a
+ * description.
  */
 function impliedOperations(same: readonly Call[], { calls, types, settings, notices }: Builder): Setting[] {
   const [{ from, to, label, callee }] = same as [Call]

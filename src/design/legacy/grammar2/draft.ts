@@ -26,7 +26,8 @@ export interface Arrow {
   readonly caller: Mention
   readonly callee: Mention
   /**
-   * Position in the call order. Arrows to the same group of callees share a step, and later groups have higher steps.
+   * The arrow's position in the call order. Arrows that lead to one group of callees have equal `step` values, and
+   * later groups have higher values.
    */
   readonly step: number
   readonly label: Fragment | null

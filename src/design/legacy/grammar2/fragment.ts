@@ -57,8 +57,8 @@ export interface Split {
 }
 
 /**
- * Splits a fragment outside brackets and quotes. `separator` must have the global flag. A match of its `skip` group is
- * not a separator, and neither is the comma in "1,000".
+ * Splits a fragment outside brackets and quotes. `separator` must have the global flag. Text that matches the regex's
+ * `skip` group is not a separator, and neither is the comma in "1,000".
  */
 export function split(fragment: Fragment, separator: RegExp): Split {
   const parts: Fragment[] = []
@@ -81,7 +81,6 @@ export function splitAtCommas(fragment: Fragment): Fragment[] {
   return split(fragment, /[,;]| (?=p9\d+ ?[=:])/g).parts.filter(({ text }) => text !== '')
 }
 
-/** Returns the fragment without its first and last character, such as enclosing quotes. */
 export function stripDelimiters(fragment: Fragment): Fragment {
   return slice(fragment, 1, fragment.text.length - 1)
 }

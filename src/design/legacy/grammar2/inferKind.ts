@@ -25,7 +25,10 @@ export interface ResolvedKind {
 
 /** Names that denote clients at the start of a chain, and services elsewhere. */
 const CLIENT_OR_SERVICE = /(?:^|-)(?:app|web|frontend)s?$/i
-/** Names that had a fixed kind in grammar version 1, so service options never turn them into a service. */
+/**
+ * Names that had a fixed kind in grammar version 1. A component with such a name never becomes a service, even if it
+ * has service options.
+ */
 const GRAMMAR_1_NAME =
   /^(?:lb|balancer|proxy|ingress|queue|jobs|log|topic|inbox|cache|redis|memcached|cdn)\d*$/i
 const WORK_OPTION =

@@ -1,5 +1,5 @@
-// Moves settings to the component or arrow that they affect. Users often write them in the wrong place: for example,
-// they put the request rate on an arrow, or an arrow's purpose in the callee's brackets.
+// Moves settings to the component or arrow that they affect. Users often write settings in the wrong place: for
+// example, the request rate on an arrow, or an arrow's purpose in the callee's brackets.
 
 import { editDistance } from '../../../kit/util/suggestions.ts'
 import { KINDS, type Kind, kindOfName } from '../../kinds.ts'
@@ -55,8 +55,8 @@ export function describesArrow(text: string, isFromSource: boolean, callee: stri
 }
 
 /**
- * If an arrow label is really a component option, moves it to that component. Example: `users -->|500 rps| lb -->|round
- * robin| api -->|90% hits| cache`.
+ * If an arrow label is really a component option, moves the option to the component that supports it. Example: `users
+ * -->|500 rps| lb -->|round robin| api -->|90% hits| cache`.
  */
 export function moveLabels(graph: Graph): Graph {
   for (const call of graph.calls) moveEntryRate(call, graph)
@@ -80,8 +80,8 @@ export function moveLabels(graph: Graph): Graph {
 }
 
 /**
- * Treats the rate in `users -> lb (500 rps)` as the users' request rate, unless the users have options or a count of
- * their own.
+ * Treats the rate in `users -> lb (500 rps)` as the users' request rate, unless the users component already has options
+ * or a count.
  */
 function moveEntryRate({ from, to, callee }: Call, { calls }: Graph): void {
   const rate = callee.options.find(({ text }) => isBareRate(text))

@@ -59,7 +59,7 @@ export function parseMention(
     matchOptions(rephraseMix(load.text), USERS_SPECS) !== null
   )
     return { ...base, name: 'users', key: 'users', options: [load, ...options] }
-  // A leading percentage is a traffic share, as in "lb -> 60% api".
+  // A leading percentage is the callee's fraction of the traffic, as in "lb -> 60% api".
   const [weight = ''] = /^[\d.]+% +(?:to )?(?=\p{L})/u.exec(head.text) ?? []
   if (weight !== '') options.unshift(slice(head, 0, weight.indexOf(' ')))
   const { rest, ...counted } = takeCount(slice(head, weight.length))
@@ -171,7 +171,8 @@ function takeCount(head: Fragment): { rest: Fragment; count: number | null; isCo
 }
 
 /**
- * Parses the kind after a colon. Returns null if the text is a list of options, and throws if it is an unknown kind.
+ * Parses the component kind after a colon. Returns null if the text is a list of options, and throws if the text names
+ * an unknown kind.
  */
 function parseExplicitKind(after: Fragment): Kind | null {
   const kind = parseKind(after.text)
@@ -192,8 +193,8 @@ function parseExplicitKind(after: Fragment): Kind | null {
 }
 
 /**
- * The options that may appear next to a name without brackets, by kind. The list is short because phrases such as "hash
- * service" and "key store" are names.
+ * The options that may appear next to a name without brackets, by component kind. The list is short so that phrases
+ * such as "hash service" and "key store" are still read as names.
  */
 const MODIFIERS: Partial<Record<Kind, readonly string[]>> = {
   service: ['minServers'],

@@ -20,7 +20,8 @@ const FLAG_SHAPE = /(\w)>([^[\]\n>]*)\]/g
 const STYLING =
   /^ *(?:classDef|class|style|linkStyle|click|direction|accTitle|accDescr)\b.*|^ *```.*|%%.*|:::[\w-]+|<br\s*\/?>|\\n|<\/?[bi]>|\bfa:fa-[\w-]+/gm
 /**
- * Prefix of the Mermaid comments that carry directives, which flowchart syntax cannot express. Renderers ignore them.
+ * Prefix of the Mermaid comments that carry directives, which flowchart syntax cannot express. Mermaid renderers ignore
+ * these comments.
  */
 export const DIRECTIVE_PREFIX = '%% netsplit:'
 const ID = String.raw`[\p{L}\p{N}_]+(?:[-.][\p{L}\p{N}_]+)*`
@@ -161,7 +162,8 @@ function withUniqueName(mention: Mention, others: readonly Mention[]): Mention {
 
 /**
  * Resolves a subgraph at one end of an arrow to node ids. An incoming arrow goes to the subgraph's entry nodes, which
- * have no callers inside it. An outgoing arrow starts at its exit nodes, which have no callees inside it.
+ * have no callers inside the subgraph. An outgoing arrow starts at the subgraph's exit nodes, which have no callees
+ * inside the subgraph.
  */
 function endsOf(subgraph: string, end: 'left' | 'right', { nodes, links }: Chart): string[] {
   const members = [...nodes]

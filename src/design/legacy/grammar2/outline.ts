@@ -12,7 +12,7 @@ const REMARK =
 /** A section title, or a heading such as "Write path:" above a line with an arrow. */
 const HEADING =
   /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
-/** A label in front of a chain, such as "audio:" in "audio: listeners -> cdn". */
+/** A label in front of a chain of arrows, such as "audio:" in "audio: listeners -> cdn". */
 const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)(?:[^\p{L}\n]*?|\([^\n)]*\) *)(?:[-=]+>|→))/gmu
 /** Matches a YAML-style block: a name such as "api:" followed by indented "key: value" lines. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
@@ -30,7 +30,7 @@ const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
 const EVENT =
   /(?:, *)?\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)\]>→-]*/gi
 const DRAWN_ARROW = /[-=]>|→/
-/** A traffic share written as a step of a chain: "lb -> 80% -> api". */
+/** A traffic percentage written as if it were a component in a chain: "lb -> 80% -> api". */
 const WEIGHT_BOX = /([-=]+>|→) *([\d.]+%) *(?:[-=]+>|→)/g
 
 export function flattenOutline(text: string, isRegion: (name: string) => boolean, notices: Notice[]): string {
@@ -65,7 +65,7 @@ function removeRemarks(text: string, isRegion: (name: string) => boolean, notice
 
 /**
  * Hyphenates names such as "Speech to Text", so that "to" is not parsed as an arrow. Applies only to lines with
- * symbolic arrows, and not after a known component name.
+ * symbolic arrows, and only if the word before "to" is not a known component name.
  */
 function joinConverters(line: string): string {
   if (!DRAWN_ARROW.test(line)) return line
@@ -89,8 +89,9 @@ function isPathName(name: string, next: string): boolean {
 }
 
 /**
- * Decides whether indented arrow lines are branches of the line above or one continuous chain, and marks the branches.
- * They are branches if a chain would have a database in the middle, because a database makes no calls.
+ * Decides whether indented arrow lines are branches of the line above or one continuous chain, and rewrites branches
+ * with the "|->" prefix. The lines are branches if a chain would have a database in the middle, because a database
+ * makes no calls.
  */
 function markBranches(list: string, notices: Notice[]): string {
   const lastNameOf = (line: string) =>

@@ -33,7 +33,7 @@ export interface ParsedDesign {
 export function parseDesign(text: string): TextReading<ParsedDesign> {
   const reading = tryParse(text, parse)
   if (reading.ok || reading.suggestion === undefined) return reading
-  // Removing an option can leave a stray comma or empty brackets.
+  // A suggested fix that removes an option can leave a stray comma or empty brackets.
   const tidy = reading.suggestion
     .replace(/([(,]\s*),\s*/g, '$1')
     .replace(/,\s*\)/g, ')')
@@ -103,8 +103,8 @@ function unifyRegions(
 }
 
 /**
- * Moves the idempotency key option from the users component to the databases downstream of it, because it is the
- * databases that check the keys.
+ * Moves the idempotency key option from the users component to the downstream databases, because the databases check
+ * the keys.
  */
 function moveIdempotencyKeys(
   components: readonly Component[],

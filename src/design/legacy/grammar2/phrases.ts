@@ -54,7 +54,10 @@ function averageRange(_: string, word: string, low: string, high: string, unit: 
   return `${word}${Number(((Number(low) + Number(high)) / 2).toFixed(6))}${unit}`
 }
 
-/** On a cache, a bare time up to this limit is a latency, as in "redis (2ms)". No real TTL is this short. */
+/**
+ * On a cache, a bare duration up to this limit is read as a latency rather than a TTL, as in "redis (2ms)". No real TTL
+ * is this short.
+ */
 const MAX_CACHE_LATENCY_US = 20_000
 
 function rephraseLatency(text: string, kind: Kind): string {
@@ -64,7 +67,7 @@ function rephraseLatency(text: string, kind: Kind): string {
 }
 
 /**
- * Rewrites workload phrases as plain options. For example, "100:1 read/write" and "read-heavy" become a share of
+ * Rewrites workload phrases as plain options. For example, "100:1 read/write" and "read-heavy" become a percentage of
  * writes.
  */
 export function rephraseMix(text: string): string {

@@ -95,8 +95,8 @@ export function foldPolicy(box: Subject, calls: readonly Call[], notices: Notice
 }
 
 /**
- * Returns the call options that a policy's mentions specify. A bare value sets the policy itself, as in "3 retries" or
- * "timeout (200ms)".
+ * Returns the call options given wherever the text mentions a policy. A bare value sets the policy's main option, as in
+ * "3 retries" or "timeout (200ms)".
  */
 function listOptions({ key, word, example }: Policy, mentions: Subject['mentions']): Fragment[] {
   const sets = (text: string) => matchOptions(text, CALL_OPTIONS)?.some(({ spec }) => spec.key === key)

@@ -13,8 +13,8 @@ import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject }
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
 
 /**
- * Collects a database's settings from its replicas, if the text lists them as separate components, and from the labels
- * on the arrows to those replicas.
+ * Collects a database's settings from its replicas, if the text lists the replicas as separate components, and from the
+ * labels on the arrows to those replicas.
  */
 export function describeReplicas(subject: Subject, graph: Graph): Bracket {
   const all: Bracket = { settings: [], sites: [], notices: [] }
@@ -166,7 +166,7 @@ function resolveShards(parts: ComponentDraft, hasReplicas: boolean): void {
 
 /**
  * Resolves the size of a replication group. For example, "db x3 (raft)" has three nodes. If other options already give
- * the group size, the count means the number of shards instead, as it does for an unreplicated database.
+ * the group size, a count such as "x3" means the number of shards instead, as it does for an unreplicated database.
  */
 function resolveGroup(
   parts: ComponentDraft,

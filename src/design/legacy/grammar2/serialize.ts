@@ -23,8 +23,8 @@ import { DIRECTIVE_PREFIX } from './mermaid.ts'
  */
 export function serializeDesign(design: Design): string {
   const { components } = design
-  // Component order determines node order. If the chains would reorder the components, declare enough of them up front
-  // to preserve the order.
+  // Component order determines node order. If the chains would reorder the components, declare enough components before
+  // the chains to preserve the order.
   for (let count = 0; ; ) {
     const ahead = components.slice(0, count)
     const declared = ahead.map(({ name }) => name)

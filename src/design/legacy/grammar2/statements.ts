@@ -270,8 +270,8 @@ function parseChain(chain: Fragment, context: Context): Ends {
 }
 
 /**
- * Splits a list into components. An item that is an option stays with the previous component, as in "users 2k rps, peak
- * 10k".
+ * Splits a list into components. A list item that is an option stays with the previous component, as in "users 2k rps,
+ * peak 10k".
  */
 function splitItems(part: Fragment): Fragment[] {
   const items: Fragment[] = []
@@ -361,8 +361,8 @@ function parseGroup(group: Fragment, context: Context): Ends {
 }
 
 /**
- * Rejects "api 3" because the number could be either part of the name or a count. It is accepted if a sibling such as
- * "api 1" came before it.
+ * Rejects "api 3" because the number could be either part of the name or a server count. The name is accepted if a
+ * sibling such as "api 1" appears earlier in the text.
  */
 function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: Draft): void {
   const [, stem, number] = /^([^\d"“']+?)\s+(\d+)\s*(?:\(|$)/.exec(item.text) ?? []

@@ -13,7 +13,7 @@ import { findPolicy, foldPolicy } from './policies.ts'
 export interface Subject {
   readonly name: string
   readonly mentions: Mention[]
-  /** Components in the text that are replicas of this one. */
+  /** The components in the text that are replicas of this component. */
   readonly replicas: Subject[]
   /** Regions derived from the placement of the component's numbered servers, such as `eu[api1 + api2]`. */
   readonly sites: Site[]
@@ -253,8 +253,8 @@ function foldReplicas(subjects: readonly Subject[], calls: readonly Call[]): Gra
 }
 
 /**
- * Finds the database that a replica belongs to. Returns null if it is not a database replica, such as "api replicas" or
- * replicas behind a balancer. Throws if there are several candidates.
+ * Finds the database that a replica belongs to. Returns null if the component is not a database replica, such as "api
+ * replicas" or replicas behind a balancer. Throws if there are several candidate databases.
  */
 function findPrimary(
   replica: Subject,

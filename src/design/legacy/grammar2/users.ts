@@ -30,8 +30,8 @@ export function resolveUsers(parts: ComponentDraft): void {
     'users',
     'rate' in options || dailyUsers !== undefined ? 'distinctUsers' : 'concurrentUsers',
   )
-  // If the user count exceeds the option's maximum, the users cannot be simulated individually. Treat the count as
-  // daily active users, as is usual in interviews.
+  // If the user count exceeds the maximum for distinct or concurrent users, the users cannot be simulated individually.
+  // Treat the count as daily active users, as is usual in system design interviews.
   const isDaily = people !== undefined && people > spec.max
   resolveRate(parts, dailyUsers ?? (isDaily ? people : undefined), peakFactor)
   if (people === undefined || isDaily) return

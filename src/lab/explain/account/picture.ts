@@ -54,7 +54,7 @@ export interface Consequence extends AccountLine {
 }
 
 /** What has to be removed from a run to prevent a harm, as shown by reruns. */
-export interface Causes {
+interface Causes {
   /** Action ids. Several are listed if each would cause the harm alone, and none if it happens without any fault. */
   readonly actions: readonly string[]
   /** Ids of disabled rules. Restoring them prevents the harm although the actions stay. */
