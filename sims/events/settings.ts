@@ -8,7 +8,10 @@ import { commonSetting, defineSettings, MS, type SettingsFrom, type Swarm } from
  */
 export type Commit = 'before' | 'after' | 'together'
 
-/** The consistency level of a read: any read model, a read model that has the client's own writes, or the writer. */
+/**
+ * Where a read may be served: from any read model, from a read model that has the client's own writes, or from the
+ * writer.
+ */
 export type Level = 'model' | 'own' | 'writer'
 
 const projecting = defineSettings([

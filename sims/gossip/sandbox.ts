@@ -24,7 +24,7 @@ const CLIENT_CACHE: SettingControl = {
 const INDIRECT: SettingControl = {
   title: 'Indirect probes',
   keyFigures: ['falsePositives'],
-  // An indirect probe finds another path to a running member.
+  // This control matters for network faults, where an indirect probe can reach a live member by another path.
   relevance: (action) => (disruptsNetwork(action) ? 2 : 0),
   options: [
     { name: 'Indirect probes', label: 'On', settings: { indirectProbes: 3 } },

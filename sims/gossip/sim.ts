@@ -17,7 +17,9 @@ import { messages, words } from './view/words.ts'
 
 const { matchNotes } = kit.noteReader<System['notes']>(words)
 
-/** Random faults last at most two seconds, which is too short to test the liveness guarantees. */
+/**
+ * A fault that never heals. Random faults last at most two seconds, which is too short to test the liveness guarantees.
+ */
 const longOutage: kit.FaultPlan = {
   settings: [{}],
   steps(dice, { servers, fromUs }) {

@@ -133,7 +133,7 @@ function conditions(view: View): readonly Condition[] {
   const map = directory.disk.view
   if (map === null || view.faults.length === 0) return []
   if (map.was !== null) {
-    // With one replica per key, rebalancing also needs the previous owners.
+    // With one replica per key, rebalancing cannot finish unless the previous owners are reachable too.
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
     const absent = [...new Set(members.map(({ id }) => id))].filter((id) => !canTalk(view, directory.id, id))
     const awaited = haltedStatusOf(view, directory.id) === null ? absent : [directory.id]

@@ -8,7 +8,10 @@ import { MOD_N, RING } from './scenarios/tradeoffs.ts'
 import type { StoreSettings } from './settings.ts'
 import type { HashingSystem } from './system.ts'
 
-/** Placement decides which keys move when a node joins or leaves, or when a cache drops out. */
+/**
+ * Scores how relevant the placement settings are to an action. They matter most when a node joins or leaves or a cache
+ * fails, because they decide which keys move.
+ */
 function ratePlacement(action: SandboxAction): number {
   return action.kind === 'tell' || isAimedAt(action, 'cache') ? 2 : Number(action.kind === 'request')
 }

@@ -64,7 +64,7 @@ export const account: AccountWords<System> = {
   namesClient: true,
   isOperationOf(order, operation) {
     const [{ statement, logic }, sent] = [parseOrder(order), statementOf(operation)]
-    // COMMIT rolls back a transaction that has failed.
+    // A COMMIT of a failed transaction is sent as ROLLBACK.
     if (statement.verb === 'commit' && sent.verb === 'rollback') return true
     const isSameValue = logic === 'addToRead' || statement.value === sent.value
     return (

@@ -43,7 +43,9 @@ const COMMIT: SettingControl = {
   ],
 }
 
-/** Without traffic, the sessions run only the statements that the user picks. */
+/**
+ * The control for automatic transactions. When they are off, the sessions run only the statements that the user picks.
+ */
 function trafficControl(everyUs: number): SettingControl {
   return {
     title: 'Transactions',

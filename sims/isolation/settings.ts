@@ -15,7 +15,7 @@ export type Schema = {
   readonly columns: readonly [key: string, value: string]
   /** The rows that exist at the start. */
   readonly keys: readonly string[]
-  /** Keys for clients to insert, in order. */
+  /** A sorted list of keys that do not exist at the start, which clients can insert. */
   readonly spareKeys: readonly string[]
   /** Whether the write-ahead log is always drawn. Lessons about isolation hide the log until the server crashes. */
   readonly showsLog: boolean

@@ -34,7 +34,7 @@ interface Fields
   why: keyof typeof reasons
   anomaly: string
   explanation: string
-  /** Trace rows, separated by commas. */
+  /** The trace rows that make up the anomaly, separated by commas. */
   evidence: string
 }
 

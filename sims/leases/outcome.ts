@@ -39,7 +39,8 @@ export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
     timeoutUs: lateAfterUs(view),
     lostWrites: incidentsAt(losses),
     duplicateWrites: incidentsAt([...kept.values()].flatMap((versions) => versions.find(isRepeat) ?? [])),
-    // Having two lock holders at once harms clients only if an update is lost, and fencing prevents lost updates.
+    // Overlapping lock holders are reported as a metric, not a failure. They affect clients only if an update is lost,
+    // which fencing prevents.
     details: [
       { id: 'doubleHolders', title: 'double holders', value: overlap.count },
       {
@@ -94,8 +95,8 @@ function lossOf(
 }
 
 /**
- * The latency above which a job counts as late. There is no limit in a healthy run, because the lock has no queue, so
- * waits are unbounded. A job still counts as an error if the client gives up on it.
+ * The latency above which a job counts as late. A healthy run has no threshold, because the lock has no fair queue and
+ * a worker can wait indefinitely. A job still counts as an error if the client gives up on it.
  */
 function lateAfterUs({ truth, settings }: OutcomeView<Truth, LeasesSystem>): number {
   const isDisrupted = truth.ledger.isDisrupted || truth.grants.some(({ end }) => end === 'ranOut')

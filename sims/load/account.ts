@@ -152,8 +152,8 @@ function findOutages(view: View): readonly Condition[] {
       if (reached === to.length || found.get(box)?.tone === 'stuck') continue
       // Callers bypass a cache that is down.
       if (reached === 0 && cache !== undefined) continue
-      // With replica groups, availability depends on which servers are reachable rather than how many, so a partial
-      // count is not reported.
+      // In a replicated group, availability depends on which servers are reachable rather than how many, so do not
+      // report that only some are reachable.
       if (reached > 0 && groups !== undefined) continue
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${caller.id}`

@@ -131,8 +131,8 @@ function queuedRequests(nodes: readonly NodeView[]): Detail {
 }
 
 /**
- * The amount by which p99 latency exceeds its target. The excess is reported as a detail and not as harm to users,
- * because the target may be a default that does not suit a deliberately slow design.
+ * The amount by which p99 latency exceeds its target. The excess is reported as a metric and not as a failure, because
+ * the target may be a default that does not suit a deliberately slow design.
  */
 function p99OverGoal({ settings }: View, p99Us: number | null): Detail {
   return {

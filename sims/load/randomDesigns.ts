@@ -16,8 +16,8 @@ const LIMITERS = [
   'sliding log',
 ]
 /**
- * These limiters are used only with high rate limits, because under overload such a limiter delays every request past
- * the request's timeout, even without faults.
+ * Limiters that delay requests. They are used only with high rate limits, because under overload they would make every
+ * request time out, even without faults.
  */
 const DELAYING_LIMITERS = ['leaky bucket', 'leaky bucket, 2 undelayed']
 const HIGH_LIMIT_PER_S = 30
@@ -60,7 +60,7 @@ function backend(dice: RandomSource): string[] {
   ])()
 }
 
-// Components.
+// Generators for random components.
 
 function users(dice: RandomSource, name: string): string {
   const rate = `${dice.integer(3, 15)}/s`
@@ -74,7 +74,7 @@ function users(dice: RandomSource, name: string): string {
   ])
 }
 
-/** The balancer's rate limit can be below the offered load. */
+/** Generates a random load balancer. Its rate limit, if any, may be below the offered load. */
 function balancer(dice: RandomSource): string {
   const limit = maybe(dice, 0.4, limiter(dice, [2.5, 8, 40]))
   return component('lb', dice.pick([1, 1, 2]), [dice.pick(ROUTING), ...healthChecks(dice), ...limit])
@@ -142,7 +142,7 @@ function sharedLimit(dice: RandomSource): string {
   return `${users(dice, 'partners')} -> ${gate} -> ${counter}; gate -> api`
 }
 
-// Options.
+// Random component options.
 
 function work(dice: RandomSource): string[] {
   return [

@@ -70,7 +70,7 @@ function rateOption(key: string, database: string, action: SandboxAction): numbe
   if (key === 'idempotencyKeys') return 1
   const isFault = action.kind !== 'set'
   if (isFault && action.nodes.some(({ id }) => id.startsWith(`${database}-`))) return 2
-  // Replicas can absorb the reads that more users or a failed cache send to the primary.
+  // Reading from replicas relieves the primary when traffic increases or a cache fails.
   return key === 'readFrom' && (!isFault || isAimedAt(action, 'users') || isAimedAt(action, 'cache')) ? 1 : 0
 }
 
@@ -136,8 +136,8 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 
 export const sandbox: Sandbox<LoadSystem> = {
   guarantee: (_, nodes) => describeGuarantee(nodes),
-  // A grammar 1 design never has a replicated database, although the same text could describe one if it were parsed as
-  // grammar 2.
+  // Check the nodes for a replicated database, not the text. A design in grammar version 1 never has one, although the
+  // same text might describe one if parsed as version 2.
   controls: ({ line }, nodes) => (nodes.some(({ plan }) => plan?.shard) ? listControls(String(line)) : []),
   requests: [
     { action: 'more', title: '10× load', icon: 'more' },
@@ -153,7 +153,8 @@ export const sandbox: Sandbox<LoadSystem> = {
   ],
   comparison: {
     levels: ['backlog', 'dirtyWrites', 'queuedRequests', 'unreplicatedWrites', 'hottestShardShare'],
-    // This metric is based on the p99 of the whole run, whereas the comparison computes a p99 for its own interval.
+    // Skip this metric, because it is based on the p99 of the whole run, and the comparison covers only part of the
+    // run.
     ignored: ['p99OverGoalMs'],
     latenciesBetween(before, after) {
       const earlier = before.ledger.tally.latencies

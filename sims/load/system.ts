@@ -38,7 +38,7 @@ export interface Fields
   state: Breaker['state']
 }
 
-/** The notes that this system reads from hosted protocols. */
+/** The notes that this system reads from the replication protocols that run inside its databases. */
 type ProtocolNotes = Record<
   'replication promotes(primary, epoch, members, previous)' | 'replication dropped',
   string

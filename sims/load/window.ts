@@ -83,7 +83,7 @@ export function mark({
 }
 
 export function measureBetween(from: Mark, to: Mark): Window {
-  // A count can decrease, because a later failover can restore a lost write.
+  // Clamp at zero: a count can decrease, because a later failover can restore a lost write.
   const grown = (key: keyof Counts) => [key, Math.max(0, to.counts[key] - from.counts[key])]
   const counts: Counts = Object.fromEntries((Object.keys(to.counts) as (keyof Counts)[]).map(grown))
   const latencies = to.latencies.map((count, i) => count - (from.latencies[i] ?? 0))

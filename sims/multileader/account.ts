@@ -25,8 +25,8 @@ import type { System } from './system.ts'
 type View = AccountView<System>
 
 /**
- * A write counts as missed by a region only if the write is at least this old, because anti-entropy often resends
- * writes that are still in flight.
+ * Report that a region missed a write only if the write is at least this old, because anti-entropy often resends writes
+ * that are still in flight.
  */
 const MIN_MISSED_US = 500_000
 const INDEPENDENT = 'Each region [can|could] accept writes without waiting for the others'
@@ -138,13 +138,14 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
     .filter(({ counts }) => hasSeen(counts, write))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
-  // Do not list the regions that hold a lost write, because a region that has seen the write may no longer hold it.
+  // If the write was lost, do not say which regions had a copy. `holders` lists the regions that have seen the write,
+  // and they may no longer store it.
   if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
   return `${verb} while only ${listNodes(holders)} had it`
 }
 
-/** `value` is a formatted cart, such as "jam+tea". */
+/** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */
 function describeCart(value: string): string {
   return value === 'empty' ? 'an empty cart' : `a cart containing ${joinWithAnd(value.split('+'))}`
 }

@@ -66,8 +66,8 @@ export const sim = kit.defineSim<System>({
     observer,
     outcome,
     isAnswer: ({ outcome }) => outcome === 'ok' || outcome === 'fail',
-    // The checkers skip a history that contains cart or balance updates, but they would give a wrong verdict on a
-    // history that only reads those keys. Those reads are therefore excluded.
+    // The checkers skip any history that updates the cart or the balance. A history that only reads those keys would be
+    // checked and get a wrong verdict, so exclude those reads.
     judged: {
       meant: (history) => history.filter(({ f, key }) => f !== 'read' || (key !== CART && key !== BALANCE)),
     },

@@ -71,11 +71,13 @@ type Fields = Record<'client' | 'from' | 'home' | 'peer' | 'region' | 'actor', k
 export interface RegionDisk {
   /** Every write that the region has applied, in the order applied. */
   log: Write[]
-  /** The last update request of each client, and whether it was approved. */
+  /**
+   * Each client's last update request, and whether it was accepted. A withdrawal is declined if the balance is too low.
+   */
   executed: Readonly<Record<kit.NodeId, { readonly id: number; readonly isOk: boolean }>>
   /**
-   * The actor id that the region uses for its own writes. The field is null on the original disk, in which case the
-   * region id is used. On a replacement disk, the field is an empty string until the region boots.
+   * The actor id that the region uses for its own writes. Null means that the region id is used, as it is until the
+   * disk is first replaced. A replacement disk holds an empty string until the region boots.
    */
   actor: string | null
 }

@@ -37,7 +37,8 @@ export const account: AccountWords<System> = {
       text: `${node} became the leader with ballot ${ballot}`,
       repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
     }),
-    // It is routine to adopt a value from a competing proposer that is still running.
+    // Report an adopted value only if its original proposer is unreachable. Adopting the value of a reachable
+    // competitor is routine.
     adopts({ key, value, earlier }, node, view) {
       const proposers = idsOf(view, 'proposer')
       const owner = proposers[(earlier - 1) % proposers.length]!

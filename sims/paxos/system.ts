@@ -56,7 +56,7 @@ export type Message =
 /** A record of an acceptor's log: a promise if `value` is null, otherwise an accepted proposal. */
 export type LogRecord = { readonly key: string; readonly ballot: number; readonly value: number | null }
 export type AcceptorDisk = { log: LogRecord[] }
-/** An index of the log, by register. */
+/** The acceptor's promises and accepted proposals by register, derived from its log. */
 export interface AcceptorMemory {
   promised: Record<string, number>
   accepted: Record<string, Proposal>
@@ -109,8 +109,8 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   /** The id of the last operation that got a reply, or -1. */
   finished: number
   /**
-   * The register number that the automatic workload uses, rounded down before use. This number increases with time if
-   * clients compete for registers, and otherwise with each write.
+   * The register that the automatic workload uses next, as a fractional number that is rounded down. It increases with
+   * time if clients compete for registers, and otherwise with each write.
    */
   position: number
   positionUs: number

@@ -4,7 +4,7 @@ import { holdsUntilGoal, MS, operation } from '../../src/kit/index.ts'
 import { firstNoteAt } from './scenarios/store.ts'
 import type { Practice, Story, StoryNote } from './system.ts'
 
-/** The first note in which this client's read returns `value`, from `fromUs` on. Null if there is none. */
+/** Finds the first read by this client that returns `value` at or after `fromUs`, or null if there is none. */
 function readOf(story: Story, client: string, value: number, fromUs = 0): StoryNote<'readDone'> | null {
   return firstNoteAt(story, 'readDone', client, fromUs, ({ fields }) => fields.value === String(value))
 }

@@ -8,8 +8,8 @@ import type { QuorumSystem } from './system.ts'
 const MAX_COPIES = 5
 
 /**
- * Turns write-back off for R = 1, and on otherwise. With write-back, even a read with R = 1 would have to wait for W
- * replicas.
+ * Turns read write-back (`writeBack`) off for R = 1, and on otherwise. If it were on, even a read with R = 1 would have
+ * to wait for W replicas.
  */
 function withWriteBack(control: SettingControl): SettingControl {
   return {

@@ -156,7 +156,7 @@ function describeDeafLeader(id: NodeId): string {
   return `${id} [gets|got] too few acknowledgements to commit, but its heartbeats [prevent|prevented] an election`
 }
 
-/** Tells whether an interrupted write survived from an earlier term, or was committed only because of a retry. */
+/** Describes whether an interrupted write survived from an earlier term, or was committed only because of a retry. */
 function fate({ f, key, value }: Operation, view: View): string | null {
   const [leader] = leadersIn(view)
   const last = leader?.disk.log.findLast((entry) => entry.key === key && entry.value === value)

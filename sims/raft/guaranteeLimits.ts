@@ -11,8 +11,8 @@ export function whyMayNotStepDown({ checkQuorum }: RaftSettings): string | null 
 }
 
 /**
- * §5.6: the round-trip time of a vote request must be well below both the election timeout and the width of the range
- * from which that timeout is drawn.
+ * Explains why these settings may prevent an election, or returns null. By §5.6, the round-trip time of a vote request
+ * must be well below both the election timeout and the width of its random range.
  */
 export function whyMayNotElect(settings: RaftSettings): string | null {
   const { electionMinUs, electionMaxUs, latencyMaxUs, diskSyncUs } = settings

@@ -14,7 +14,10 @@ function secondLeader(story: Story): StoryNote<'elected'> | null {
   return story.first('elected', isSecond)
 }
 
-/** Detects a split vote: the first candidacy that follows a term with several candidates and no leader. */
+/**
+ * Detects a split vote. Returns the first event at which a server becomes a candidate after a term that had several
+ * candidates and no leader.
+ */
 function findSplitVote(story: Story, fromUs: number): StoryNote<'candidate'> | null {
   return story.first(
     'candidate',

@@ -211,7 +211,10 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`
 }
 
-/** Describes a failover that only replicas outside the group have answered; null in any other case. */
+/**
+ * Describes a failover that is blocked because the only replicas that have replied are outside the replication group.
+ * Returns null in any other case.
+ */
 function describeMissingMembers(base: Configuration | null, { fenced }: Change): string | null {
   const spares = Object.keys(fenced).sort()
   if (base === null || spares.length === 0 || spares.some((id) => base.members.includes(id))) return null

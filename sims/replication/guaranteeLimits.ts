@@ -26,7 +26,7 @@ export function whyLogsMayDiverge(settings: ReplicationSettings): string | null 
     : 'manual failover can promote a replica that lacks writes'
 }
 
-/** Why clients might not all observe a single history. null if a single history is guaranteed. */
+/** Returns why clients might not all observe the same history, or null if they are guaranteed to. */
 export function whyNotOneHistory(settings: ReplicationSettings): string | null {
   const { whenCutOff } = settings
   if (whenCutOff === 'answer') return 'a replica that is cut off still answers'

@@ -17,8 +17,8 @@ import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
 /**
- * The hosted replica has no service time of its own, because the host models it. A new primary reports to the master as
- * soon as a replica replies, instead of at its next heartbeat.
+ * When embedded in a design's database server, the replica has no service time of its own, because that server models
+ * it. A new primary reports to the master as soon as a replica replies, instead of at its next heartbeat.
  */
 const { serviceUs: _, ...untimed } = replica
 const server: typeof replica = {

@@ -37,7 +37,7 @@ const REPLICATION: SettingControl = {
 const READS: SettingControl = {
   title: 'Read from',
   keyFigures: ['staleReads'],
-  // A replica that is running but behind serves stale reads.
+  // A lagging replica serves stale reads, but a crashed one does not, so a crash is less relevant.
   relevance: (action) =>
     isAimedAt(action, 'replica') ? (action.kind === 'crash' ? 1 : 2) : Number(action.kind === 'request'),
   options: [

@@ -200,6 +200,9 @@ export const settings = defineSettings([
 ])
 
 export type ReplicationSettings = SettingsFrom<typeof settings> & {
-  /** The minimum time between two batches of entries. Set only when the protocol runs inside a design's database. */
+  /**
+   * The minimum time between two batches of entries. Set only when the protocol runs as a database component in a
+   * system design.
+   */
   readonly batchIntervalUs?: number
 }

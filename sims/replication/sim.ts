@@ -22,8 +22,8 @@ import { picture, resultText } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 /**
- * Chaos corner case: a fast network and fast disks, with leases so short that a failover takes only a few message
- * delays.
+ * A corner case for chaos testing: a fast network and fast disks, with leases so short that a failover takes only a few
+ * message delays.
  */
 const FAST_FAILOVER = {
   leaseUs: 15_000,
@@ -33,7 +33,10 @@ const FAST_FAILOVER = {
   diskSyncUs: 200,
 }
 
-/** Chaos corner case: leases so long that the clock drift over one lease period exceeds the duration of a failover. */
+/**
+ * A corner case for chaos testing: leases so long that the clock drift over one lease period exceeds the duration of a
+ * failover.
+ */
 const LONG_LEASES = { ...FAST_FAILOVER, leaseUs: 1_000_000, heartbeatUs: 20_000 }
 
 const { matchNotes } = noteReader<ReplicationSystem['notes']>(words)

@@ -1,4 +1,4 @@
-// Wording of the "What happened" panel for distributed transactions.
+// The text of the "What happened" panel for distributed transactions.
 
 import {
   type AccountEvent,

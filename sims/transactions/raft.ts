@@ -1,4 +1,5 @@
-// The only place where this sim imports the Raft sim, whose unchanged servers can store coordinators' decisions.
+// The only module in this system that imports from the Raft system. The Raft servers are reused unmodified to store
+// coordinators' decisions.
 
 export type { ClientReply, RaftMessage } from '../raft/protocol/messages.ts'
 export { raft } from '../raft/protocol/raft.ts'

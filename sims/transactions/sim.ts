@@ -132,7 +132,7 @@ export const sim = defineSim<TransactionsSystem>({
       sendGapUs: [0, 0, 5_000],
       lockTimeoutUs: [60_000, 200_000],
       voteTimeoutUs: [150_000, 400_000],
-      // The values for `inquireUs` include a timeout that is shorter than a round trip.
+      // One `inquireUs` value is deliberately shorter than a round trip.
       inquireUs: [10_000, 60_000, 300_000],
       workloadEveryUs: [15_000, 60_000, 250_000],
       workloadKeys: [2, 3, 5],

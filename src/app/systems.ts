@@ -1,4 +1,4 @@
-// The only module that lists the systems and their tables.
+// The registry of simulated systems and their tables. No other module lists them.
 
 import { registryOf } from '../document/registry.ts'
 import type { Table } from '../kit/metrics/table.ts'

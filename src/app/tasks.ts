@@ -7,7 +7,7 @@
 export type Task = 'run' | 'futures' | 'spare' | 'search'
 
 /**
- * The message that a worker sends once it has acquired the Web Lock that has the worker's name. The worker holds the
- * lock until the worker terminates.
+ * The message that a worker sends once it has acquired the Web Lock named after it. The worker holds that lock until it
+ * terminates.
  */
 export const ALIVE = 'alive'

@@ -101,10 +101,9 @@ export interface StillStream {
   readonly from: number
   readonly to: number
   readonly px: number
-  /** The part of the width `px` that represents retries. */
+  /** How much of the stream's width (`px`) represents retries. */
   readonly againPx?: number | undefined
   /** Set if no request gets a reply in time. */
   readonly isFailing?: true | undefined
-  /** Set if the circuit breaker is open. */
   readonly isOpen?: true | undefined
 }

@@ -70,7 +70,10 @@ function checkForCycle(
   return { ...common, verdict: 'broken', ...evidenceIn(closed, sight, claim) }
 }
 
-/** A violation. `links` is the cycle. `claim` is set instead if a read returned a value that was never written. */
+/**
+ * A consistency violation. `links` holds the cycle that proves it. If a read returned a value that was never written,
+ * `claim` describes that instead.
+ */
 interface CycleViolation {
   readonly events: readonly Event[]
   readonly links: readonly Link[]

@@ -46,8 +46,8 @@ export function shortestCycle<E extends Edge>(size: number, links: readonly E[])
     best = cycle
     most = cycle.length - 1
   }
-  // If no start node was on a cycle, all the start nodes lay on paths between cycles. Retry with only the edges that
-  // lie on a cycle.
+  // If no cycle was found, every start node lies on a path between cycles. Retry with only the edges that are part of a
+  // cycle.
   return best ?? shortestCycle(size, cyclicEdges(size, tangle))
 }
 

@@ -33,7 +33,6 @@ export interface HistoryOperation {
 
 export type History = readonly HistoryOperation[]
 
-/** The operations that did not fail, in invocation order. */
 export function nonFailedOperations(history: History): HistoryOperation[] {
   return history.filter(({ outcome }) => outcome !== 'fail').sort((a, b) => a.calledAt - b.calledAt)
 }
@@ -79,7 +78,7 @@ export function isBefore(a: HistoryOperation, b: HistoryOperation): boolean {
   return a.process === b.process && precedes(a, b)
 }
 
-/** Groups operations by the string that `nameOf` returns. The groups are in order of first appearance. */
+/** Groups operations by the result of `nameOf`, in order of first appearance. */
 export function groupOperations(
   operations: readonly HistoryOperation[],
   nameOf: (operation: HistoryOperation) => string,

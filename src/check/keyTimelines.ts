@@ -23,7 +23,7 @@ export interface Change {
 export interface ObservedRead {
   readonly operation: HistoryOperation
   readonly value: string
-  /** The items of the list returned, or the single value returned. */
+  /** The value that the read returned or, for a list, its items. */
   readonly shows: ReadonlySet<string>
   /**
    * The position in the history at which the last write of this value completed. It is -1 for the initial value, and

@@ -55,7 +55,7 @@ function unappliedWrites(history: History, { order }: CheckContext): Loss[] {
 
 /**
  * Detects lost writes from the results of later reads. The evidence is the latest read that misses the write. The write
- * does not count as lost if a read that overlaps or follows the evidence read returns this write or a newer one.
+ * is not lost if another read, concurrent with or after that one, returns this write or a newer one.
  */
 function writesMissingFromReads(story: KeyTimeline): Loss[] {
   const { key, changes, sights } = story

@@ -41,7 +41,7 @@ const SENTENCES = {
   listsDisagree: 'Two reads of key {0} returned lists of which neither is a prefix of the other',
   disagree: 'Not converged: {0:op} and {1:op} returned different values of key {2}',
 
-  // The role of an operation in the evidence.
+  // Phrases that explain why an operation is cited as evidence.
   wasTold: 'it returned {0}',
   wrote: 'it wrote {0}',
   tookEffect: 'it was acknowledged, so it took effect',
@@ -71,7 +71,7 @@ const SENTENCES = {
   replaced: 'it replaced {0}',
   replacedToo: 'it replaced {0} as well, which was the value {1:times} at most',
 
-  // Reasons why an operation cannot be placed next.
+  // Reasons why an operation cannot come next in the ordering.
   readsOther: 'it returned {0}, but the value was {1}',
   casDiffers: 'it succeeds only if the value is {0}, but the value was {1}',
   casMatches: 'it failed, although the value was {0} as expected',

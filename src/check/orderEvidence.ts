@@ -32,8 +32,8 @@ const PROOF_STEPS = 150_000
 const MAX_TO_PROVE = 200
 
 /**
- * How many operations to try as evidence, taken from around the first operation that the trial could not place. If they
- * show no violation, a better starting point is computed.
+ * The maximum number of operations to try as evidence, taken from around the first operation that the search could not
+ * linearize. If they show no violation, a better starting point is computed.
  */
 const MAX_NEARBY_SUSPECTS = 64
 
@@ -93,8 +93,8 @@ function brokenSet(
 }
 
 /**
- * Returns two candidate sets of evidence. The first set holds only the conflicting operations. The second set adds
- * operations that changed nothing but could change the state if treated as open, such as a failed cas.
+ * Returns two candidate sets of evidence. The first holds only the conflicting operations. The second adds operations
+ * that changed nothing but could have changed the state if their outcome were unknown, such as a failed cas.
  */
 function candidateSets(
   seen: readonly HistoryOperation[] | null,
@@ -107,7 +107,10 @@ function candidateSets(
   return [seen, closed.filter((each) => seen.includes(each) || isQuiet(each))]
 }
 
-/** The smallest violating set, or `few` if no smaller one is found within the budget. */
+/**
+ * Returns the smallest set of operations that proves the violation. Falls back to the known set, `few`, if no smaller
+ * set is found within the budget.
+ */
 function minimizeEvidence(
   few: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -126,7 +129,10 @@ function minimizeEvidence(
   )
 }
 
-/** Explains an operation's role in the violation. `order` is a legal order found by treating this operation as open. */
+/**
+ * Explains an operation's role in the violation. `order` is a legal order that was found by treating this operation's
+ * outcome as unknown.
+ */
 function reasonFor(
   operation: HistoryOperation,
   order: readonly HistoryOperation[],

@@ -40,7 +40,10 @@ export function findInitialReads(history: History): InitialReads {
 export interface ImpossibleRead {
   readonly read: HistoryOperation
   readonly write: HistoryOperation
-  /** True if the write failed. False if the write started after the read had completed. */
+  /**
+   * Why the read could not have observed the write: true if the write failed, false if it started after the read
+   * completed.
+   */
   readonly isAborted: boolean
 }
 

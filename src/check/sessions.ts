@@ -72,7 +72,9 @@ export function sessionsOf(events: readonly Event[]): readonly (readonly Event[]
   return [...sessions.values()]
 }
 
-/** Links each event to the next one in its session. An open operation precedes no other operation. */
+/**
+ * Links each event to the next one in its session. A pending operation (outcome unknown) precedes no other operation.
+ */
 export function sessionLinks(sessions: readonly (readonly Event[])[]): Link[] {
   return sessions.flatMap((session) =>
     session.flatMap((event, place) => {

@@ -22,7 +22,10 @@ export interface VerdictBase {
 
 interface Holds extends VerdictBase {
   readonly verdict: 'holds'
-  /** A legal order for each part. Empty for consistency models that are not defined by an order. */
+  /**
+   * A legal order for each key, or a single order across all keys. Empty for consistency models that are not defined by
+   * an order.
+   */
   readonly orders: readonly LegalOrder[]
 }
 
@@ -31,7 +34,7 @@ export interface Broken extends VerdictBase {
   /** The key with the violation, or null if the evidence spans several keys. */
   readonly key: string | null
   readonly evidence: Evidence
-  /** Always present for isolation levels. */
+  /** The anomaly that was found. Always set when the checked model is an isolation level. */
   readonly anomaly?: Anomaly
 }
 
@@ -44,7 +47,10 @@ export interface Anomaly {
 
 interface Undecided extends VerdictBase {
   readonly verdict: 'undecided'
-  /** The key that was hardest to search or was ambiguous, or null if the reason is not specific to a key. */
+  /**
+   * The key that caused the check to be undecided, because it was the most expensive to search or was ambiguous. Null
+   * if no single key is responsible.
+   */
   readonly key: string | null
   readonly why: CheckMessage
 }
@@ -93,8 +99,8 @@ export interface LongestOrder {
   readonly placed: readonly PlacedOperation[]
   /** True if the search was exhaustive. Otherwise `placed` is only the longest order found within the budget. */
   readonly isLongest: boolean
-  /** The candidates for the next position, in completion order, each with the reason why it cannot be placed. */
+  /** The operations that could have come next, in completion order, each with the reason why it is not legal there. */
   readonly stuck: readonly CitedOperation[]
-  /** Number of completed operations that are not placed. */
+  /** The number of completed operations that are missing from this order. */
   readonly missing: number
 }

@@ -22,7 +22,6 @@ export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchCon
    */
   readonly anyCluster?: boolean | undefined
   readonly settings?: Readonly<Record<string, SettingValue>>
-  /** Protocol rules to disable. */
   readonly rules?: readonly string[]
 }
 

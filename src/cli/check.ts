@@ -120,7 +120,6 @@ function linesOf(verdict: Verdict, { lines }: ReadHistory): Readonly<Record<numb
   return Object.fromEntries(ids.map((id) => [id, lines[id]!]))
 }
 
-/** Serializes to JSON, writing bigints as strings. */
 function jsonOf(value: unknown): string {
   return JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? String(item) : item))
 }

@@ -1,5 +1,5 @@
 // Resolves a command-line argument (a scenario, a link or a saved file) to a run document. Loading a document also
-// loads its system, and no other, so the functions that take a document find the system in `SYSTEMS.loaded()`.
+// loads the one system that it uses, so functions that take a document can find that system in `SYSTEMS.loaded()`.
 
 import { statSync } from 'node:fs'
 import { SYSTEMS } from '../app/systems.ts'

@@ -35,8 +35,8 @@ export interface SweepOptions {
 /** Default length of a run: long enough for several elections, or for chaos and recovery. */
 const SWEEP_US = 20_000_000
 /**
- * The kinds of harm that get a link in the text output. Others, such as slow requests, are expected under faults and
- * have links only in the JSON output.
+ * The anomalies that get a link in the text output. Other failures, such as slow requests, are expected under faults
+ * and have links only in the JSON output.
  */
 const HARMS_WITH_LINKS: readonly string[] = ['lostWrites', 'duplicateWrites', 'staleReads']
 

@@ -1,6 +1,6 @@
 // The result of a sweep. It depends only on the seeds, not on the order in which they finished.
 
-/** One kind of client-visible harm, and the number of seeds in which it occurred. */
+/** One kind of client-visible failure, and the number of seeds in which it occurred. */
 export interface SweepHarm {
   readonly kind: string
   readonly title: string
@@ -30,7 +30,7 @@ export interface Shard {
 export interface SweepAnswer {
   /** The system, scenario, link or file that was swept. Set only by the command line. */
   readonly target?: string | undefined
-  /** The guarantees that apply under any settings. Set only by the command line. */
+  /** The guarantees that apply regardless of the settings. Set only by the command line. */
   readonly guarantees?: readonly string[] | undefined
   readonly seeds: number
   /** False if the sweep was interrupted before all seeds had run. */
@@ -38,7 +38,7 @@ export interface SweepAnswer {
   readonly events: number
   /** Number of operations that received a reply. */
   readonly answered: number
-  /** The harms that clients suffered, whether or not a guarantee covers them. */
+  /** The client-visible failures, whether or not they violate a guarantee. */
   readonly harms: readonly SweepHarm[]
   /**
    * Maps each kind of harm to a link to an example run. The link uses the lowest seed with that harm and opens at the

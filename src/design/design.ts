@@ -43,7 +43,7 @@ export interface Connection {
 export interface Design {
   readonly components: readonly Component[]
   readonly connections: readonly Connection[]
-  /** Only the distances that were set explicitly. */
+  /** The latencies between regions. Only those that were set explicitly are listed. */
   readonly distances: readonly Distance[]
   /** The slice factor N: the run simulates 1/N of the design. A factor of 1 simulates the whole design. */
   readonly slice: number
@@ -52,7 +52,10 @@ export interface Design {
 export const EMPTY_DESIGN: Design = { components: [], connections: [], distances: [], slice: 1 }
 /** The default one-way latency between two regions. */
 export const REGION_DISTANCE_US = 40_000
-/** The maximum server count before slicing. After slicing, the design is limited to `MAX_NODES`. */
+/**
+ * The maximum server count of a full design. The fraction of it that is simulated (see `slice`) is limited to
+ * `MAX_NODES`.
+ */
 export const MAX_SERVERS = 1_000_000
 export const MAX_SLICE = 100_000
 

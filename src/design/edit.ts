@@ -183,7 +183,7 @@ export function setSlice(design: Design, slice: number): DesignEditResult {
 /** Mutually exclusive options: setting one clears the other. */
 const EXCLUSIVE_OPTIONS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
 
-/** Sets an option of a component. Null restores the default. */
+/** A null value restores the option's default. */
 export function setOption(
   design: Design,
   name: string,

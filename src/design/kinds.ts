@@ -105,7 +105,6 @@ export function isCacheKind(kind: Kind): boolean {
   return kind === 'cache' || kind === 'cdn'
 }
 
-/** True for the component kinds that forward each request to one of their targets. */
 export function isRouterKind(kind: Kind): boolean {
   return kind === 'balancer' || kind === 'limiter'
 }
@@ -115,7 +114,7 @@ const BY_PRODUCT = new Map(
   KINDS.flatMap(({ kind, products }) => products.map((word) => [word, kind] as const)),
 )
 
-/** Words that do not imply a kind, as in "redis cluster" or "db servers". */
+/** Words that do not indicate a component's kind, such as "cluster" in "redis cluster" or "servers" in "db servers". */
 export const GENERIC_WORD =
   /^(?:server|instance|node|host|machine|pod|container|cluster|tier|layer|pool|fleet)s?$/i
 export const REPLICA_WORD = /^(?:replica|standby|slave|secondary|secondarie|follower)s?$/i

@@ -22,7 +22,10 @@ export interface OptionField {
   readonly choices: readonly Omit<Choice, 'spellings'>[]
   /** The word to display for the value 0, if 0 turns the feature off. Otherwise null. */
   readonly zero: 'none' | 'unlimited' | null
-  /** The value in effect, before slicing. Null for an option that is unset and has no default. */
+  /**
+   * The effective value, before the design is scaled down for simulation. Null for an option that is unset and has no
+   * default.
+   */
   readonly value: OptionValue | null
   /** The value for display: "500ms", "Round robin", "unlimited". */
   readonly text: string
@@ -66,7 +69,10 @@ export interface DesignModel {
   readonly connections: readonly ConnectionModel[]
   /** One entry for every pair of regions. */
   readonly distances: readonly (Distance & { readonly isDefault: boolean })[]
-  /** Null if the design is not sliced. An example label is "1:100 slice: simulating 1,000 of 100,000 req/s". */
+  /**
+   * The scale factor and its label, such as "1:100 slice: simulating 1,000 of 100,000 req/s". Null if the design is
+   * simulated at full size.
+   */
   readonly slice: { readonly factor: number; readonly label: string } | null
   readonly notices: readonly Notice[]
   /** The reason why the design cannot run, or null if it can. */

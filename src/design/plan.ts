@@ -14,7 +14,10 @@ type CacheCall = {
   readonly mode: 'lookaside' | 'inline'
   /** The bit that identifies this cache among the caller's caches. */
   readonly bit: number
-  /** Set if callers with different origins share the cache. Each origin then has a separate key space in the cache. */
+  /**
+   * Set if the cache fronts several origins, such as two databases. Each origin then has a separate key space in the
+   * cache.
+   */
   readonly keyspace?: readonly [index: number, count: number]
 }
 
@@ -31,7 +34,6 @@ export type GroupPlan = {
 }
 
 export interface CallPlan {
-  /** The callee's servers. */
   readonly to: readonly NodeId[]
   /** The number of servers that are running at the start. Defaults to all. */
   readonly on?: number
@@ -55,8 +57,8 @@ export interface CallPlan {
   /** Set if the callee is a cache, in which case a hit or miss determines which later calls are made. */
   readonly cache?: CacheCall
   /**
-   * A bitmask of lookaside caches. This call is skipped on a hit in any of these caches. Otherwise the call's reply is
-   * used to fill the caches.
+   * A bitmask of lookaside caches. This call is skipped on a hit in any of them. If they all miss, the call's reply
+   * fills them.
    */
   readonly unlessHit?: number
   /** A bitmask of inline caches. This call is made only if one of these caches is down. */
@@ -126,7 +128,7 @@ interface AdmissionPlan {
   readonly limit: number
   readonly burst: number
   readonly limiter: LimiterKind
-  /** For a leaky bucket, the number of excess requests that pass without delay. */
+  /** For a leaky bucket, the number of requests over the rate limit that pass without delay. */
   readonly undelayed: number
   /** Applies the limit to each user separately. */
   readonly byUser: boolean
@@ -140,8 +142,8 @@ export interface WorkPlan {
   readonly workUs: number
   readonly spread: 'exponential' | 'constant'
   /**
-   * The fraction of requests that draw a new service time on each attempt. Each of the other requests keeps one service
-   * time across all its attempts.
+   * The fraction of requests that draw a new service time on each attempt. The other requests take the same time on
+   * every attempt.
    */
   readonly luck: number
   /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
@@ -158,7 +160,6 @@ export interface WorkPlan {
 export interface ScaledPlan {
   /** The servers that are running at the start. */
   readonly first: readonly NodeId[]
-  /** The startup time of a server. */
   readonly startUs: number
   /** The callers, which must be notified when a server starts or stops. */
   readonly askers: readonly NodeId[]
@@ -178,7 +179,8 @@ export interface BoxPlan extends AdmissionPlan, WorkPlan {
   readonly box: string
   readonly shard?: ShardPlan
   /**
-   * Controls how a database deduplicates writes. If omitted, a plain store ignores redelivered jobs, as in grammar 1.
+   * Controls how a database deduplicates writes. If omitted, a plain store ignores redelivered jobs, as it did under
+   * version 1 of the design grammar.
    */
   readonly dedupe?: 'requests' | 'none'
   /** Set if the component elects a leader. Only the server that holds the lease then accepts requests. */

@@ -18,7 +18,6 @@ export interface DesignSupport {
   ) => readonly string[]
 }
 
-/** Returns a system's design support, or undefined if the system has no designs. */
 export function designsOf({ designs }: Pick<Sim, 'designs'>): DesignSupport | undefined {
   return designs as DesignSupport | undefined
 }

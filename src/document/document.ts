@@ -50,7 +50,6 @@ export interface RunDocument {
   readonly broken: readonly string[]
   /** Edits of the scenario's own interventions, by intervention id. */
   readonly planned: Readonly<Record<string, PlannedEdit>>
-  /** Interventions added by the user. */
   readonly added: readonly Intervention[]
   /** Ids of interventions that stay in the document but are not applied. */
   readonly disabled: readonly string[]
@@ -106,7 +105,6 @@ export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATE
   }
 }
 
-/** The document without its playhead, fingerprints, story and handout. */
 export function withoutPlayhead(document: RunDocument): RunDocument {
   return { ...withStory(document, null, null), at: null, fingerprint: null, marks: [] }
 }
@@ -175,7 +173,6 @@ export function unreadableResult(sims: readonly Sim[], problem: string): Documen
   return { document: stockDocument(defaultPlace(sims)), problem, isUnread: true }
 }
 
-/** Validates a parsed JSON value as a run document. */
 export function readDocument(value: unknown, sims: readonly Sim[]): DocumentReadResult {
   const parsed = v.safeParse(documentSchema, value)
   if (!parsed.success) return unreadableResult(sims, schemaErrorText(parsed.issues, 'the run'))
@@ -337,7 +334,6 @@ export function nodesOf(command: Command): readonly NodeId[] {
   return []
 }
 
-/** The enabled interventions of the run, in execution order. */
 export function interventionsOf(document: RunDocument, scenario: Scenario): Intervention[] {
   const isOff = disabledPredicate(document)
   return listedInterventions(document, scenario).filter(({ id }) => !isOff(id))

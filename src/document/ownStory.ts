@@ -51,7 +51,6 @@ export interface OwnStory {
   readonly question: OwnQuestion | null
   /** The takeaway shown at the end. */
   readonly learnt: string
-  /** Speaker notes, hidden from the audience. */
   readonly notes: string
 }
 

@@ -11,11 +11,10 @@ export interface Registry {
    */
   of(text: string): Promise<readonly Sim[]>
   all(): Promise<readonly Sim[]>
-  /** The systems that `of` and `all` have returned so far, for synchronous code. */
+  /** Returns the systems that `of` and `all` have already loaded, for callers that cannot await. */
   loaded(): readonly Sim[]
 }
 
-/** Creates a registry from loaders by system id. The first system is the default. */
 export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>): Registry {
   const ids = Object.keys(loaders)
   const loaded = new Map<string, Sim>()

@@ -24,7 +24,6 @@ const someLinks = v.pipe(v.array(link), v.maxLength(1_000))
 const links = v.union([v.literal('all'), someLinks])
 const settingValue = v.union([v.pipe(v.number(), v.finite()), v.boolean(), text])
 
-/** True if the value is plain JSON and is not nested too deeply. */
 function isJson(value: unknown, depth = 0): value is Json {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return true
   if (typeof value === 'number') return Number.isFinite(value)

@@ -4,5 +4,4 @@
 /** In version 1, streams with similar names produced correlated first values. */
 export type DiceVersion = 1 | 2
 
-/** The version used by all new runs. */
 export const LATEST_DICE: DiceVersion = 2

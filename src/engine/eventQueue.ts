@@ -36,7 +36,10 @@ export class EventQueue {
   node = new Uint16Array(FIRST_CAPACITY)
   /** The sender of a message. */
   peer = new Uint16Array(FIRST_CAPACITY)
-  /** For a timer event, the timer's index. For a disk sync or an order, the node's epoch (its crash count). */
+  /**
+   * For a timer event, the timer's index. For a disk sync or an `Order` (an instruction to the node), the node's epoch,
+   * which is its crash count.
+   */
   ref = new Int32Array(FIRST_CAPACITY)
   /** Trace row of the event that caused this one, or -1 if there is none. */
   cause = new Int32Array(FIRST_CAPACITY)
@@ -88,7 +91,6 @@ export class EventQueue {
     return this.slots[0]!
   }
 
-  /** Visits every pending slot with its time, in no particular order. */
   forEach(visit: (slot: number, atUs: number) => void): void {
     if (this.isRootOpen) this.closeRoot()
     for (let i = 0; i < this.size; i++) visit(this.slots[i]!, this.times[i]!)
@@ -130,7 +132,6 @@ export class EventQueue {
     slots[i] = slot
   }
 
-  /** Puts an event at the root and sifts it down. */
   private sink(atUs: number, slot: number): void {
     const { times, slots, seq: seqs, size } = this
     const seq = seqs[slot]!

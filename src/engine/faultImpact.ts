@@ -9,15 +9,14 @@ import type { World } from './world.ts'
 export interface FaultListener {
   /** A message was lost, delayed, held or duplicated. `id` is the message's id within the run. */
   readonly message: (fault: string, id: number) => void
-  /** A message was lost at the sender, before it was transmitted. */
+  /** Called when a message is lost at the sender, before it is transmitted. */
   readonly unsent: (fault: string, from: Node, waiting: OutboxEntry) => void
   /** A timer was cancelled or will fire at a different time. */
   readonly timer: (fault: string, node: Node, name: string) => void
-  /** `amount` writes were lost, delayed, or falsely reported as durable. */
+  /** Called when a fault causes `amount` writes to be lost, delayed, or falsely reported as durable. */
   readonly writes: (fault: string, node: Node, amount: number) => void
 }
 
-/** Id of the node's active fault of the given kind, or null if there is none. */
 export function faultOn(world: World, node: Node, kind: CommandKind): string | null {
   const fault = world.faults.find(
     ({ command }) => command.kind === kind && 'node' in command && command.node === node.id,

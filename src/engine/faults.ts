@@ -115,7 +115,6 @@ function enforce(world: World, command: Command): void {
   }
 }
 
-/** Reverts the effects of a fault that has just ended. */
 function lift(world: World, command: Command): void {
   if (!('node' in command)) return
   const node = nodeOf(world, command.node)

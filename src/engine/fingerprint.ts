@@ -54,7 +54,7 @@ export class Fingerprint {
     this.int(recentHashes[place]!)
   }
 
-  /** Hashes any JSON value, visiting keys in insertion order. */
+  /** Hashes any JSON value, visiting object keys in insertion order. */
   value(v: unknown): void {
     if (typeof v === 'number') this.number(v)
     else if (typeof v === 'string') this.text(v)

@@ -108,7 +108,7 @@ export const PERSISTENT: ReadonlySet<CommandKind> = new Set<CommandKind>([
 export interface FaultImpact {
   /** Messages lost, delayed, held or duplicated. */
   messages: number
-  /** Timers cancelled or delayed. */
+  /** The number of timers that the fault cancelled or delayed. */
   timers: number
   /** Writes that were delayed, falsely reported as synced, or lost before being synced. */
   writes: number
@@ -116,7 +116,6 @@ export interface FaultImpact {
   readings?: number
 }
 
-/** A fault that has started and has not yet ended. */
 export interface ActiveFault {
   readonly id: string
   readonly sinceUs: number

@@ -32,7 +32,7 @@ export function ln(x: number): number {
   return exponent * LN2_HIGH - (half - (z * (half + sum * z2) + exponent * LN2_LOW) - f)
 }
 
-/** e to the x, for |x| < 700, within 2 ulp. */
+/** Computes e^x for |x| < 700, accurate to within 2 ulp. */
 export function exp(x: number): number {
   const k = Math.floor(x / LN2 + 0.5)
   const r = x - k * LN2_HIGH - k * LN2_LOW

@@ -9,7 +9,10 @@ import type { Message } from './process.ts'
 import { launch, linkBetween, lose, middleUs, refreshLinks } from './transport.ts'
 import type { World } from './world.ts'
 
-/** Schedules a WALL event for each message that has not yet passed the midpoint of a link that is now cut. */
+/**
+ * Schedules a drop check (a WALL event) at the midpoint of each cut link, for every message that has not yet passed
+ * that point.
+ */
 export function interceptOnCutLinks(world: World): void {
   const { queue } = world
   const doomed: number[] = []

@@ -19,7 +19,7 @@ export interface Timer {
   /** Queue slot, reused between firings, or -1 if none has been allocated yet. */
   slot: number
   isQueued: boolean
-  /** The time for which the queue entry is scheduled. */
+  /** The time at which the timer's event queue entry fires. It is earlier than `dueUs` if the timer was postponed. */
   slotUs: number
   cause: number
 }
@@ -28,7 +28,7 @@ export interface Timer {
 export interface OutboxEntry {
   readonly to: number
   readonly message: Message
-  /** The message is sent once this many writes are synced. */
+  /** The message is sent once the node's count of synced disk writes reaches this value. */
   readonly writes: number
   /** Trace row of the event that sent the message. */
   readonly cause: number
@@ -120,7 +120,6 @@ export class Node {
     return streams.next(place)
   }
 
-  /** Returns the index of the named timer, creating the timer on first use. */
   timerIndex(name: string): number {
     // Fast path: a handler usually sets the timer that has just fired, or the timer that was set most recently.
     if (this.timers[this.lastTimer]?.name === name) return this.lastTimer
@@ -151,7 +150,7 @@ export class Node {
 }
 
 export interface Flight {
-  /** The message's id, which is unique within the run. */
+  /** Unique within the run. */
   readonly id: number
   readonly ref: MessageRef
   readonly from: NodeId
@@ -167,7 +166,6 @@ export interface Flight {
   readonly doom: { readonly atUs: number; readonly why: 'cut' | 'loss' } | null
 }
 
-/** Returns the reading of a node's monotonic clock at the simulated time `nowUs`. */
 export function monotonicUs(clock: ClockState, nowUs: number): number {
   const passed = nowUs - clock.sinceUs
   return clock.driftPpm === 0

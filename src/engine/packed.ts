@@ -17,8 +17,8 @@ export class Shapes {
   pack(message: Message, values: Scalars): number {
     const { shapes } = this
     const { type } = message
-    // The stored values do not depend on which shape matches, so write the values only once, during the comparison with
-    // the first candidate shape.
+    // Append the values only once, while comparing against the first candidate shape. They are the same whichever shape
+    // matches.
     let target: Scalars | null = values
     for (let i = 0; i < shapes.length; i++) {
       if (shapes[i]!.type !== type) continue

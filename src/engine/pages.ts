@@ -49,7 +49,6 @@ export class Pages<Page extends object> {
     return fork
   }
 
-  /** Releases the pages beyond the first `rows` rows. */
   truncate(rows: number): void {
     this.pages.length = Math.min(this.pages.length, Math.ceil(rows / PAGE_ROWS))
     this.shared.length = Math.min(this.shared.length, this.pages.length)

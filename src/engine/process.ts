@@ -121,7 +121,6 @@ export interface Ctx<
   put<K extends keyof Disk & string>(key: K, name: string, value: Entry<Disk[K]>): void
   /** Adds one immutable item to a log on disk. */
   append<K extends LogKey<Disk>>(key: K, item: Item<Disk[K]>): void
-  /** Truncates a log on disk to `length` items. */
   truncate(key: LogKey<Disk>, length: number): void
   /** Removes the first `count` items of a log on disk. */
   discard(key: LogKey<Disk>, count: number): void
@@ -161,7 +160,7 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
    * a message with 0 is handled without queueing. If omitted, all messages are handled instantly.
    */
   serviceUs?(message: M, settings: SettingsOf<S>): number
-  /** Returns an empty disk for the first boot. It is also called, with `isReplacement` set, to replace a lost disk. */
+  /** Returns an empty disk for the first boot, or to replace a lost disk (`isReplacement` is then true). */
   format(isReplacement?: boolean): Disk
   /** Starts or restarts the node from its disk. Sets the initial timers and returns fresh memory. */
   boot(disk: Readonly<Disk>, ctx: Ctx<Disk, M, S>): Memory
@@ -173,6 +172,6 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
   onSynced?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk, M, S>): void
 }
 
-/** A process whose state types the engine need not know. */
+/** A process with its state types erased, as the engine sees it. */
 // biome-ignore lint/suspicious/noExplicitAny: the engine hands each process back its own state, whatever its type
 export type AnyProcess = Process<any, any, any>

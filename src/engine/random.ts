@@ -12,7 +12,6 @@ export type Stream = () => number
 
 export interface SavedStream extends StreamState {
   readonly name: string
-  /** Number of values drawn so far. */
   readonly drawn: number
 }
 
@@ -33,7 +32,7 @@ export class Streams {
   readonly dice: DiceVersion
   private readonly seeded: Seeding
   private readonly places = new Map<string, number>()
-  /** Five entries per stream: c, s0, s1, s2 and the number of draws. */
+  /** Five entries per stream: the Alea generator's state (c, s0, s1, s2) and the number of draws. */
   private table = new Float64Array(FIRST_STREAMS * WIDTH)
 
   constructor(seed: string, dice: DiceVersion, saved: readonly SavedStream[]) {

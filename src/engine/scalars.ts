@@ -54,14 +54,15 @@ export class Scalars extends Column<Uint8Array> {
     this.texts = texts
   }
 
-  /** Appends a value. Records are stored as null, and arrays as their length only. */
+  /** Appends a value. An object is stored as null, and an array as its length only. */
   push(value: unknown): void {
     if (typeof value === 'number' && (value & (SMALL - 1)) === value) this.put(NATURAL, value)
     else this.pushOther(value)
   }
 
   /**
-   * Reads the value at the cursor and advances the cursor. An array has its original length but is filled with null.
+   * Reads the value at the cursor and advances the cursor. Array items are not stored, so an array is returned as nulls
+   * of the same length.
    */
   read(): unknown {
     const code = this.take()

@@ -28,8 +28,8 @@ export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the q
 export const MIN_CHECK_INTERVAL = 30_000
 const MAX_CHECK_INTERVAL = 200_000
 /**
- * When scheduling size checks, an appended log item counts as this many events, because every reader of the log may
- * keep state for the item.
+ * When scheduling checks of the state's size, appending one log item counts as this many events, because every reader
+ * of the log may keep its own state for that item.
  */
 export const EVENTS_PER_APPEND = 8
 const EVENTS_PER_VISIT = 16
@@ -120,7 +120,7 @@ function partsOf(world: World, estimator: SizeEstimator): readonly { name: strin
   const bytesIn = (slot: number) => MESSAGE_BYTES + BATCHED_ITEM_BYTES * batchedItems(queue.payload[slot])
   const total = (slots: readonly number[]) => slots.reduce((sum, slot) => sum + bytesIn(slot), 0)
   let inFlightBytes = total(held)
-  // Cancelled entries are left out, since a restored world does not have them.
+  // Skip canceled queue entries, because a world restored from a snapshot does not have them.
   queue.forEach((slot) => {
     if (queue.kind[slot] !== TIMER && queue.kind[slot] !== VOID) inFlightBytes += bytesIn(slot)
   })

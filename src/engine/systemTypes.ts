@@ -7,7 +7,7 @@ export interface SystemTypes {
   readonly message: { readonly type: string }
   /** The signature of each note, by note code. */
   readonly notes: Readonly<Record<string, Signature>>
-  /** The signature of each guarantee's violations, by guarantee id. */
+  /** The parameter and field types of each guarantee's violation report, by guarantee id. */
   readonly guarantees: Readonly<Record<string, Signature>>
   readonly rule: string
   readonly timer: string

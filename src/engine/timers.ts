@@ -17,7 +17,6 @@ export function clearTimer(node: Node, name: string): void {
   node.timers[node.timerIndex(name)]!.isArmed = false
 }
 
-/** Arms a timer for the absolute simulated time `dueUs`. */
 export function armTimer(world: World, node: Node, index: number, dueUs: number): void {
   const timer = node.timers[index]!
   timer.isArmed = true
@@ -44,8 +43,8 @@ function enqueue(world: World, node: Node, index: number, timer: Timer): void {
 }
 
 /**
- * Handles a popped queue entry whose timer was cleared or postponed. Returns false if the timer is actually due, which
- * means that the entry was deferred for another reason.
+ * Drops a popped queue entry if its timer was cleared, or requeues the entry if the timer was postponed. Returns false
+ * if the timer is due, in which case the caller must handle the entry.
  */
 export function settleEarly(world: World, timer: Timer, slot: number, atUs: number): boolean {
   if (!timer.isArmed) {

@@ -126,9 +126,9 @@ function openBetween(world: World, from: number, to: number): LinkState {
     farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
   )
   if (sent === 0) {
-    // During a heal, node handlers run just before the links are refreshed. If a handler is the first to use a link,
-    // that link must therefore start out healed. Refreshing all links first would be simpler, but would change the
-    // fingerprints of saved runs.
+    // When a fault is healed, node handlers run just before the links are reconfigured. A link that such a handler is
+    // the first to use must therefore be configured here, without the fault. Reconfiguring all links first would be
+    // simpler, but would change the fingerprints of saved runs.
     configureLink(link, { network: world.network, faults: world.faults })
     link.conditions = world.conditions
   }

@@ -78,7 +78,7 @@ export class World {
   streams: Streams
   /** Sparse table of the links used so far, indexed by sender and then by receiver. */
   links: LinkState[][] = []
-  /** How many messages each link had carried when the world was restored. */
+  /** How many messages each link had carried when the world was restored from a snapshot. */
   sentOn: LinkMessageCounts = []
   settings: Settings
   broken: Readonly<Record<string, boolean>>
@@ -86,7 +86,7 @@ export class World {
   conditions: Conditions
   sync: Distribution
   faults: readonly ActiveFault[] = []
-  /** Time of the last intervention other than a `tell`. */
+  /** Time of the last intervention, not counting instructions to a node such as client requests (`tell`). */
   disturbedUs = 0
   faultImpacts: Record<string, FaultImpact> = {}
   /**

@@ -52,7 +52,7 @@ function onReadServed(
     if (upTo > truth.length) report.violate('shownStays', 'The writer', upTo, truth.length)
     truth.shownUpTo = Math.min(Math.max(truth.shownUpTo, upTo), truth.length)
   } else if (invokedUs > memo.shownSinceUs) {
-    // The read began after the current model was started, so that model served it.
+    // The read began after the current read model started serving, so that model must have served it.
     memo.shownUpTo = Math.max(memo.shownUpTo, upTo)
     checkShown(memo, from, nodeNamed(world, from, 'projector').disk, report)
   }

@@ -156,7 +156,6 @@ function watchProgress(
   memo.movedUs = nowUs
 }
 
-/** The correct balances after the first `upTo` events. */
 export function expectedBalances(world: WorldView, upTo: number): Balances {
   return foldEvents(logIn(world).slice(0, upTo))
 }

@@ -64,7 +64,8 @@ function onLogTruncated(truth: Truth, world: WorldView, disk: WriterDisk, report
   const kept = truth.told.slice(0, length)
   const keys = Object.keys(truth.balances)
   Object.assign(truth, { length: 0, balances: EMPTY_BALANCES, commands: {}, told: [] })
-  // Violations in the surviving events were already reported when they were appended.
+  // Replay the surviving events without reporting, because any violations were already reported when those events were
+  // first appended.
   const silent: Report = { violate() {}, note() {} }
   for (let n = 1; n <= length; n++) addEvent(truth, world, disk, n, silent)
   truth.told = kept

@@ -13,7 +13,10 @@ export interface ModelMemo {
   expected: Balances
   offset: number
   step: string
-  /** `lost` counts events up to the offset that were never applied. `twice` counts duplicate applications. */
+  /**
+   * `lost` counts the events up to `offset` that were never applied. `twice` counts how often an event was applied
+   * again.
+   */
   lost: number
   twice: number
   /**
@@ -23,7 +26,7 @@ export interface ModelMemo {
   sawBefore: boolean
   sawAfter: boolean
   sawBlind: boolean
-  /** The model contains events that the log has since lost. */
+  /** True if the read model has applied events that the log has since lost. */
   hasOrphans: boolean
   /**
    * `shownSinceUs` is when this model began serving reads. `shownUpTo` is the highest event number that its replies

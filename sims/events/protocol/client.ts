@@ -65,7 +65,7 @@ export const client = retryingClient<EventsSystem, Task>({
   format: () => ({}),
   boot: (ctx) => ({
     bornUs: ctx.now(),
-    // Start from the clock, so that request numbers exceed all those used before a crash.
+    // Initialize the request number from the clock, so that it exceeds any number used before a crash.
     n: ctx.now(),
     level: 'model',
     server: '',

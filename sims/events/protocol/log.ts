@@ -40,7 +40,6 @@ export function eventAt(log: readonly Event[], n: number): Event | undefined {
   return log[n - 1]
 }
 
-/** Up to `most` events, starting at position `n`. */
 export function eventsFrom(log: readonly Event[], n: number, most: number): readonly Event[] {
   return log.slice(n - 1, n - 1 + most)
 }

@@ -33,7 +33,7 @@ export const projector: Process<ProjectorDisk, ProjectorMemory> = {
 
   boot(disk, ctx) {
     const memory: ProjectorMemory = {
-      // Start from the clock, so that request numbers exceed all those used before a crash.
+      // Initialize the request number from the clock, so that it exceeds any number used before a crash.
       n: ctx.now(),
       isAsking: false,
       isFirst: true,
@@ -164,7 +164,7 @@ function commitOffset(state: State, ctx: ProjectorCtx): void {
   afterWrites(state, ctx)
 }
 
-/** Syncs the disk, and continues immediately if nothing is left to sync. */
+/** Starts a disk sync. If all writes are already durable, proceeds to the next step immediately. */
 function afterWrites(state: State, ctx: ProjectorCtx): void {
   ctx.sync()
   if (ctx.isSynced) onAllOnDisk(state, ctx)

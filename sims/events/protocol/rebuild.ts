@@ -32,7 +32,7 @@ export function isRebuilt({ disk, memory }: State): boolean {
   return isAtStop(disk) || (memory.goal >= 0 && disk.offset >= memory.goal)
 }
 
-/** Switches reads to the new model. */
+/** Completes a rebuild and switches reads to the rebuilt read model. */
 export function endRebuild(state: State, ctx: ProjectorCtx): void {
   ctx.note('rebuilt', state.disk.offset)
   ctx.write('isRebuilding', false)

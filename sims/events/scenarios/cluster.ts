@@ -133,7 +133,6 @@ export function offsetAt(story: Story, id: string): number {
   return nodeNamed(story, id, 'projector').disk.offset
 }
 
-/** The operation's latency, or 0 if it did not complete. */
 export function tookUs(one: Operation | null): number {
   return one === null || one.completedUs === null ? 0 : one.completedUs - one.invokedUs
 }

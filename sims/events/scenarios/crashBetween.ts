@@ -28,8 +28,8 @@ import { balances, occurrences } from './tradeoffs.ts'
 const CRASH_MS = 180
 
 /**
- * An earlier crash time. At this point an offset that is committed first is already on disk, but an atomic write of
- * both the offset and the model is not.
+ * An earlier crash time. By then, an offset that is committed before the model is updated has reached the disk, but an
+ * atomic write of both the offset and the model has not.
  */
 const EARLY_MS = 165
 

@@ -42,7 +42,9 @@ export function cellText(event: Event): string {
   return event.kind === 'refused' ? 'denied' : eventText(event)
 }
 
-/** Account x is always listed, because a read of an unknown account returns 0. */
+/**
+ * Draws the account balances. Account x is always listed, because reading an account that does not exist yet returns 0.
+ */
 function drawBalances(
   balances: Balances | undefined,
   marks: Omit<PartValue, 'text'> = {},

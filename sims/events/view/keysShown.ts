@@ -25,8 +25,8 @@ export function keysShown(view: PictureView): readonly KeyPicture[] {
       return { node: id, name: text, text, tone: 1 + Math.abs(balanceIn(balances, key)) / 10 }
     })
     const of = (node: string) => showing.find(({ id }) => id === node)!
-    // A copy counts as behind only if it lacks an event that the other copy has. Applying an event twice does not put a
-    // copy ahead.
+    // A read model counts as behind only if it lacks an event that the other one has. Applying an event twice does not
+    // put a read model ahead.
     const lacks = (one: Copy, other: Copy) =>
       own.some((n) => countApplications(of(one.node), n) === 0 && countApplications(of(other.node), n) > 0)
     const shown = agreementOn(key, copies, lacks, [])

@@ -32,7 +32,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   ]
 }
 
-// Missing replies.
+// Explanations for why a client has no reply.
 
 function answerOf(view: PictureView, { id, client }: Operation): Answer {
   const { memory } = nodeNamed(view, client, 'client')
@@ -124,7 +124,7 @@ function lackFacts(view: PictureView, { id, disk }: Projector, n: number): reado
   ]
 }
 
-// Reads that missed their client's own write.
+// Questions about read-your-writes violations.
 
 function staleQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const { truth } = view

@@ -12,7 +12,7 @@ import {
 import type { EventsSystem } from '../system.ts'
 
 export const notes = {
-  // The writer
+  // Notes emitted by the writer
   'writerStarts(count, snapshot, end)':
     '{node} rebuilds its state from disk: the snapshot at event {snapshot}, and {count:events} after it',
   'appends(offset, event, client)': '{node} validates {client}’s command and appends event {offset}: {event}',
@@ -68,7 +68,7 @@ export const notes = {
   'isShown(key, value, server)': '{server} tells {node} that {key} is {value}',
   'queued(length)': '{node} queues the request until its previous one completes. Queue length: {length}',
 
-  // The observer
+  // Notes recorded by the observer
   'truth(key, value)': 'According to the log, {key} is now {value}',
   'staleRead(client, shown, count, behindUs)':
     '{client} read {shown}, a stale value: it lacks {count:events}, acknowledged up to {behindUs:ms} before',

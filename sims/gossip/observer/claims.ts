@@ -37,8 +37,8 @@ export function traceEntry(
   if (holdsIt(seen)) return
   const claims = truth.claims[member] ?? []
   let claim = claims.find((each) => each.incarnation === incarnation)
-  // A restart resets the incarnation number, so the same accusation can recur. The repeated accusation counts as a new
-  // claim if no member still holds the old claim.
+  // A restart resets a member's incarnation number, so the member can be suspected twice with the same number. The
+  // second suspicion counts as a new claim if no member still believes the first.
   if (isProbed && (claim === undefined || !Object.values(truth.members).some(holdsIt))) {
     const others = claims.filter((each) => each.incarnation !== incarnation)
     claim = Object.freeze({ ...entry, by: holder, atUs: nowUs })

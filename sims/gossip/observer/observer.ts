@@ -103,8 +103,8 @@ function observeMember(
     periodCount: 0,
   }
   const seen = truth.members[id]
-  // The end of a protocol period is a separate simulation event, so a list change during that event must come from a
-  // failed probe.
+  // The end of a protocol period is a separate simulation event, so if the membership list changes during that event,
+  // the cause must be a failed probe.
   const isProbed = memory.periodCount !== seen.periodCount
   truth.messages += memory.sentCount - seen.sentCount
   truth.periods += memory.periodCount - seen.periodCount

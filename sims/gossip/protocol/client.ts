@@ -52,7 +52,6 @@ export const client = kit.retryingClient<System, Task>({
   },
 })
 
-/** The member whose reply the client is waiting for. */
 export function awaitedBy({ isLookingUp, registry, target }: ClientMemory): kit.NodeId {
   return isLookingUp || target === null ? registry : target
 }

@@ -66,8 +66,8 @@ export const member: Process<object, MemberMemory, Message, System> = {
       ctx.setTimer('sync', ctx.settings.syncEveryUs)
     } else onSuspicionTimeout(memory, timer.slice('suspect '.length), ctx)
   },
-  // A user-requested probe cuts the current period short. The pending probe has not had its full time to succeed, so it
-  // is dropped.
+  // A user-requested probe starts a new protocol period immediately. Any pending probe is abandoned, because it has not
+  // had a full period to succeed.
   onOrder({ memory }, { name, target }, ctx) {
     if (name === 'probe' && ctx.peers.includes(String(target))) startPeriod(memory, String(target), ctx)
     else ctx.note('orderUnknown', name)

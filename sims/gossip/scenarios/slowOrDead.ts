@@ -1,4 +1,5 @@
-// Suspicion: the same member first pauses and later crashes. From outside, the two look alike.
+// A lesson on failure suspicion: the same member first pauses and later crashes. Other members cannot tell a pause from
+// a crash.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

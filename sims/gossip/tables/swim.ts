@@ -8,7 +8,10 @@ import type { MemberMemory } from '../system.ts'
 const PERIOD_US = 200 * kit.MS
 const LOSS = 0.05
 const HELPERS = 3
-/** Full syncs are effectively disabled, and no suspect is ever declared dead, so the cluster keeps its size. */
+/**
+ * These settings effectively disable full syncs and the suspicion timeout, so no member is declared dead and the
+ * cluster size stays constant.
+ */
 const SETTINGS = {
   probing: 'random',
   periodUs: PERIOD_US,

@@ -102,7 +102,7 @@ function explainCut({ id, memory }: Running, peers: readonly Running[], view: Pi
     return view.settings.indirectProbes > 0
       ? `Direct pings between ${id} and ${link} fail, but a probe still succeeds if a helper relays the ack`
       : `Indirect probes are off, so every probe between ${id} and ${link} fails. Refutations travel through other members`
-  // A member that is cut off from all others gets a separate explanation.
+  // Skip members that are cut off from all others, because they get a separate explanation.
   const behind = far.filter(
     (peer) => !bridged.includes(peer) && ids.some((other) => other !== peer && !isApart(peer, other)),
   )

@@ -113,7 +113,7 @@ function currentPlacementSettings(world: WorldView): PlacementSettings {
   return { scheme, tokens, epsilon, isSpread, apart }
 }
 
-// Nodes.
+// Per-node checks.
 
 function watchNode(
   truth: Truth,
@@ -187,7 +187,7 @@ function printOf(view: View): number {
   return print
 }
 
-// Replies to clients.
+// Checks on the replies that clients receive.
 
 /**
  * Whether write `a` is newer than write `b`. The comparison is deliberately reimplemented here, so that a bug in the
@@ -234,12 +234,13 @@ function watchClient(
   const { memory } = view
   if (memory === null) return
   const { finished, task } = memory
-  // Caches have no views, so in a cache tier the clients' views are checked instead.
+  // Cache nodes store no cluster map (view), so in a cache tier the clients' maps are checked instead.
   if (!isStore(truth)) watchView(truth, world, memory.view, view.id, report)
   if (finished !== null && finished.operation !== memo.finished) {
     memo.finished = finished.operation
     const operation = world.history[finished.operation]!
-    // A read from the client-side cache begins and ends in the same event.
+    // A read served from the client-side cache begins and ends in the same event, so its start has not been recorded
+    // yet.
     if (memo.operation !== operation.id) setFloor(truth, { ...operation, names: finished.names }, memo)
     onEnded(truth, world, operation, finished, memo, report)
   }
@@ -249,8 +250,8 @@ function watchClient(
 }
 
 /**
- * Records the oldest write that a read is allowed to return. If the read goes to a salted key, the salted key may lack
- * writes that were made before salting began.
+ * Records the oldest write that a read is allowed to return. A read may go to a salted copy of a hot key, and that copy
+ * may lack the writes made before salting began.
  */
 function setFloor(
   { acked }: Truth,

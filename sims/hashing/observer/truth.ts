@@ -12,7 +12,10 @@ export interface Acked {
   readonly operation: number
   /** The number of nodes that held the write when it was acknowledged. */
   readonly holders: number
-  /** The values of `Truth.wipes` and `Truth.loose` when the write was acknowledged. */
+  /**
+   * The number of disks lost (`wipes`) and of announced layouts with non-overlapping quorums (`loose`) when the write
+   * was acknowledged.
+   */
   readonly wipes: number
   readonly loose: number
 }
@@ -44,11 +47,13 @@ export interface ClientMemo {
   finished: number
   /** The last write acknowledged before the current read began, or null. */
   floor: Acked | null
-  /** Whether `floor` was written to a different salted key, in which case this read may miss it. */
+  /**
+   * True if the last acknowledged write (`floor`) used a different salt for the key, in which case the current read may
+   * miss that write.
+   */
   isOtherName: boolean
 }
 
-/** The placement settings that were in effect when a view was planned. */
 export type PlacementSettings = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsilon' | 'isSpread' | 'apart'>
 
 export interface Truth {
@@ -68,8 +73,8 @@ export interface Truth {
   /** The hash of each epoch's view, keyed by "e" plus the epoch. */
   views: Record<string, number>
   /**
-   * `planned` is the epoch on the directory's disk. `asked` holds the settings that were used to plan each epoch, keyed
-   * by "e" plus the epoch.
+   * `planned` is the epoch on the directory's disk. `asked` holds the settings that were used to plan each epoch, with
+   * keys such as "e3" for epoch 3.
    */
   planned: number
   asked: Record<string, PlacementSettings & { readonly plan: string }>

@@ -25,7 +25,7 @@ export const client: Process<object, ClientMemory> = {
     return {
       view: null,
       located: {},
-      // Start from the clock, so that request numbers exceed all those used before a crash.
+      // Seed the request number from the clock, so that it is higher than any number used before a crash.
       n: ctx.now(),
       task: null,
       queue: [],
@@ -68,7 +68,7 @@ export const client: Process<object, ClientMemory> = {
   },
 }
 
-// Views.
+// Handling cluster map (view) updates.
 
 function onView({ memory }: State, view: View, ctx: ClientCtx): void {
   ctx.send(ctx.group('directory')[0]!, { type: 'ViewSeen', epoch: view.epoch })
@@ -347,7 +347,7 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// The automatic workload.
+// Automatically generated client requests.
 
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workloadReads, workloadQueries, queryBy } = ctx.settings

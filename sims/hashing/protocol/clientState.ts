@@ -18,7 +18,6 @@ export interface Task {
   next: string | null
   /** 'get' reads the latest version or the value, 'put' writes, and 'scan' counts across nodes. */
   step: 'get' | 'put' | 'scan'
-  /** The version being written. */
   version: number
   /**
    * The replies received so far. For a read or write, maps each key to a version or an acknowledgement. For a query,

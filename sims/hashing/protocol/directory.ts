@@ -100,7 +100,7 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: Directo
   }
 }
 
-// Views.
+// Functions that manage views (cluster maps).
 
 function knownNodesOf({ seats }: DirectoryDisk, ctx: DirectoryCtx): readonly KnownNode[] {
   if (seats.length > 0) return seats
@@ -174,7 +174,7 @@ function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): voi
 function change(state: State, now: Layout, ctx: DirectoryCtx): void {
   const { view } = state.disk
   if (view === null) return
-  // Caches hold no data that needs to be moved.
+  // Cached data is not migrated, so a cache tier does not need the previous layout.
   const isCache = ctx.group('store').length === 0
   announce(
     state,

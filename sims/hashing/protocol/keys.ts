@@ -37,7 +37,7 @@ export function pairOf(name: string): readonly string[] {
   return name.split('+')
 }
 
-/** The key that is hot when the workload has a hot key. */
+/** The key that receives the extra traffic in a hot-key workload. */
 export function celebrityKeyOf(posts: number): string {
   return postName(Math.floor(posts / 3))
 }
@@ -96,7 +96,7 @@ export function firstRecent(posts: number): number {
   return posts - Math.max(1, Math.floor(posts / DAYS))
 }
 
-/** Whether a query matches this key. Salted keys never match, so that each post is counted once. */
+/** Whether a query matches this key. Salted copies of a hot key never match, so that each post is counted once. */
 export function matchesQuery(key: string, query: QueryBy, of: string, posts: number): boolean {
   if (key.includes('~')) return false
   return query === 'user' ? userOf(key) === of : postIndex(key) >= firstRecent(posts)

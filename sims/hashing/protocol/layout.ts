@@ -46,11 +46,10 @@ export interface Layout {
   readonly reads: Policy
   readonly partitionBy: PartitionBy
   readonly posts: number
-  /** Explicitly listed keys, which are stored instead of the numbered posts. */
+  /** An explicit list of keys to store. If omitted, the keys are generated from the number of posts. */
   readonly keys?: readonly string[]
 }
 
-/** Every key that exists at the start. */
 export function keysOf({ keys, posts }: Layout): readonly string[] {
   return keys ?? allKeys(posts)
 }
@@ -61,7 +60,7 @@ export interface View {
   readonly now: Layout
   /** The previous layout while a rebalancing is in progress, otherwise null. */
   readonly was: Layout | null
-  /** The layout of the first view, which determines where the initial data is stored. */
+  /** The cluster's initial layout, which determines where the initial data is stored. */
   readonly origin: Layout
 }
 
@@ -145,7 +144,6 @@ export function isMember({ members }: Layout, node: NodeId): boolean {
 
 // Quorums.
 
-/** The quorum size under this policy, given the number of replicas. */
 export function quorumSizeOf(policy: Policy, copies: number): number {
   if (policy === 'one') return 1
   return policy === 'all' ? copies : Math.floor(copies / 2) + 1

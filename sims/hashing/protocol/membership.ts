@@ -97,9 +97,9 @@ function load(state: State, { origin }: View, ctx: StoreCtx): void {
 }
 
 /**
- * Prevents rebalancing from dropping keys that clients added during the run. A node pulls keys only if it takes over
- * one of the initial keys, so the new owner of an added key may never have pulled it. Stores a hint for each such key,
- * and returns the keys so that the caller retains them.
+ * Prevents rebalancing from dropping keys that clients added during the run. A node pulls data only if it takes over
+ * one of the scenario's initial keys, so an added key may never reach its new owner. Stores each such key as a hint for
+ * that owner, and returns the keys so that the caller keeps them.
  */
 function hintUnclaimed(
   { disk }: State,

@@ -94,7 +94,7 @@ export interface Done {
   readonly epoch: number
 }
 
-/** A query that counts the matching posts whose primary is the recipient. */
+/** Asks a node to count the matching posts for which it is the primary owner. */
 export interface Scan {
   readonly type: 'Scan'
   readonly n: number
@@ -188,7 +188,7 @@ export interface Ready {
   readonly epoch: number
 }
 
-// Caches and the database behind them.
+// Messages between caches and the database.
 
 /** A cache's read from the database, after a miss. */
 export interface Load {

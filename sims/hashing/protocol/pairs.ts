@@ -11,7 +11,8 @@ export function listPartialWrites(
   history: readonly Operation[],
 ): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
-  // An acknowledged two-key write was applied to both keys, even if one of the keys has since been overwritten.
+  // Check only two-key writes with unknown outcomes. An acknowledged one was applied to both keys, even if one key has
+  // since been overwritten.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'
   return history.filter((operation) => {
     if (!isGivenUp(operation)) return false

@@ -23,7 +23,10 @@ export interface Hint {
 }
 
 export interface Disk {
-  /** The time at which the disk was first used, plus one. 0 for a blank original disk, -1 for a blank replacement. */
+  /**
+   * The time at which the disk was first used, plus one so that it is positive. A blank disk has 0, or -1 if it
+   * replaces a lost disk.
+   */
   readonly born: number
   readonly view: View | null
   readonly data: Readonly<Record<string, Rec>>
@@ -80,7 +83,7 @@ export interface Memory {
   lastOp: number
   pull: Pull | null
   parked: ParkedMessage[]
-  /** Requests that wait for keys still being transferred, when `meanwhile` is 'wait'. */
+  /** Requests that are waiting for their keys to be transferred. Used only if the `meanwhile` setting is 'wait'. */
   waiting: ParkedMessage<Get | Put>[]
   /**
    * Counters since the last boot: requests served, requests forwarded, keys and bytes received, and hints delivered.

@@ -89,7 +89,7 @@ export function onWant(state: State, from: NodeId, m: Want, ctx: StoreCtx): void
   ctx.send(from, { type: 'Data', epoch: m.epoch, count: records.length, records: Object.freeze(records) })
 }
 
-// The receiving side: new owners.
+// Handlers on the new owner, which receives the keys.
 
 export function onDigest(state: State, from: NodeId, m: Digest, ctx: StoreCtx): void {
   const source = sourceOf(state, from, m.epoch)
@@ -177,7 +177,8 @@ function silentSources({ memory }: State): readonly NodeId[] {
 }
 
 /**
- * Reports Ready once enough previous replicas of every key have sent their digest, and all listed keys have arrived.
+ * Reports Ready once enough of each key's previous replicas have sent a digest, and every key listed in those digests
+ * has arrived.
  */
 function checkReady(state: State, view: View, ctx: StoreCtx): void {
   const pull = state.memory.pull!

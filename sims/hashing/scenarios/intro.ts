@@ -1,4 +1,5 @@
-// The first lesson: hash mod N, the ring, a clockwise lookup, a join and virtual nodes, on twelve named keys.
+// The first lesson. Uses twelve named keys to introduce hash mod N, the hash ring, clockwise lookup, adding a node, and
+// virtual nodes.
 
 import {
   count,
@@ -49,7 +50,7 @@ function settled(story: Story, phase: Phase): (NarratedMoment & { readonly layou
   return layout.members.map(({ id }) => id).join('') === members ? { row, layout } : null
 }
 
-/** Returns `moment` if the phase's layout is in effect at that point, otherwise null. */
+/** Returns `moment` if the key placement of this lesson phase is in effect at that point, otherwise null. */
 function during(story: Story, phase: Phase, moment: NarratedMoment | null): NarratedMoment | null {
   const start = settled(story, phase)
   if (start === null || moment === null || moment.row < start.row) return null

@@ -21,7 +21,6 @@ function behind(story: Story): number {
   }).length
 }
 
-/** The number of hints stored for n2 just after `row`. */
 function hintsFor(story: Story, row: Row | null): number {
   if (row === null) return 0
   const stores = story.nodes.filter((node) => node.process === 'store')

@@ -10,7 +10,6 @@ import { keysMoved, MOD_N, RING, routingEntries } from './tradeoffs.ts'
 const OPENS_MS = 280
 const JOIN_MS = 300
 
-/** Whether at least one key moves, and every moved key goes to n6. */
 function isOnlyToN6(story: Story): boolean {
   const { origin, now } = viewOf(story)
   const { flows } = movesOfLayouts(origin, now)

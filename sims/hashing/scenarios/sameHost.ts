@@ -12,7 +12,6 @@ const OPENS_MS = 150
 const DIE_MS = 250
 const HOST_A = ['n1', 'n2', 'n3', 'n4']
 
-/** The number of keys that no longer exist on any disk. */
 function gone(story: Story): number {
   const { now } = viewOf(story)
   const disks = story.nodes.filter((node) => node.process === 'store').map(({ disk }) => disk.data)

@@ -25,7 +25,6 @@ function shareOfN1(story: Story): { readonly before: number; readonly after: num
   return { before: shareOf(origin, 'n1'), after: shareOf(now, 'n1') }
 }
 
-/** Whether at least one key moves, and every moved key comes from n1. */
 function isOnlyFromN1(story: Story): boolean {
   const { origin, now } = viewOf(story)
   const { flows } = movesOfLayouts(origin, now)

@@ -64,7 +64,7 @@ function ringRows(points: (typeof POINTS)[number], rings: number): TableRow[] {
       allowed: (3 * squares.error) / (2 * sd),
       unit: '',
     },
-    // The values for 10 and 100 tokens are published as averages, to two decimals.
+    // The published values for 10 and 100 tokens are averages rounded to two decimals, so allow a tolerance for them.
     row(`fullest over mean, ${each}`, fullest, FULLEST[points], points === 1 ? 0 : 0.02),
     row(`moved by an 11th node, ${each}`, moved, 1 / (NODES + 1), 0),
   ]

@@ -19,7 +19,10 @@ export interface Outage {
   readonly reason: string
 }
 
-/** During rebalancing, a request needs a quorum of both the old and the new owners. */
+/**
+ * Finds an outage caused by the active faults, or returns null. During rebalancing, a request needs a quorum of both
+ * the old and the new owners.
+ */
 export function findOutage(view: Pick<WorldView, 'faults' | 'nodes'>, map: View): Outage | null {
   if (view.faults.length === 0) return null
   const ids = (process: 'client' | 'store' | 'cache'): NodeId[] =>

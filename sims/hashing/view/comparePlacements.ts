@@ -47,7 +47,7 @@ function clampCount(asked: number, most: number): number {
   return Math.max(1, Math.min(most, Math.floor(asked)))
 }
 
-// Inputs: keys and members.
+// The members and keys on which the schemes are compared.
 
 function clustersFor(view: PictureView, now: Layout, { nodes, change }: PlacementQuery): Clusters | null {
   const members = nodes === null ? now.members : numbered(clampCount(nodes, MAX_PLACEMENT_QUERY.nodes))

@@ -7,8 +7,8 @@ import { type Disk, isNewer, type Rec } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 /**
- * The states of a key's copy, most urgent first. A `leftover` is a copy that is still on a node's disk although that
- * node's map assigns the key to other nodes.
+ * The states of a key's copy, most urgent first. A `leftover` is still on a node's disk although that node's cluster
+ * map assigns the key to other nodes.
  */
 export const COPY_STATES = [
   'lost',
@@ -46,8 +46,8 @@ export function verdictsOf({ nodes, truth }: PictureView): Verdicts {
   return {
     mapForWiped: truth.wipes > 0 ? latestMap(nodes) : null,
     acked: truth.acked,
-    // The initial keys are not on any disk until they are loaded, which must not count as a loss. So a key counts as
-    // lost only if a write to that key was acknowledged, or if the observer has already recorded the loss of some key.
+    // A key is lost if no disk has it, but the initial keys are also on no disk until they are loaded. So additionally
+    // require that a write to the key was acknowledged, or that the observer has already recorded some key loss.
     isLost: (key) =>
       (truth.firstKeyLoss !== null || Object.hasOwn(truth.acked, key)) &&
       disks.length > 0 &&

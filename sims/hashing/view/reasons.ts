@@ -58,7 +58,7 @@ function explainClientCut(
     : `${id}’s requests reach no node, so each one times out. The keys themselves are unaffected`
 }
 
-/** Attributes a failure to the client's timeout if replies are merely delayed or occasionally lost. */
+/** Explains a failure as a client timeout, if the active faults only delay replies or drop some of them. */
 function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): string | undefined {
   if (memory === null || !view.faults.some(({ command }) => DELAYS.includes(command.kind))) return undefined
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
@@ -104,7 +104,7 @@ function explainMembership(
 ): string | undefined {
   if (disk.view === null) return undefined
   const { epoch, now } = disk.view
-  // Explain an outdated map only while a fault is active. Otherwise the new map is about to arrive.
+  // Point out an outdated cluster map only while a fault is active. Without a fault, the new map is about to arrive.
   if (epoch < map.epoch && isMember(now, id) && faults.length > 0) {
     if (!isMember(map.now, id))
       return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still has map ${epoch}`

@@ -19,7 +19,7 @@ import { loadLimitShareOf, type RingLayoutParts, ringLayoutPartsOf } from './rin
 
 type DataNode = NodeView<'store' | 'cache'>
 
-/** `view` is the latest cluster map. */
+/** Builds the ring picture from `view`, the latest cluster map. */
 export function ringOf(all: PictureView, view: View | null): RingPicture | null {
   if (view === null) return null
   const keepers = all.nodes.filter(isDataNode)
@@ -63,9 +63,8 @@ function locateKeys(
 }
 
 /**
- * Returns the layout before the latest change. A cache tier's map does not include the previous layout, so the
- * observer's record is used instead. If the observer has not seen this map yet, the layout that the observer considers
- * current is the one before the change.
+ * Returns the layout before the latest change. A cache tier's view does not include the previous layout, so the
+ * observer's record is used. If the observer has not seen `view` yet, its current layout is the previous one.
  */
 export function previousLayoutOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was

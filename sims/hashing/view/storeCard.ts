@@ -107,8 +107,8 @@ function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string
   const { domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
   const [widest, , host] = domain.split('/')
-  // Show the failure domain only if keys are replicated. A full path has the form "zone/rack/host" and contains only
-  // the bare zone name, so the word "zone" is added here.
+  // Show the failure domain only if keys are replicated. In a full "zone/rack/host" path, the zone is a bare name, so
+  // prefix it with the word "zone".
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
   // Omit the ring share if the node's map is outdated, because the percentages on all cards would not add up to 100%.

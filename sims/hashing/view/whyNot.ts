@@ -29,7 +29,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...answerQuestions(view), ...moveQuestions(view), ...memberQuestions(view)]
 }
 
-// Why hasn't a client received a reply?
+// Explains why a client has not received a reply.
 
 function answerQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return noAnswerQuestions(view.history, (operation) => noAnswer(view, operation))
@@ -55,8 +55,8 @@ function one(say: string, holds: boolean, rule: string | null): Answer {
 }
 
 /**
- * Returns one fact for each node that must reply to the operation. The fact states what, if anything, is blocking that
- * reply.
+ * Returns one line of explanation for each node that must reply to the operation, stating what, if anything, is
+ * blocking that reply.
  */
 function nodeFacts(view: PictureView, { view: known }: ClientMemory, task: Task): readonly Fact[] {
   if (task.step === 'scan') {
@@ -106,7 +106,7 @@ function retryFact(view: PictureView, client: NodeId, { attempts }: Task): reado
   return [{ holds: true, text: isLast ? `It gives up ${due}` : `It retries ${due}` }]
 }
 
-// Why are keys still moving?
+// Explanations of why keys are still moving.
 
 function moveQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)
@@ -150,7 +150,7 @@ function unreadyText(view: PictureView, { id, disk, memory }: Node<'store'>, epo
     : `${id} is still receiving keys in batches`
 }
 
-// Why does a node have no keys?
+// Explanations for why a node has no keys.
 
 function memberQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)

@@ -31,7 +31,7 @@ export const notes = {
   'recovers(from, epoch)':
     '{node} lost its cluster map, so it asked the nodes for theirs and adopts map {epoch} from {from}',
 
-  // Views
+  // Text templates for cluster map changes.
   'adopts(epoch, members, scheme)':
     '{node} uses cluster map {epoch} now: {members:nodes}, placement by {scheme:reason}',
   'adoptsMove(epoch, members, scheme)':
@@ -48,7 +48,7 @@ export const notes = {
   'startsOver(key, epoch)':
     'The cluster map has changed, so {node} repeats the request for {key} with map {epoch}',
 
-  // Requests
+  // Client requests
   'hasIt(key, value, client)': '{node} returns {key}={value} to {client}',
   'wroteIt(key, value, client)': '{node} stores {key}={value} and acknowledges it to {client} after fsync',
   'found(key, value, client)':

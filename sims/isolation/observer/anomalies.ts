@@ -27,8 +27,8 @@ export interface CommittedTransaction {
   readonly reads: readonly Read[]
   readonly writes: readonly Write[]
   /**
-   * The position of the earliest commit whose writes this transaction missed, or the transaction's own position if it
-   * missed none. The transaction has no read-write dependency on any commit before this position.
+   * The commit position of the earliest transaction whose writes this one did not see, or this transaction's own
+   * position if there is none. This transaction has no read-write dependency on any earlier commit.
    */
   readonly firstMissed: number
 }

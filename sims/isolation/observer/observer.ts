@@ -43,7 +43,9 @@ const UNCHECKED: Readonly<Record<Level, string | null>> = {
 interface ObservedTransaction {
   readonly xid: number
   readonly level: Level
-  /** The number of commits and the table contents at the transaction's first statement. */
+  /**
+   * The committed state when the transaction ran its first statement: the commit count (`asOf`) and the table contents.
+   */
   start: { readonly asOf: number; readonly table: readonly Row[] } | null
   readonly reads: Read[]
   /** The transaction's net changes, or null until it has written. */
@@ -73,7 +75,7 @@ export interface Truth {
   readonly anomalies: Record<AnomalyKind, Incidents>
   /** Commits that were lost in a crash. */
   readonly lost: (EventRef & Commit & { readonly isOnLostDisk: boolean })[]
-  /** The COMMIT statements that completed an anomaly. */
+  /** The COMMIT statements whose success produced an isolation anomaly. */
   readonly wrong: {
     readonly operation: number
     readonly word: string
@@ -303,8 +305,8 @@ function onCommit(truth: Truth, open: ObservedTransaction, world: WorldView, rep
 }
 
 /**
- * Records an anomaly. An anomaly harms clients at any isolation level, but counts as a violation only if it is
- * forbidden by even the weakest isolation level among the transactions in the cycle.
+ * Records an anomaly. It affects clients at any isolation level, but counts as a violation only if every transaction in
+ * the cycle runs at a level that forbids it.
  */
 function onAnomaly(
   truth: Truth,

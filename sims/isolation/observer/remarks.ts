@@ -3,7 +3,6 @@
 
 import { covers, isWrite, nameRange, type Range, type SqlError, type Statement } from '../protocol/sql.ts'
 
-/** An open or a committed transaction. */
 export interface Party {
   readonly xid: number
   readonly reads: readonly Range[]

@@ -30,7 +30,7 @@ interface OpenTransaction {
   readonly tasks: Task[]
   readonly rowsRead: Row[]
   wasLastReadEmpty: boolean
-  /** Set after an error. Only ROLLBACK is accepted then. */
+  /** True after an error in the transaction. From then on, only ROLLBACK is accepted. */
   isFailed: boolean
 }
 
@@ -98,7 +98,10 @@ export function statementOf({ f, key, value }: Operation): Statement {
   return statement(f as Verb, key, Number(value))
 }
 
-/** Applies the application logic. Returns null if there is nothing to send. */
+/**
+ * Builds the statement to send for a task, applying any client-side logic that depends on earlier reads. Returns null
+ * if the statement is skipped.
+ */
 function prepare(memory: ClientMemory, task: Task, ctx: ClientCtx): Statement | null {
   const { transaction } = memory
   const { verb, key, value } = task.statement

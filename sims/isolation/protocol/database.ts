@@ -1,6 +1,6 @@
 // The database server, which adds sessions, the write-ahead log and group commit to the store. Connections are modelled
-// with two values. Request numbers ensure that a retransmitted statement runs only once, and the server's boot time
-// ensures that no connection survives a crash.
+// with request numbers, so that a retransmitted statement runs only once, and with the server's boot time, so that no
+// connection survives a crash.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { DEFAULT_ROWS } from '../settings.ts'

@@ -22,7 +22,7 @@ const PROGRAMS: readonly ((keys: Keys) => readonly Task[])[] = [
   // A transfer (prone to deadlock), and a report (prone to read skew).
   ({ first, second }) => [run('add', first, -10), run('add', second, 10)],
   ({ first, second }) => [run('select', first), run('select', second)],
-  // Booking a slot if none is booked (prone to write skew), and cancelling the booking.
+  // A transaction that books a slot if none is booked (prone to write skew), and one that cancels the booking.
   ({ spare, spares }) => [
     { statement: { verb: 'select', key: spares[0]!, lastKey: spares.at(-1)!, value: 0 } },
     { statement: statement('insert', spare, 1), logic: 'ifEmpty' },

@@ -1,4 +1,4 @@
-// Draws the "See as one node" view: the card of the database or of one session. All other views draw the database
+// Draws the card of the database or of one session for the "See as one node" view. All other views show the database
 // figure instead.
 
 import {

@@ -30,8 +30,8 @@ import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 
 const MAX_STATEMENTS = 24
 /**
- * The maximum number of dead row versions to show. These are versions that no transaction can see, and under automatic
- * traffic they accumulate while an old snapshot is open. Manual mode shows all dead versions.
+ * The maximum number of dead row versions (those that no transaction can see) to show. They accumulate under the
+ * background workload while an old snapshot is open. If the workload is off, all dead versions are shown.
  */
 const MAX_UNSEEN_VERSIONS = 3
 const MAX_LOG_RECORDS = 8

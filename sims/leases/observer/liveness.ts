@@ -11,8 +11,8 @@ const SLACK_US = 1_000_000
 const MAX_WRITES = 3
 
 /**
- * The longest acceptable wait for the lock. The lease TTL, the lock-delay, two polling intervals and one whole job are
- * summed and doubled, and message delays and slack are added.
+ * The longest acceptable wait for the lock: 2 × (lease TTL + lock-delay + two polling intervals + one whole job), plus
+ * message delays and slack.
  */
 function maxGrantWaitUs(settings: LeaseSettings): number {
   const { ttlUs, lockDelayUs, askEveryUs, workUs, gapUs, retryUs, diskSyncUs } = settings

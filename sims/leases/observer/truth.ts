@@ -44,10 +44,10 @@ export type SpanKind = 'asks' | 'holds' | 'given' | 'believes'
 export interface Span {
   readonly node: NodeId
   readonly kind: SpanKind
-  /** 0 while the worker is waiting for the lock. */
+  /** The fencing token, or 0 while the worker is waiting for the lock. */
   readonly token: number
   readonly fromUs: number
-  /** -1 while the span is open. */
+  /** The end time, or -1 while the span is still open. */
   untilUs: number
 }
 

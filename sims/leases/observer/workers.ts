@@ -94,7 +94,7 @@ function countOverlap({ overlap, workers }: Truth, nowUs: number): void {
   }
 }
 
-/** Opens a 'believes' span for each worker that still acts as the holder after its lease has ended. */
+/** Starts a 'believes' interval for each worker that still acts as the lock holder after its lease has ended. */
 export function watchBelief(truth: Truth, nowUs: number): void {
   for (const { node, kind, token } of truth.open.filter((span) => span.kind === 'holds')) {
     const isSo = truth.inForce.some((lease) => lease.token === token && lease.worker === node)

@@ -8,7 +8,7 @@ export interface ClientDisk {
   readonly n: number
 }
 
-/** A task is the amount to add. */
+/** The client's memory. Each task is a number: the amount to add to the stored value. */
 export type ClientMemory = RetryingMemory<number>
 
 const MAX_WRITES = 3
@@ -49,7 +49,6 @@ function assignWorker(clients: readonly NodeId[], workers: readonly NodeId[], cl
   return workers[clients.indexOf(client) % workers.length]!
 }
 
-/** The worker that this client sends its jobs to. */
 export function workerOf(
   nodes: readonly { readonly id: NodeId; readonly process: string }[],
   client: NodeId,

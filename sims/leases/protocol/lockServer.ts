@@ -16,9 +16,8 @@ import type { Ctx, Process } from '../system.ts'
 import type { Ask, Release, Renew } from './messages.ts'
 
 export interface LockDisk {
-  /** The newest token granted. */
   readonly token: number
-  /** The TTL of the newest lease. All earlier leases had ended by the time the newest lease was granted. */
+  /** The TTL of the newest lease. Only this TTL is needed, because all earlier leases ended before it was granted. */
   readonly ttlUs: number
 }
 
@@ -54,7 +53,7 @@ export interface LockMemory {
    */
   closedFor: 'restart' | 'delay' | null
   said: ServerAction[]
-  /** The total number of entries added to `said` since boot. */
+  /** The number of server actions recorded since boot. `said` holds only those of the latest event. */
   saidCount: number
   /** Grants whose replies are delayed until the token is on disk. */
   pending: Lease[]
@@ -103,8 +102,8 @@ export const lock: Process<LockDisk, LockMemory> = {
 }
 
 /**
- * Ends the lease or the waiting period if it has expired on the server's clock, and sets the timer for the next
- * deadline.
+ * Ends the lease, or the period in which the lock cannot be granted, if it has expired on the server's clock. Then sets
+ * the timer for the next deadline.
  */
 function checkExpiry({ memory }: LockState, ctx: LockCtx): void {
   const nowUs = clockUs(ctx)
@@ -191,7 +190,8 @@ function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: Lock
 }
 
 /**
- * A renewal uses the lease's original TTL, because the original TTL is how long the server would wait after a restart.
+ * Renews a lease with the TTL that it was granted with, because that TTL is how long the server would wait after a
+ * restart.
  */
 function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: LockCtx): void {
   const { memory } = state

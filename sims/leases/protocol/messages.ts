@@ -33,11 +33,17 @@ export interface Granted {
   readonly atUs: number
 }
 
-/** A refusal: another worker holds the lock, or the server is in a waiting period. */
+/**
+ * Rejects a lock request, because another worker holds the lock or the server is waiting before it grants the lock
+ * again.
+ */
 export interface Held {
   readonly type: 'Held'
   readonly n: number
-  /** The holder, or an empty string during a waiting period. */
+  /**
+   * The lock holder, or an empty string while the server is withholding the lock after a restart or during the
+   * lock-delay.
+   */
   readonly by: NodeId
   readonly leftUs: number
 }

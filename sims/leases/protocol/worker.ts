@@ -99,7 +99,7 @@ function toStorage(ctx: WorkerCtx, message: LeaseMessage): void {
   for (const id of ctx.group('storage')) ctx.send(id, message)
 }
 
-// Jobs.
+// Handling of client jobs.
 
 function onJob({ memory }: State, job: Job, ctx: WorkerCtx): void {
   const done = memory.done[job.client]

@@ -27,7 +27,6 @@ const AFTER_CHECK_MS = 163
 const BEFORE_CHECK_MS = 130
 const RESUME_MS = 900
 
-/** True if the intervention happens after w1 has checked its lease and before it writes. */
 function isBetweenCheckAndWrite(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
   return row !== null && story.node('w1', row - 1, 'worker').memory?.phase === 'poised'

@@ -21,7 +21,6 @@ export { breaks, guaranteesHold, isOk, MS, STEADY_LATENCY } from '../../../src/k
 /** The lock server's initial disk. The next tokens are 33 and 34, as in Kleppmann's fencing diagram. */
 const INITIAL_LOCK_DISK: LockDisk = { token: 32, ttlUs: 0 }
 
-/** One lock server, one storage node, and one client per worker. */
 export function topology(workers: number): ScenarioNode[] {
   return [
     { id: 'lock', process: 'lock', disk: { ...INITIAL_LOCK_DISK } },
@@ -49,7 +48,6 @@ export function enforceRule(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
 
-// Helpers that query a recorded run.
 
 export function finalFileValue(story: Story): number {
   return fileValueOf(nodeNamed(story, 'file', 'storage').disk)

@@ -27,7 +27,7 @@ import { doubleHolders, fencedWrites, increments, occurrences } from './tradeoff
 const PAUSE_MS = 130
 const RESUME_MS = 900
 
-/** Both runs are identical up to the late write. */
+/** The configuration shared by both lessons, whose runs are identical up to the late write. */
 const COMMON: Pick<
   Scenario,
   'sim' | 'topology' | 'settings' | 'interventions' | 'seed' | 'durationUs' | 'opensAt'

@@ -34,7 +34,9 @@ const WRITES_SHOWN = 2
 /** A card can show an overwritten write only if it is among this many of the most recent writes. */
 const WRITES_SEARCHED = 10
 
-/** If two tokens on the cards would get the same hue, the newer token keeps that hue. */
+/**
+ * Assigns a color to each fencing token on the cards. If two tokens would get the same color, the newer token keeps it.
+ */
 export function assignTokenHues(nodes: readonly PictureView['nodes'][number][]): Scene['hueFor'] {
   const tokens = nodes.flatMap((node) => {
     if (node.process === 'lock') return node.memory?.lease?.token ?? []
@@ -204,8 +206,8 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>, { hueFor 
       .slice(0, i)
       .some((earlier, j) => entry.base < log.length - latest.length + j + 1 && !isSameWrite(entry, earlier)),
   )
-  // If a valid write has followed the lost update, show the write that did the overwriting. Showing the overwritten
-  // write instead would make the valid write look responsible.
+  // If a valid write came after the lost update, also show the write that caused the lost update. Showing the
+  // overwritten write instead would suggest that the valid write overwrote it.
   const culprit = overwrite < rows.length - 1 ? rows[overwrite] : undefined
   const [newest, ...older] = rows.reverse()
   const second = culprit ?? older.find(({ state }) => state === 'lost') ?? older[0]

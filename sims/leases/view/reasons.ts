@@ -98,7 +98,7 @@ function findNode({ nodes }: PictureView, process: string): NodeId | undefined {
   return nodes.find((node) => node.process === process)?.id
 }
 
-/** The explanation of lost data stays visible for the rest of the run. */
+/** Explains lost data or a request rejected by fencing. Data loss stays visible for the rest of the run. */
 function explainStorage({ id }: Node<'storage'>, { truth, nowUs }: PictureView): string | null {
   const { lastOverwrite, lostByDisk, lastFenced } = truth
   if (lastOverwrite !== null) {

@@ -13,8 +13,8 @@ export interface Move {
   readonly to: Role
   readonly event: string
   /**
-   * The arrow's label, or null if the transition is not drawn. Drawing an arrow from every state would add no
-   * information.
+   * The arrow's label, or null if the transition is not drawn. A transition that can occur from every state is not
+   * worth drawing.
    */
   readonly label: string | null
 }

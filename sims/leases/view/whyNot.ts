@@ -36,7 +36,7 @@ function singleFactAnswer(say: string, holds = false, rule: string | null = null
   return { say, facts: [{ holds, text: say }], rule }
 }
 
-// Rejected writes.
+// Explanations of rejected writes.
 
 function refusedQuestion(
   view: PictureView,
@@ -139,7 +139,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
   }
 }
 
-// Clients waiting for a reply.
+// Explanations of why a client is still waiting for a reply.
 
 function clientAnswer(view: PictureView, client: NodeId): Answer {
   const id = workerOf(view.nodes, client)

@@ -32,7 +32,7 @@ export const notes = {
     '{node} has restarted, has forgotten who holds token {token}, and grants the lock to the next that asks',
   'opens(why)': '{node} has waited out the previous lease, so it can grant the lock again',
 
-  // The storage
+  // Storage service
   'storageStarts(value, token)':
     '{node} restarts from its disk: the file holds {value}, and the newest token it knows is {token}',
   'reads(worker, value, token)': '{worker} reads {value} from the file, with token {token}',
@@ -47,7 +47,7 @@ export const notes = {
   'refusesVersion(worker, version, newest)':
     '{worker} read version {version}, but the file is at version {newest} now, so {node} rejects the write',
 
-  // Workers
+  // Notes emitted by workers
   workerStarts: '{node} restarts, and has forgotten its jobs and its lock',
   'takesJob(client, count)': '{node} gets a job of {client}: add {count} to the file, under the lock',
   'jobDone(client, job)':

@@ -13,7 +13,7 @@ import { gauges } from '../view/gauges.ts'
 interface Slots {
   readonly box: string
   readonly resource: 'threads' | 'connection pool' | 'partitions' | 'consumers'
-  /** Set if each server of `box` has its own pool. */
+  /** The server that owns this pool. Set only if each server of the component has its own pool. */
   readonly server?: string
   readonly size: number
   readonly inUse: () => number
@@ -34,7 +34,7 @@ interface Admissions {
 export interface Measurement {
   readonly nodes: readonly NodeView[]
   readonly seconds: number
-  /** The gauge rows at the start and at the end of the window. */
+  /** The values of all gauges at the start and at the end of the window. */
   readonly before: readonly number[]
   readonly after: readonly number[]
   /** Indexed by node. */

@@ -17,11 +17,11 @@ export interface Usage extends Pick<ComponentLoad, 'box' | 'resource' | 'utiliza
   readonly pressure: number
 }
 
-/** A rejection rate above this uses a significant part of the 1% error budget. */
+/** The rejection rate above which rejections use up a significant part of the 1% error budget. */
 const REJECTING_SHARE = 0.004
 /**
- * Slots such as threads and connections also fill up when a downstream component is saturated. The pressure score of
- * slots is capped so that saturated workers rank higher.
+ * Slots such as threads and connections also fill up when a downstream component is saturated. Their pressure score is
+ * therefore capped, so that saturated workers rank higher as the bottleneck.
  */
 const MAX_SLOT_PRESSURE = 0.93
 
@@ -74,7 +74,8 @@ function limiterUsage(
 }
 
 function slotUsage({ fullShare, ...slots }: Occupancy): Usage {
-  // A full connection pool rejects calls. For the other kinds of slot, requests wait instead.
+  // Only a connection pool rejects calls when it is full. When other resources, such as threads, are exhausted,
+  // requests wait.
   const pressure = pressureOf(slots.utilization, slots.resource === 'connection pool' ? fullShare : 0)
   return { ...slots, pressure: MAX_SLOT_PRESSURE * Math.min(1, pressure) }
 }

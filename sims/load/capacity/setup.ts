@@ -11,8 +11,8 @@ const MIN_WARM_UP_US = 5 * S
 const MIN_WINDOW_US = 10 * S
 const MAX_PHASE_US = 3600 * S
 /**
- * A measurement window has enough requests to measure an error rate of 1%. The window has fewer requests if each one
- * fans out into many jobs, because the jobs are costly to simulate.
+ * The number of requests per measurement window, enough to measure an error rate of 1%. Fewer are used if each request
+ * fans out into many jobs, because jobs are costly to simulate.
  */
 const WINDOW_REQUESTS = 3000
 const MIN_WINDOW_REQUESTS = 100

@@ -1,4 +1,4 @@
-// The chat service: prompt delivery through a partitioned log, and a history that loses nothing.
+// Challenge: a chat service that must deliver messages promptly through a partitioned log, and never lose chat history.
 
 import type { Challenge } from '../grade/challenge.ts'
 

@@ -1,4 +1,4 @@
-// The home page: an optional dependency can still take its caller down, by tying up the caller's threads.
+// The "home page" challenge: an optional dependency can still take its caller down, by tying up the caller's threads.
 
 import type { Challenge } from '../grade/challenge.ts'
 

@@ -1,4 +1,5 @@
-// The metrics platform: a buffer between ingestion and storage, and two consumers that each need every sample.
+// The metrics platform challenge. It needs a buffer between ingestion and storage, and has two consumers that each need
+// every sample.
 
 import type { Challenge } from '../grade/challenge.ts'
 

@@ -1,4 +1,4 @@
-// Orders and inventory: the order of two side effects, and isolating a slow third party.
+// The orders and inventory challenge: sequencing two side effects correctly, and isolating a slow third-party service.
 
 import type { Challenge } from '../grade/challenge.ts'
 

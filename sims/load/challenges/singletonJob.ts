@@ -1,4 +1,5 @@
-// The singleton job: one active server, a standby that takes over, and a former leader whose write arrives late.
+// The "singleton job" challenge: one server is active, a standby takes over, and a write from the former leader arrives
+// late.
 
 import type { Challenge } from '../grade/challenge.ts'
 
@@ -7,7 +8,7 @@ const RUNNER = '1 worker, 200ms, constant service time'
 
 const elected = (options: string) => `${CLOCK} -> runner x2 (${RUNNER}, leader election, ${options}) -> db`
 
-/** By this time a leader has been elected and is halfway through running the job. */
+/** The warm-up ends when a leader has been elected and is halfway through running the job. */
 const WARMUP_S = 2.5
 
 export const challenge: Challenge = {

@@ -22,7 +22,7 @@ export interface Operation extends HostedRequest {
 /** The context for handling one event on one database server. */
 export interface Host {
   readonly memory: DatabaseMemory
-  /** The node's state as the hosted protocol sees it. */
+  /** The node's state as the embedded replication protocol sees it. */
   readonly state: NodeState<unknown, unknown>
   readonly scope: Scope
   readonly ctx: LoadCtx
@@ -97,8 +97,8 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
     : `${from}@${callEpoch}/${about!.connection}`
   const serial = hasKey ? 1 : c
   const executed = log.session(state.memory, session)?.sequenceNum ?? -1
-  // This request is a duplicate that the network delayed. Fail it here, because the protocol would ignore it without a
-  // reply.
+  // A later request from this session has already been executed, so this one is a delayed duplicate. Fail it here,
+  // because the protocol would ignore it without replying.
   if (executed > serial) return fail(host, at, 'expired')
   if (hasKey && executed === serial) ctx.note('knownKey', n)
   const index = log.entriesOn(state.disk).length + 1
@@ -162,7 +162,7 @@ function succeed(host: Host, operation: Operation, found: number): void {
 
 /**
  * Returns the version to report to the caller. A read from the leader reports a higher version than any write from an
- * earlier term. Otherwise a cache would keep serving a write that was lost in a failover.
+ * earlier term, so that a cache does not keep serving a write that was lost in a failover.
  */
 function versionOf(
   { memory, state, scope }: Host,

@@ -24,8 +24,8 @@ interface NoteSpec {
 }
 
 /**
- * Lists the protocol's notes, except those that mention a client. For those events, the host emits its own notes, which
- * refer to the request instead.
+ * Lists the embedded protocol's notes, except those that mention a client. The database component replaces those with
+ * its own notes, which name the request instead.
  */
 function listNotes(protocol: Protocol): ReadonlyMap<string, NoteSpec> {
   const { notes, fields = {} } = protocol.words

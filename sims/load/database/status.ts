@@ -10,7 +10,7 @@ export type Server = NodeView<DatabaseName>
 
 export interface ShardStatus {
   readonly box: string
-  /** For example "db" or "shard 2 of db". */
+  /** The display name, such as "db" or "shard 2 of db". */
   readonly name: string
   readonly plan: ShardPlan
   readonly members: readonly Server[]
@@ -61,8 +61,8 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
 }
 
 /**
- * The part of the failover manager's state that the views read. The type is declared here because this system's types
- * do not include a hosted protocol's state.
+ * The part of the failover manager's state that the views read. It is declared here because the manager comes from
+ * another system, whose state is not part of this system's types.
  */
 interface ManagerState {
   readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }

@@ -2,7 +2,7 @@
 // term and index in one number. Versions therefore keep growing across a failover, even if the new primary's log is
 // shorter.
 
-/** No run reaches this many entries. */
+/** An upper bound on log indexes. No run reaches this many entries. */
 const ENTRIES_PER_TERM = 10_000_000
 
 export function versionAt(term: number, index: number): number {

@@ -27,7 +27,7 @@ import { wireDesign } from './wiring.ts'
 
 export interface Compiled {
   readonly parsed: ParsedDesign
-  /** The completed design, before it is scaled down to a slice. */
+  /** The design with its missing parts filled in, before it is scaled down by the slice factor. */
   readonly wired: Wired
   readonly sliceLabel: string | null
   readonly notices: readonly Notice[]

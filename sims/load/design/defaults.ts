@@ -32,7 +32,10 @@ import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts
 import { S } from '../../../src/kit/util/time.ts'
 import { carriesRequests, downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
-/** Options whose plan field has another name. Released run files contain these fields, so they cannot be renamed. */
+/**
+ * Maps an option's name to its field in the node's runtime configuration (plan), where the two differ. Released run
+ * files contain these fields, so they cannot be renamed.
+ */
 const PLAN_FIELDS: Readonly<Record<string, string>> = {
   concurrentUsers: 'people',
   fanOut: 'jobs',
@@ -195,7 +198,7 @@ function workloadDefaults(users: Component, { wires }: Wired): Options {
   return {
     ...('concurrentUsers' in options && options.concurrentUsers !== 0 && { rate: 0 }),
     ...(needsKeys && { keys: IMPLIED_WORKLOAD.keys }),
-    // For compatibility, "100 keys" in front of a cache means a read-only workload.
+    // For backward compatibility, users with "100 keys" in front of a cache have a read-only workload.
     ...(needsKeys && (needsWrites || !('keys' in options)) && { writes: impliedWrites(reached) }),
     // Every execution of a singleton job is a write.
     ...(reached.some(isElected) && { writes: 1 }),
@@ -229,13 +232,12 @@ export function distanceUs(design: Design, a: string, b: string): number {
   if (a === b) return 0
   const stated = distanceBetween(design.distances, a, b)
   if (stated !== undefined) return stated.us
-  // If all services are in one region, a Multi-AZ database is assumed to be in that region too.
+  // If the design names only one region, assume that the unnamed zones of a Multi-AZ database are in that region.
   const isNearby =
     [a, b].some(isUnnamedZone) && regionsOf(design).filter((region) => !isUnnamedZone(region)).length === 1
   return isNearby ? BETWEEN_ZONES_US : defaultDistanceUs(a, b, REGION_DISTANCE_US)
 }
 
-/** The round-trip time from the caller to its farthest target server. */
 export function roundTripUs({ from, targets }: Wire, design: Design): number {
   const there = targets.flatMap(({ placement }) => placement)
   return (

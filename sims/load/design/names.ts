@@ -5,8 +5,8 @@ import { isAutoscaled } from './defaults.ts'
 import type { Wire } from './wiring.ts'
 
 /**
- * Returns what is missing and how to add it, or false if nothing is missing. `wires` are the component's incoming and
- * outgoing calls.
+ * Validates a component. Returns a message that says what the component lacks and how to add it, or false if nothing is
+ * missing. `wires` are the component's incoming and outgoing calls.
  */
 type Check = (component: Component, wires: readonly Wire[]) => string | false
 
@@ -104,7 +104,10 @@ const CLAIMS = (
   ] satisfies [string, Check][]
 ).map(([words, check]) => ({ pattern: new RegExp(`(?:^|-)(${words})(?=-|$)`), check }))
 
-/** Names such as "failover manager" describe what the component does to others, so they are not checked. */
+/**
+ * Matches names such as "failover manager". Such a name describes what the component does to other components, not a
+ * feature that it has, so it is never flagged as misleading.
+ */
 const AGENT = /-(?:manager|controller|monitor|coordinator|agent|operator)s?$/
 
 export function findMisleadingNames(component: Component, wires: readonly Wire[]): string[] {

@@ -117,7 +117,10 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
   }
 }
 
-/** These fields are included only if they have an effect, so that other designs get the same plans as in grammar 1. */
+/**
+ * Returns the optional configuration fields. Each is included only if it has an effect, so that designs that do not use
+ * it get the same node configuration as under grammar version 1.
+ */
 function pickOptionalFields({ options: { hitRate, latencyUs, versionCheck } }: Component): Plan {
   return {
     ...(versionCheck === false && { versionCheck }),

@@ -17,7 +17,8 @@ import { formatRate, type Problem } from './problem.ts'
 import { wiresFrom } from './wiring.ts'
 
 /**
- * True for components whose capacity depends on their server count. The slice factor must divide that count exactly.
+ * True for components whose capacity depends on their server count. When a design is scaled down for simulation, the
+ * scale factor must divide that count exactly.
  */
 function doesWork({ kind }: Component): boolean {
   return kind === 'service' || kind === 'store'
@@ -103,8 +104,8 @@ function sliceComponent(component: Component, wired: Wired): Component {
   const count = keepsCount
     ? component.count
     : placement.reduce((sum, each) => sum + each.count, 0) || divide(component.count)
-  // If a simulated server stands for fewer than N real servers, its cache size and rate limit are reduced
-  // proportionally.
+  // In a 1:N slice, a simulated server may represent fewer than N real servers. Its cache size and rate limit are then
+  // reduced proportionally.
   const perServer = isReplicated(component) ? 1 : component.count / count / slice
   const { rate, rateLimit } = optionsInEffect(component, wired)
   const options: Record<string, OptionValue> = { ...component.options }

@@ -28,7 +28,9 @@ const MIN_HIT_RATE = 0.1
 const MAX_EXTRA_MISSES = 1.2
 const formatTime = (us: number) =>
   formatQuantity('time', us < 1_000 ? Math.round(us) : Math.round(us / 1_000) * 1_000)
-/** Shows two decimals above 99%, where they matter. */
+/**
+ * Formats a fraction as a percentage. Values above 99% get up to two decimals, because small differences matter there.
+ */
 const percent = (share: number) => `${Number((share * 100).toFixed(share > 0.99 ? 2 : 0))}%`
 
 const checkReach: Rule = ({ component, name, incoming, outgoing, wired: { wires } }) => {
@@ -123,8 +125,8 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
 const MIN_TAIL = 0.001
 
 /**
- * Warns about timeouts that cut off the latency tail. Service time is a property of the request, so a retry of a slow
- * request is just as slow.
+ * Warns if a timeout is short enough to fail the slowest requests. Service time is a property of the request, so a
+ * retry of a slow request is just as slow.
  */
 const checkSlowTail: Rule = ({ name, incoming, outgoing, estimates, wired: { design } }) =>
   outgoing.flatMap((wire) => {

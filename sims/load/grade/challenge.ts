@@ -31,20 +31,20 @@ export interface Challenge {
   readonly notSimulated: readonly string[]
   readonly answers: readonly ModelAnswer[]
   /**
-   * Flawed designs. `metric` identifies the limit that the design misses, within the first requirement listed in
-   * `fails`.
+   * Examples of flawed designs. `fails` lists the requirements that a design does not meet, and `metric` is the metric
+   * that is out of bounds in the first of them.
    */
   readonly mistakes: readonly (Mistake & { readonly metric?: Metric })[]
 }
 
 /** A component that the challenge provides. It is matched by name, and the challenge sets its capacity. */
 export interface Given {
-  /** For example "thumbs:service (2 workers, 200ms)". */
+  /** The component in design notation, such as "thumbs:service (2 workers, 200ms)". */
   readonly declaration: string
   readonly text: string
   /**
-   * Set if a third party runs the component. Such a component costs nothing and matches no role selector. Its server
-   * count and options are fixed, except that idempotency keys can be enabled.
+   * Set if a third party runs the component. It then costs nothing, and can be selected only by name, not by role. Its
+   * server count and options are fixed, except that idempotency keys can be enabled.
    */
   readonly isExternal?: true
 }
@@ -79,7 +79,7 @@ export interface Route extends Requests {
 
 export interface Requirement {
   readonly id: string
-  /** For example "Primary crash". */
+  /** The requirement's display name, such as "Primary crash". */
   readonly title: string
   /** For example "Survive the loss of a database server". The limits are appended to this text. */
   readonly goal: string
@@ -108,7 +108,7 @@ export type Fault = { readonly atS?: number; readonly forS?: number } & FaultEff
 type FaultEffect =
   /** Multiplies the traffic. With `isOneKey`, all requests are for the most popular key. */
   | { readonly kind: 'traffic'; readonly factor: number; readonly users?: string; readonly isOneKey?: true }
-  /** One request whose job always fails. */
+  /** Sends a poison message: a single request whose job always fails. */
   | { readonly kind: 'poison' }
   /** One request that creates `jobs` jobs in each queue that it reaches. */
   | { readonly kind: 'fanOut'; readonly jobs: number; readonly users: string }
@@ -155,7 +155,10 @@ export type Metric =
   | 'orphanedWrites'
   | 'outdatedWrites'
 
-/** `users` and `only` apply to the error rate, latency and goodput. Fractions range from 0 to 1. */
+/**
+ * A bound on a metric. The request filters `users` and `only` apply to the error rate, latency and goodput. Fractions
+ * range from 0 to 1.
+ */
 export type Limit = Requests & {
   readonly metric: Metric
   /**

@@ -56,8 +56,8 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
 }
 
 /**
- * Scales the design down if it is written at full size and declares the same slice factor as the challenge. Any other
- * slice factor is removed.
+ * Scales a full-size design down if it declares the same scale factor (`slice`) as the challenge. Any other declared
+ * factor is removed.
  */
 function resolveSlice({ slice = 1 }: Challenge, written: Wired, overrides: string[]): Design {
   const { design } = written

@@ -15,7 +15,7 @@ export const DEFAULT_DEADLINE_S = 2
 const DEFAULT_WARMUP_S = 2
 /** Extra warm-up time for a design with an event log. A consumer group takes 4 s to form, and then has to catch up. */
 const LOG_STARTUP_S = 6
-/** The time allowed for a write to commit, which is enough for a disk sync. */
+/** The time allowed for a write to commit. It is long enough for a disk sync. */
 const COMMIT_US = 20_000
 
 export interface DrillRun {
@@ -26,7 +26,7 @@ export interface DrillRun {
   readonly deadlineUs: number
 }
 
-/** `turn` selects which of the matching components a fault targets. */
+/** Runs one drill. If several components match a fault's target, `turn` selects which one is hit. */
 export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): DrillRun {
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
   const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
@@ -75,9 +75,9 @@ function awaitWrite(run: Run, database: string | undefined, world: World): void 
 }
 
 /**
- * Drops the replication messages of the next write. This is needed to expose the risk of W=1, because messages in
- * flight survive a crash of their sender. A second run with the same seed determines which server sends those messages,
- * and when.
+ * Drops the replication messages of the next write. A crash alone would not expose the risk of W=1, because messages in
+ * flight are still delivered after their sender crashes. A look-ahead run with the same seed finds which server sends
+ * those messages, and when.
  */
 function dropNextCopies(run: Run, database: string, { spec }: World): void {
   const ahead = new Run(createWorld(spec))

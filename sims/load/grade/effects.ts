@@ -44,8 +44,8 @@ export function measureOrphans(span: Span, { component = '' }: Limit): Measureme
 }
 
 /**
- * Counts writes that overwrote the result of a later request. A write is not counted if it came from the same server of
- * the component as the write that it overwrote, as can happen with a retry.
+ * Counts writes that overwrote the result of a later request. A pair of writes from the same server of `component` is
+ * not counted, because a retry can cause that.
  */
 export function measureOutdated(span: Span, { component = '' }: Limit): Measurement {
   const own = span.run.nodes.filter((node) => isSameName(boxPlan(node).box, component)).map(({ id }) => id)

@@ -18,7 +18,7 @@ import type { Request, Sample } from './run.ts'
 
 export type Finding = Pick<Measurement, 'explanation' | 'component'>
 
-/** The part of a drill that one limit measures. */
+/** The interval of a grading run over which one of a requirement's limits is measured. */
 export interface Span extends DrillRun {
   readonly samples: readonly Sample[]
   readonly from: Sample
@@ -34,7 +34,7 @@ export function formatShare(share: number): string {
   return `${Number((share * 100).toFixed(share < 0.1 ? 1 : 0))}%`
 }
 
-/** A finding that describes the drill's faults, followed by `text`. */
+/** Builds a finding whose explanation lists the faults that the drill injected, followed by `text`. */
 export function withCause({ strikes }: Span, text: string, component?: string): Finding {
   const cause = strikes.map((strike) => `${strike.text}. `).join('')
   return {
@@ -138,7 +138,10 @@ function describeFailure({ deadlineUs }: Span, why: FailureReason | undefined): 
     : 'A required call failed, and with it the request.'
 }
 
-/** Returns a finding if the round trip to the first hop accounts for over half of the latency, or else null. */
+/**
+ * Returns a finding if the round trip from the users to the first component accounts for over half of the latency;
+ * otherwise null.
+ */
 function findDistantEntry(span: Span, { users }: Request, waitUs: number): Finding | null {
   const { design, wires } = span.graded
   const wire = wires.find(({ from }) => from.name === users)!
@@ -219,6 +222,7 @@ export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
     [true, 'Its consumers did not keep up.'],
   ]
   const text = `The backlog of ${box} was ${pluralize(waitingJobs, 'job')}. ${reasons.find(([applies]) => applies)![1]}`
-  // Ignore bursts here, because consumers that catch up after a stall are busy too.
+  // Do not treat a short burst of high utilization as a bottleneck, because consumers are also busy while they catch up
+  // after a stall.
   return findBottleneck(span, names, []) ?? withCause(span, text, box)
 }

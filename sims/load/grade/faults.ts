@@ -19,7 +19,7 @@ export interface InjectedFault {
   readonly commands: readonly Command[]
   /** The commands that end the fault. Set only if the ordinary heal command is not enough. */
   readonly undo?: readonly Command[]
-  /** For example "api1 crashed". */
+  /** A description of the fault, such as "api1 crashed". */
   readonly text: string
   readonly component: Component | null
 }

@@ -200,7 +200,7 @@ function measureDegraded(span: Span, { component }: Limit): Measurement {
     return after.calls.map(({ box, good, bad }, call) => {
       const plan = boxPlan(node).calls[box]!
       if (!plan.optional || !plan.to.some(leadsThere)) return 0
-      // A cache hit skips this call, so count only the failures.
+      // Calls that are skipped because of a cache hit are not missing, so count only the failed calls.
       if (plan.unlessHit !== undefined) return bad - before.calls[call]!.bad
       return Math.max(0, after.served - before.served - (good - before.calls[call]!.good))
     })

@@ -75,7 +75,10 @@ export interface Visible {
   readonly row: number
 }
 
-/** Derives the facts about the design that audits need. This is expensive, so audits share the result. */
+/**
+ * Derives the design information that audits need, such as each node's downstream nodes. This is expensive, so audits
+ * share the result.
+ */
 export function analyze(nodes: readonly NodeView[]) {
   return {
     nodes,

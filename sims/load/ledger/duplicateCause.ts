@@ -19,7 +19,7 @@ const ACTIONS: Readonly<Record<ResendCause, (callee: string) => string>> = {
   redirect: (callee) => `resent the write to the new leader of ${callee}`,
 }
 
-/** `receiver` is the store or queue that accepted the request twice. */
+/** Explains why a write was duplicated. `receiver` is the store or queue that accepted it twice. */
 export function explainDuplicate(
   resends: readonly RecordedResend[],
   receiver: NodeView,
@@ -27,8 +27,8 @@ export function explainDuplicate(
 ): string {
   const { box } = boxPlan(receiver)
   const onPath = resends.filter((resend) => leadsTo(resend, box, nodes))
-  // After an error or a redirect the first attempt usually had no effect, so resends with those causes are blamed only
-  // as a last resort.
+  // An attempt that got an error or a redirect usually had no effect, so the retry that followed it is blamed for the
+  // duplicate only as a last resort.
   const uncertain = onPath.filter(({ cause }) => cause !== 'error' && cause !== 'redirect')
   const causes = (uncertain.length > 0 ? uncertain : onPath).map(
     ({ caller, callee, cause }) => `${caller.id} ${ACTIONS[cause](callee)}`,

@@ -24,7 +24,7 @@ export type Fact =
     }
 
 /**
- * The name of the survey field for a given term. For a replicated log, a survey records the last version in each term.
+ * Returns the key under which a 'surveyed' fact records the last surviving version in a given term of a replicated log.
  */
 export function termField(term: number): string {
   return `t${term}`
@@ -32,7 +32,10 @@ export function termField(term: number): string {
 
 export interface LedgerEntry extends EventRef {
   readonly node: number
-  /** The number of shared entries that precede this entry. */
+  /**
+   * The length of `Entries.shared` when this entry was added. It orders this entry relative to the entries that all
+   * partitions share.
+   */
   readonly after: number
   readonly fact: Fact
 }
@@ -50,13 +53,19 @@ export interface Partition {
 }
 
 export interface Entries {
-  /** False if a write-back cache flushes into a queue, because one job can then carry the writes of many requests. */
+  /**
+   * Whether entries are partitioned by request number. False if a write-back cache flushes into a queue, because one
+   * job can then carry the writes of many requests.
+   */
   readonly isPartitioned: boolean
-  /** Partitioned by request number. */
+  /** The ledger entries, partitioned by request number. */
   readonly partitions: Partition[]
-  /** Entries that can affect any request: surveys, and the flushes of write-back caches. */
+  /**
+   * Entries that can affect any request: records of the data that survived a crash or failover, and the flushes of
+   * write-back caches.
+   */
   readonly shared: LedgerEntry[]
-  /** The index of the latest survey in `shared`, or -1 if there is none. */
+  /** The index in `shared` of the latest record of which data survived a crash or failover, or -1 if there is none. */
   lastSurvey: number
   /** The number of entries added since idle partitions were last packed. */
   added: number
@@ -140,8 +149,8 @@ export function unpack({ texts }: Archive): LedgerEntry[] {
 }
 
 /**
- * Estimates the memory used by packed text and audit state, which the engine's own estimate omits. One entry can
- * represent 100,000 jobs.
+ * Estimates the memory used by packed text and audit state, which the engine's own estimate omits. Open jobs are
+ * counted separately, because one entry can represent 100,000 of them.
  */
 export function estimateBytes({ partitions, shared, openJobs }: Entries): number {
   let bytes = Math.max(0, openJobs) * BYTES_PER_OPEN_JOB + shared.length * BYTES_PER_ENTRY

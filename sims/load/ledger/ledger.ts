@@ -58,7 +58,7 @@ export interface Ledger {
   readonly outdatedNumbers: number[]
   outdatedCount: number
   readonly hasOneStore: boolean
-  // Indexed by node.
+  // The following arrays are indexed by node.
   readonly receiptsSeen: number[]
   readonly resendsSeen: number[]
   readonly feedsQueue: readonly boolean[]
@@ -119,7 +119,10 @@ export function updateLedger(ledger: Ledger, world: WorldView, index: number): v
     watchShard(shard, world, index, (fact) => append(ledger, world, home, fact))
 }
 
-/** Only a request that writes or creates a job can be applied twice. */
+/**
+ * Records a node's new retries in the ledger. Only retries that can write or enqueue a job are recorded, because no
+ * others can be applied twice.
+ */
 function recordResends(ledger: Ledger, world: WorldView, node: number, resends: Receipts<Resend>): void {
   const unseen = resends.total - ledger.resendsSeen[node]!
   if (unseen === 0) return

@@ -1,5 +1,5 @@
-// Compares the audit with the current contents of queues and workers, to find which jobs are still waiting and which
-// writes are permanently lost.
+// Compares the audited record of accepted writes with the current contents of queues and workers, to find which jobs
+// are still waiting and which writes are permanently lost.
 
 import { queuePlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'

@@ -5,7 +5,10 @@
 interface Gap {
   readonly fromUs: number
   readonly untilUs: number
-  /** The start time of the first failed or late request in this gap, or null if there is none. */
+  /**
+   * The start time of the first request that failed or was late between these two successful replies, or null if there
+   * is none.
+   */
   readonly failingUs: number | null
 }
 

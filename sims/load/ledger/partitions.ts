@@ -1,6 +1,6 @@
-// Audits the ledger partition by partition. Results are cached outside the run's state. The audit of an active
-// partition resumes where it stopped. For a packed partition only a summary is retained, which all checkpoints and
-// branches share.
+// Audits the ledger one partition at a time, and caches the results outside the run's state. The audit of an active
+// partition resumes where it stopped. For an idle partition that has been archived, only a summary is kept, which all
+// checkpoints and branches share.
 
 import { type Incidents, noIncidents } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
@@ -65,7 +65,10 @@ function applyShared(progress: Progress, { shared, isPartitioned }: Entries, end
   }
 }
 
-/** The summary of a packed partition, or null if the partition has unpacked entries or unflushed writes. */
+/**
+ * Returns the audit summary of a ledger partition that has been packed into text, or null if the partition has unpacked
+ * entries or unflushed writes.
+ */
 function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summary | null {
   const { archive, recent } = partition
   if (archive === null || recent.length > 0) return null

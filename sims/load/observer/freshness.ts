@@ -23,7 +23,7 @@ export interface Freshness {
 interface Stale {
   readonly key: number
   readonly version: number
-  /** The newer version that the cache should have known about. */
+  /** The newer version that the cache should already have seen. */
   readonly later: number
 }
 

@@ -103,7 +103,7 @@ function afterWorker(seen: ObservedJobs, { memory }: NodeView<'worker'>): void {
   seen.early = seen.early.filter((job) => !has(seen.finished, job))
 }
 
-/** A job that was deleted before it was finished must still be held by a worker. */
+/** Reports a job as lost if it was deleted before it finished and no worker still holds it. */
 function checkDeletedJobs(seen: ObservedJobs, world: WorldView, report: Report): void {
   const lost = seen.early.find((job) => !world.nodes.some((node) => holdsJob(node, job)))
   if (lost === undefined) return

@@ -15,7 +15,6 @@ import { type Level, raiseLevel, resetLevels } from './levels.ts'
 import { checkRecovery, initialRecovery, type Recovery } from './recovery.ts'
 import { afterScaler, type ObservedScaler } from './scaling.ts'
 
-/** The observer's own state for one server. */
 interface ObservedServer {
   passed: number
   requests: number
@@ -145,7 +144,8 @@ function afterCall(
   if (plan.breakAt > 0)
     for (const { state, probes } of breakers)
       if (state === 'half' && probes > plan.probes) report.violate('probesOnly', id, box, probes, plan.probes)
-  // Calls to a cache are exempt, because callers bypass an unhealthy cache on purpose.
+  // A caller must consider at least one server usable while any is up. Calls to a cache are exempt, because callers
+  // bypass an unhealthy cache on purpose.
   if (
     usable.length === 0 &&
     plan.cache === undefined &&

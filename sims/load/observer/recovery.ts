@@ -30,14 +30,16 @@ interface Baseline {
 }
 
 export interface Recovery {
-  /** The time of the last external change that was seen. */
+  /** The time of the latest fault, repair or other external change that the observer has seen. */
   disturbedUs: number
   /** The totals at the start of the current measurement. `system` is the configuration at that time. */
   from: Count
   system: string
   /** The baseline before the first fault. Null until the first disturbance, or if there was too little data. */
   before: Baseline | null
-  /** The measurement since the last change, or null while a fault is active. */
+  /**
+   * The measurement in progress, which began at the last external change to the system. Null while a fault is active.
+   */
   faultless: OpenMeasurement | null
   /**
    * A more recent baseline, measured between a change and the next fault, provided that the system was healthy in that

@@ -6,7 +6,7 @@ interface Due {
 }
 
 export interface Entry extends Due {
-  /** The index or number of the item, such as a job or a call, that this entry schedules work for. */
+  /** Identifies the job, call or other item that this entry is for, by index or number. */
   readonly of: number
   /** The kind of entry, for components that have several kinds. */
   readonly what: number
@@ -19,7 +19,6 @@ export function schedule<T extends Due>(agenda: T[], entry: T): void {
   agenda.splice(at, 0, Object.freeze(entry) as T)
 }
 
-/** Removes and returns the next entry that is due, or null if none is. */
 export function nextDue<T extends Due>(agenda: T[], nowUs: number): T | null {
   return agenda.length > 0 && agenda[0]!.atUs <= nowUs ? agenda.shift()! : null
 }

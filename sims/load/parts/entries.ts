@@ -7,7 +7,7 @@ import type { FoundVersion } from './requestMetadata.ts'
 export interface Entry extends FoundVersion {
   /** The time it took to fetch the value. */
   readonly tookUs: number
-  /** True for a write-back value that has not been flushed to the store. */
+  /** True for a dirty value in a write-back cache, which has not been flushed to the store. */
   readonly isUnsaved: boolean
 }
 

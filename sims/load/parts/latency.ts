@@ -24,7 +24,7 @@ export function latencyBucketOf(us: number): number {
   return firstWhere(BUCKET_COUNT - 1, (i) => bounds[i]! >= us)
 }
 
-/** Returns the latency at quantile `share`, accurate to within one seventh, or null if the histogram is empty. */
+/** Returns the latency at quantile `share`, with a relative error of at most 1/7, or null if the histogram is empty. */
 export function percentileUs(counts: ArrayLike<number>, share: number): number | null {
   let all = 0
   for (let i = 0; i < counts.length; i++) all += counts[i]!

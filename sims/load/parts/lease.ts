@@ -7,8 +7,8 @@ import type { Ask } from './messages.ts'
 
 export interface Lease extends Leadership {
   /**
-   * The latest stored lease value, or -1 if unknown. The value modulo the server count is the holder's index. `seenUs`
-   * is when this value was first seen.
+   * The last lease value that this server saw in the store, or -1 if unknown. The value encodes the lease holder, whose
+   * index is the value modulo the server count. `seenUs` is when the value was first seen.
    */
   seen: number
   seenUs: number

@@ -68,8 +68,8 @@ function gcra(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): Dec
 }
 
 /**
- * nginx counts in thousandths of a request and in whole milliseconds. Requests over the rate are delayed, and requests
- * over the burst size are rejected.
+ * A leaky bucket limiter, as in nginx, which counts in thousandths of a request and in whole milliseconds. Requests
+ * over the rate are delayed, and requests over the burst size are rejected.
  */
 function leaky(limiter: Limiter, { limit, burst, undelayed = 0 }: LimitRule, nowUs: number): Decision {
   const ms = Math.floor(nowUs / MS)
@@ -100,7 +100,10 @@ function fixed(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision 
   return 0
 }
 
-/** The previous fixed window's count is weighted by the fraction of that window that overlaps the sliding window. */
+/**
+ * Sliding window counter: the previous fixed window's count is weighted by the fraction of that window that overlaps
+ * the sliding window.
+ */
 function sliding(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision {
   const { quota, windowUs } = windowOf(limit)
   const window = Math.floor(nowUs / windowUs)
@@ -114,7 +117,7 @@ function sliding(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decisio
   return 0
 }
 
-/** The sliding log stores the time of every request admitted during the last window. */
+/** Sliding window log: stores the time of every request admitted during the last window. */
 function log(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision {
   const { quota, windowUs } = windowOf(limit)
   while (limiter.log.length > 0 && limiter.log[0]! <= nowUs - windowUs) limiter.log.shift()

@@ -9,13 +9,13 @@ import type { RequestMetadata } from './messages.ts'
 export interface Limits {
   /** The limiters, by limit key. */
   limiters: Record<string, Limiter & { readonly kind: LimiterKind }>
-  /** The number of requests admitted. */
+  /** The number of requests that the rate limiter has admitted. */
   passed: number
   /** The latest admission: its limit key, its rule, and its time on this server's clock. */
   latest: (LimitRule & { readonly whose: string; readonly atUs: number }) | null
   /**
-   * The limit keys of all requests that were admitted at the same instant as `latest`. There can be several, because a
-   * consumer can admit several records in one event.
+   * The rate limit keys of all requests that were admitted at the same instant as `latest`. There can be several,
+   * because a consumer can admit several records in one event.
    */
   batch: string[]
 }

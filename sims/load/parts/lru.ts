@@ -27,7 +27,6 @@ export function slotOf({ places }: Lru, key: number): number {
   return places[key] ?? NONE
 }
 
-/** Marks the slot as the most recently used. */
 export function touch(lru: Lru, place: number): void {
   if (lru.newest === place) return
   unlink(lru, place)

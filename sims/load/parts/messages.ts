@@ -143,7 +143,7 @@ export interface Fill {
   readonly key: number
   readonly version: number
   readonly missedUs: number
-  /** How old the value already was, if it came from another cache. */
+  /** The age of the value when it was read, if it came from another cache. */
   readonly ageUs: number
 }
 

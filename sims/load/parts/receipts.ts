@@ -5,8 +5,8 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 
 /**
- * Identifies a request. Request numbers alone repeat across user groups and restarts, but the number and the random
- * size together are unique.
+ * Identifies a request. Request numbers repeat across user groups and restarts, so the id also includes `size`, the 32
+ * random bits that determine the request's service time.
  */
 export interface RequestId {
   /** The request number. When a write-back cache flushes a key, `n` is 0 and `size` holds the key. */

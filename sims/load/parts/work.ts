@@ -27,7 +27,6 @@ export function resizeWorkers(workers: Workers, count: number): void {
   workers.idle = workers.jobs.flatMap((job, i) => (job < 0 && i < count ? [i] : [])).reverse()
 }
 
-/** The total busy time of all workers, up to `nowUs`. */
 export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): number {
   return busyUs + busy * (nowUs - sinceUs)
 }

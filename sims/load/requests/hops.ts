@@ -93,8 +93,8 @@ function add({ trace, row, view }: RequestQueryContext, id: number, same: readon
 }
 
 /**
- * Each group of users numbers its requests separately, so the random `size` distinguishes requests with the same
- * number.
+ * Whether a message belongs to this request. Different user groups can use the same request number, so requests are
+ * told apart by their `size` field, which is a random value.
  */
 function belongsToRequest({ users, size: known }: Request, from: NodeId, size: number): boolean {
   return known === null ? from === users : known === size

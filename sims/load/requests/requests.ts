@@ -109,7 +109,7 @@ function earliest(a: number | null, b: number | null): number | null {
   return a === null ? b : b === null ? a : Math.min(a, b)
 }
 
-// The latency breakdown.
+// Breaks down the requests' total latency by where the time was spent.
 
 function sharesOf(look: RequestQueryContext, all: readonly Request[]): readonly TimeShare[] {
   const parts = all.flatMap((request) => partsOf(request, look.view.nowUs))

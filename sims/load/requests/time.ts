@@ -5,7 +5,6 @@ import type { Hop, Request } from './hops.ts'
 
 export interface Part {
   readonly what: 'way' | 'waits' | 'works' | 'replicates' | 'between'
-  /** The node at which the time was spent. */
   readonly node: string
   readonly fromUs: number
   readonly untilUs: number

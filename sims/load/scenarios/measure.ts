@@ -103,7 +103,7 @@ export function fewSucceed(story: Story, fromS: number, toS: number, most = 0.05
   return found !== null && found.share <= most
 }
 
-// Story moments.
+// Helpers that locate a story's steps in the run.
 
 export function captionMoment(
   row: Row | null,
@@ -138,7 +138,6 @@ export function heal(id: string, atS: number, fault: string): Intervention {
   return { id, atUs: atS * S, do: { kind: 'heal', fault } }
 }
 
-/** An intervention that re-enables one of the scenario's disabled rules at `atS`. */
 export function enforceRule(rule: LoadSystem['rule'], atS = 0): Intervention {
   return { id: `${rule} in force`, atUs: atS * S, do: { kind: 'rule', rule, broken: false } }
 }

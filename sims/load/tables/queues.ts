@@ -94,7 +94,7 @@ function slowest(workers: number, load: number, share: number): number {
   return low
 }
 
-/** The offered load for the bounded queue rows: 20% above the capacity of one worker. */
+/** The offered load in the bounded queue experiments: 20% above the capacity of one worker. */
 const OVERLOAD = 1.2
 
 function* boundRows(places: number, count: number): Generator<TableRow> {

@@ -35,7 +35,7 @@ function fault(name: string, atS: number, node: string, plan: Plan): TimedComman
 const users = (world: World) => memoryOf<UsersMemory>(world, 'users')
 const requestsReceived = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
 
-// Random errors.
+// Retries against a server that fails at random.
 
 const FAIL = 0.5
 
@@ -77,7 +77,7 @@ function layersRow(layers: number, tries: number): TableRow {
   return exactly(label, requestsReceived(world, last), power(tries, layers))
 }
 
-/** When every request fails, only the initial retry budget is spent. */
+/** Checks that when every request fails, retries stop once the initial retry budget is spent. */
 function budgetRow(): TableRow {
   const faulty = fault('faulty', 0, 'db', { errors: 1 })
   const world = bench('users(100/s, 3 tries) -> db(8 workers, 1ms)', '1', [faulty])
@@ -128,7 +128,8 @@ function* metastableRows(seconds: number): Generator<TableRow> {
     label: 'the same with one retry: load',
     measured: (requestsReceived(world, 'db') - before.came) / seconds,
     published: 2 * 280,
-    // Arrivals are Poisson, and each request is sent twice.
+    // The tolerance is three standard deviations of the Poisson arrival rate, doubled because each request is sent
+    // twice.
     allowed: (3 * 2 * Math.sqrt(280 * seconds)) / seconds,
     unit: '/s',
   }

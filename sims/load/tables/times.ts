@@ -26,7 +26,9 @@ export function timesOf(world: World, count: number, seen: () => void = () => {}
 
 const BATCHES = 20
 
-/** The statistic over the whole run, with a tolerance of three standard errors estimated from the batches. */
+/**
+ * Computes `figure` over the whole run, with a tolerance of three standard errors estimated by the batch means method.
+ */
 export function batchEstimate(
   values: readonly number[],
   figure: (batch: readonly number[]) => number,

@@ -43,7 +43,9 @@ function explainManaged(view: PictureView, shard: ShardStatus): Reason[] {
   ]
 }
 
-/** Explains what happens to writes between the loss of a replica and its removal from the in-sync set. */
+/**
+ * Explains what happens to writes after a replica becomes unreachable and before it is removed from the in-sync set.
+ */
 function explainSilent(view: PictureView, { plan, leader }: ShardStatus): Reason[] {
   if (leader === null || !canTalk(view, leader.id, plan.manager!)) return []
   const dropped = listOutOfSync(view.nodes, plan)

@@ -87,13 +87,16 @@ function addZeros(row: number[], count: number): void {
   for (let i = 0; i < count; i++) row.push(0)
 }
 
-/** The offset (`at`) of each node's gauges in a row. */
+/** The offset (`at`) at which each node's gauges start within a row of gauge values. */
 export interface GaugeOffsets {
   readonly users: readonly { readonly node: number; readonly at: number }[]
   readonly boxes: readonly { readonly node: number; readonly at: number }[]
   /** Caches, which are also listed in `boxes`. */
   readonly caches: readonly { readonly node: number; readonly at: number }[]
-  /** Autoscalers. The desired server count is at `at`, followed by the serving count. */
+  /**
+   * The offset of each autoscaler's gauges: the desired server count at `at`, followed by the number of servers in
+   * service.
+   */
   readonly scalers: readonly { readonly node: number; readonly at: number }[]
   readonly wires: readonly {
     readonly node: number

@@ -1,4 +1,4 @@
-// The picture of a log, showing its consumer lag.
+// Builds the display data for an event log component, including its consumer lag.
 
 import { pluralize } from '../../../src/kit/index.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'

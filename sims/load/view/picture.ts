@@ -1,4 +1,5 @@
-// The flow picture: each server with its workers, queue and card, and each wire with its traffic.
+// Builds the display data for the traffic view: each server with its workers, queue and card, and each connection with
+// its traffic.
 
 import { type BoxPlan, boxPlan, type CallPlan, scalerPlan } from '../../../src/design/plan.ts'
 import { type DrawnNode, PLAIN_NODE } from '../../../src/kit/index.ts'
@@ -68,8 +69,8 @@ export function picture(view: PictureView) {
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // If the role is the same as the node's id, the card omits the role and shows the first line of `says` instead. The
-    // detail text then uses the second line.
+    // The detail text normally shows the first line of `says`. If the role equals the node's id, the card shows that
+    // line in place of the role, so the detail text uses the second line.
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {

@@ -1,4 +1,4 @@
-// The picture of an autoscaler, and the power state of its servers.
+// Display data for an autoscaler, and for whether each of its servers is on or off.
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture } from '../../../src/kit/pictures/flowPicture.ts'

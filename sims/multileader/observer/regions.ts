@@ -1,4 +1,4 @@
-// Follows a region's log after each of its events, and checks the guarantees of replication.
+// Examines a region's log after each event in that region, and checks the replication guarantees.
 
 import { isSameJson } from '../../../src/kit/index.ts'
 import {

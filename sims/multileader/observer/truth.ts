@@ -67,8 +67,8 @@ export interface Truth {
   lowestBalance: number
   maxSyncUs: number
   /**
-   * For each actor, the `seq` of its latest uncoordinated withdrawal that has been debited. An overdraft is not a
-   * violation if the approving region had not seen that withdrawal.
+   * For each writer, the `seq` of its latest debited withdrawal that was approved without coordination. An overdraft is
+   * not a violation if the region that approved the overdraft had not seen that withdrawal.
    */
   uncoordinated: Record<string, number>
   wrong: kit.WrongOperation[]
@@ -78,7 +78,6 @@ export interface Truth {
   overdrafts: kit.Incidents
 }
 
-/** The context passed to every check. */
 export interface Scope {
   readonly truth: Truth
   readonly world: kit.WorldView<System>
@@ -86,8 +85,8 @@ export interface Scope {
 }
 
 /**
- * Records a wrong reply. Wrong replies are routine in this system, so unlike the kit's version, this function does not
- * search the list for an existing entry.
+ * Records an incorrect reply. Unlike the shared helper in src/kit, this function does not search the list for an
+ * existing entry, because incorrect replies are routine in this system.
  */
 export function markWrong(
   { truth, world }: Scope,

@@ -35,7 +35,8 @@ export function isLastWriteWins(resolution: Resolution): boolean {
 }
 
 /**
- * True if the key is resolved by merging operations instead of whole values. The CRDT for a register keeps siblings.
+ * True if conflicts on the key are resolved by merging operations instead of whole values. False for a register, whose
+ * CRDT keeps concurrent values as siblings.
  */
 export function mergesOperations(resolution: Resolution, key: string): boolean {
   return resolution === 'crdt' && (key === CART || key === BALANCE)

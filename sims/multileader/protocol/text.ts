@@ -24,7 +24,10 @@ export function formatTask({ op, key, arg }: Task): string {
   return `${op} ${key === BALANCE ? formatMoney(Number(arg)) : arg}`
 }
 
-/** Formats a vector clock as "[2,1]", in region order. Actors created after a disk loss come last, with their names. */
+/**
+ * Formats a vector clock as "[2,1]", in region order. A region that lost its disk gets a new actor id, whose entry
+ * comes last and is labeled with that id.
+ */
 export function formatVector(vector: Vector): string {
   const entries = Object.entries(vector).map(([actor, n]) => (actor.includes('@') ? `${actor}:${n}` : n))
   return `[${entries.join(',')}]`

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
-/** These two keys hold a set and a counter. Every other key is a register. */
+/** `CART` holds a set and `BALANCE` holds a counter. Every other key is a register. */
 export const CART = 'cart'
 export const BALANCE = 'balance'
 export const OPENING_BALANCE = 100
@@ -21,7 +21,6 @@ export type Value = number | string | null | readonly (number | string)[]
 export type Vector = Readonly<Record<string, number>>
 
 export interface Write extends Task {
-  /** The id of the client's request. */
   readonly id: number
   /** The region that accepted the write. A region that loses its disk restarts as a new actor, such as "EU@1200". */
   readonly actor: string
@@ -61,7 +60,6 @@ export function countMissing(vector: Vector, other: Vector): number {
   return missing
 }
 
-/** The effect of a deposit or a withdrawal on the balance. */
 export function deltaOf({ op, arg }: Task): number {
   return op === 'deposit' ? Number(arg) : -Number(arg)
 }

@@ -12,7 +12,10 @@ export type TradeoffRow = kit.TradeoffRow<Story>
 const EUROPE = { region: 'europe', distancesUs: { america: 50 * kit.MS } }
 const AMERICA = { region: 'america', distancesUs: { europe: 50 * kit.MS } }
 
-/** A message takes 10 ms within a region and 60 ms between regions. Anti-entropy first runs after 1 s. */
+/**
+ * Defines a two-region lesson. A message takes 10 ms within a region and 60 ms between regions. Anti-entropy first runs
+ * after 1 s.
+ */
 export function defineLesson(
   name: string,
   lesson: Omit<Scenario, 'id' | 'sim' | 'minutes' | 'seed' | 'topology' | 'rules' | 'opensAt' | 'press'>,

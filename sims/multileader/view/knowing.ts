@@ -1,4 +1,4 @@
-// "See as one node": draws a region's card from its local state only.
+// Draws a region's card for the "See as one node" view, using only that region's local state.
 
 import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'

@@ -9,8 +9,8 @@ import type { ClientView, PictureView, RegionView } from '../system.ts'
 
 const LOSS_SHOWN_US = 10_000_000
 /**
- * How long a lost write or stale read counts as recent. After this time, the client's newer problems are shown in
- * preference to the lost write.
+ * How long a lost write or stale read counts as recent. Once a lost write is older than this, the client's other
+ * problems take display priority.
  */
 const RECENT_US = 2_500_000
 const LATE_WRITE_SHOWN_US = 5_000_000
@@ -89,8 +89,8 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
 }
 
 /**
- * Whether a lost write is recent enough to be shown first. A write does not count as recent if an active fault began
- * after the write completed. Crashes are the exception, because the crash may be what destroyed the write.
+ * Whether a lost write is recent enough to be shown first. It is not if a newer fault, which began after the write
+ * completed, is active. Crashes are exempt, because the crash may be what destroyed the write.
  */
 function isRecentLoss({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
   const predatesFault = faults.some(

@@ -50,7 +50,7 @@ export function promisedFor({ promised, highestPromised }: AcceptorMemory, key: 
   return key === ALL_KEYS ? highestPromised : Math.max(promised[key] ?? 0, promised[ALL_KEYS] ?? 0)
 }
 
-/** Phase 1b. A repeated request gets the same promise again. */
+/** Phase 1b: promises to reject lower ballots. A duplicate Prepare gets the same promise again. */
 function onPrepare(memory: AcceptorMemory, from: NodeId, m: Prepare, ctx: AcceptorCtx): void {
   const { key, ballot } = m
   if (ballot < promisedFor(memory, key)) return reject(memory, from, m, ctx)

@@ -78,8 +78,7 @@ function proposerAfter(id: kit.NodeId, proposers: readonly kit.NodeId[]): kit.No
 }
 
 /**
- * If a different value was chosen than the one that the client wrote, the reply still counts as a success and not as an
- * error.
+ * Any reply with a result counts as a success, even if Paxos chose a value other than the one that the client proposed.
  */
 export const isAnswer: kit.IsAnswer = ({ outcome, result }) => outcome === 'ok' || result !== null
 

@@ -23,10 +23,12 @@ const ACCEPTED_LINES = 2
 /** A card reads only this many recent log records, so that its cost does not grow with the log. */
 const RECENT_RECORDS = 40
 
-/** How long a register stays pinned on the cards. This matches how long the callout for a decision is displayed. */
+/**
+ * How long a register is kept visible on the node cards. This matches how long the callout for a decision is displayed.
+ */
 const PINNED_US = 2_500_000
 
-/** Lists the registers that a visible callout may still refer to, most important first. */
+/** Lists the Paxos registers that an on-screen explanation may still refer to, most important first. */
 export function listPinned({ truth, nowUs }: PictureView): string[] {
   return truth.troubled
     .filter(({ atUs }) => nowUs - atUs <= PINNED_US)
@@ -34,7 +36,7 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
     .map(({ key }) => key)
 }
 
-// Acceptors.
+// Acceptor cards.
 
 /**
  * A cache of replayed logs, keyed by each log's last record. This is safe because records are immutable, and two logs

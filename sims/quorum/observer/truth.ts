@@ -7,7 +7,7 @@ import type { Hint } from '../protocol/state.ts'
 import { isSameWrite, type Version } from '../protocol/versions.ts'
 import type { Side } from './sides.ts'
 
-/** A write for which the client has sent the new version. Immutable. */
+/** A write whose new version the client has already sent out. Immutable. */
 export interface WriteRecord {
   readonly operation: number
   readonly key: string
@@ -18,8 +18,8 @@ export interface WriteRecord {
    */
   readonly sinceRow: number
   /**
-   * Reading the causal context required `r` replies from `copies` replicas. `r` is 0 for a sloppy quorum or a merge of
-   * siblings.
+   * The quorum of the read that fetched the write's causal context: `r` replies out of `copies` replicas. `r` is 0 for
+   * a sloppy quorum or a merge of siblings.
    */
   readonly r: number
   readonly copies: number
@@ -40,8 +40,8 @@ export interface ReadRecord {
   readonly versions: readonly Version[]
   readonly completedRow: number
   /**
-   * `w` of the `copies` replicas confirmed that they store the result. `w` is 0 without write-back or for a sloppy
-   * quorum.
+   * The number of replicas, out of `copies`, that confirmed storing the value that was read. 0 if there was no
+   * write-back or the quorum was sloppy.
    */
   readonly w: number
   readonly copies: number

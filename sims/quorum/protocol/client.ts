@@ -80,7 +80,6 @@ export interface ClientMemory {
   coordinator: NodeId
   /** The client's causal context for each key, including its own writes. */
   known: Record<string, KeyContext>
-  /** Counter for generating unique workload values. */
   made: number
 }
 
@@ -137,7 +136,7 @@ export const client: Process<ClientDisk, ClientMemory> = {
   },
 }
 
-// Operations.
+// Running read and write operations.
 
 function taskOf({ name, key = '', value = null, level = 'default' }: Order): Task | null {
   const known = LEVELS.find((each) => each === level)
@@ -145,7 +144,6 @@ function taskOf({ name, key = '', value = null, level = 'default' }: Order): Tas
   return { op: name, key: String(key), value: name === 'read' ? null : value, level: known, merges: null }
 }
 
-/** Starts the task, or queues it if another one is in progress. */
 function startOrQueue(state: State, task: Task, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return begin(state, task, ctx)
@@ -223,7 +221,7 @@ function updateKeyContext(memory: ClientMemory, key: string, versions: readonly 
   }
 }
 
-// Replies.
+// Handling of replies.
 
 function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): void {
   const { memory } = state
@@ -292,7 +290,7 @@ function writeMergedSiblings(
   else state.memory.queue.unshift(task)
 }
 
-// Completing operations.
+// Functions that complete a client operation.
 
 /**
  * If a write is rejected before the Put is sent, it has definitely failed. If it is rejected afterwards, it may or may
@@ -331,7 +329,7 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// Automatic workload.
+// The automatically generated workload.
 
 function onWorkloadTimer(state: State, ctx: ClientCtx): void {
   const { key, isRead } = drawOperation(ctx)

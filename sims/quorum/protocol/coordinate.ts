@@ -75,7 +75,6 @@ function begin(state: State, client: NodeId, m: ClientRequest, ctx: QuorumCtx): 
   return request
 }
 
-/** Picks `count` distinct nodes at random. */
 function pickRandomNodes(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonly NodeId[] {
   const left = [...nodes]
   return Array.from(
@@ -141,8 +140,8 @@ export function advance(state: State, request: Request, ctx: QuorumCtx): void {
  */
 function finishReading(state: State, request: Request, needs: QuorumSizes, ctx: QuorumCtx): void {
   const { conflicts, writeBack } = ctx.settings
-  // The result is based only on the replies received so far, so the quorum counts as sloppy even if more home replicas
-  // reply later.
+  // The result uses only the replies received so far. If too few came from home replicas, the quorum is sloppy, even if
+  // more home replicas reply later.
   if (!hasHomeQuorum(tallyReads(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
   if (request.isAsk || !writeBack) return finish(request, needs, ctx)
   for (const node of request.home) {

@@ -1,7 +1,7 @@
 // Messages between nodes and clients. Messages between nodes follow the WARS model of Bailis et al.: write (W),
 // acknowledgement (A), read (R) and response (S). The trace stores only scalar fields, so a message that carries
-// versions also has a scalar summary for display. The summary has the values as text, and the timestamp and writer of
-// the newest version.
+// versions also has a scalar summary for display: the values as text, and the timestamp and writer of the newest
+// version.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Version } from './versions.ts'
@@ -35,7 +35,7 @@ export interface Get {
 /** Describes the quorum that produced a reply, for the client and the observer. */
 export interface QuorumInfo {
   readonly status: 'OK' | 'REFUSED'
-  /** The operation required `need` replies from `copies` replicas. */
+  /** The number of replicas. The operation required replies from `need` of them. */
   readonly copies: number
   readonly need: number
   /** True if fallback nodes were counted, or fewer replies than required were accepted. */
@@ -47,7 +47,7 @@ export interface GetReply extends VersionSummary, QuorumInfo {
   readonly serial: number
   readonly key: string
   readonly isAsk: boolean
-  /** The number of replicas confirmed to store the result; 0 without write-back. */
+  /** The number of replicas confirmed to store the read's result; 0 if read write-back is off. */
   readonly stores: number
   readonly versions: readonly Version[]
 }
@@ -97,7 +97,9 @@ export interface Write extends VersionSummary {
   readonly versions: readonly Version[]
 }
 
-/** The "A" message of the WARS model: acknowledges that a write is on disk. */
+/**
+ * Acknowledges that a write is on disk. This is the "A" message in the WARS (write, ack, read, response) latency model.
+ */
 export interface WriteReply {
   readonly type: 'WriteReply'
   readonly request: number
@@ -114,7 +116,7 @@ export interface Compare {
   readonly hashes: readonly number[]
 }
 
-/** §4.7: the sender's entries in a leaf where the Merkle trees differ. */
+/** Carries the sender's entries for a leaf at which the two Merkle trees differ (§4.7). */
 export interface Exchange {
   readonly type: 'Exchange'
   readonly path: string
@@ -128,7 +130,6 @@ export interface Entry {
   readonly versions: readonly Version[]
 }
 
-/** Messages between nodes, as opposed to client requests and replies. */
 type NodeMessage = Read | ReadReply | Write | WriteReply | Compare | Exchange
 
 export type QuorumMessage = NodeMessage | Get | GetReply | Put | PutReply

@@ -49,7 +49,7 @@ export const replica: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     armExchangeTimer(state, ctx)
-    ctx.sync() // Also sync any writes that no reply is waiting for.
+    ctx.sync() // Persist all remaining writes, even if no reply depends on them.
   },
 
   onTimer(state, timer, ctx) {

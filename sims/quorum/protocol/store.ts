@@ -15,7 +15,6 @@ import {
 } from './state.ts'
 import { hasAll, mergeVersions, NO_VERSIONS, toneOf, type Version } from './versions.ts'
 
-/** The interval between hinted handoff attempts. */
 export const HANDOFF_EVERY_US = 250_000
 
 /** Replies to a read with this node's versions or, on a fallback node, with the hints that it holds for the key. */
@@ -75,7 +74,10 @@ export function store(
   if (after.length > 1) ctx.note('siblings', key, shows, after.length)
 }
 
-/** §4.6: "the replica will have a hint in its metadata that suggests which node was the intended recipient". */
+/**
+ * Stores a write for hinted handoff. Dynamo §4.6: "the replica will have a hint in its metadata that suggests which
+ * node was the intended recipient".
+ */
 export function storeHint(
   state: State,
   owner: NodeId,

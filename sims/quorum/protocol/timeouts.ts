@@ -71,7 +71,6 @@ function serveLocally(state: State, request: Request, ctx: QuorumCtx): void {
     recordReadReply(state, request, ctx.id, readLocally(state, key, ctx), ctx)
 }
 
-/** Whether at least one node has replied to the read or stored the write. */
 function hasAnyReply(request: Request): boolean {
   const { home, standIns } = request.kind === 'put' ? tallyWrites(request) : tallyReads(request)
   return home + standIns > 0

@@ -108,7 +108,7 @@ export function hasAll(
   return others.every((other) => list.some((each) => replaces(each, other, conflicts)))
 }
 
-/** Merges version vectors by taking the maximum for each session. */
+/** Takes the maximum counter for each client session. */
 export function mergeVectors(versions: readonly { readonly seen: VersionVector }[]): VersionVector {
   const seen: Record<string, number> = {}
   for (const version of versions)
@@ -145,7 +145,7 @@ export function resultOf(versions: readonly Version[], conflicts: ConflictMode):
   return values.length === 1 ? values[0]! : values
 }
 
-/** Formats a value: "7", "[eggs milk]". */
+/** Formats a value, such as "7" or "[eggs milk]". */
 export function valueText(value: Json): string {
   return Array.isArray(value) ? `[${value.map(valueText).join(' ')}]` : String(value)
 }

@@ -34,7 +34,6 @@ function hasDivergedAtHeal(story: Story): boolean {
   return ['eggs', 'bread'].every((item) => countCopies(story, row, 'y', [item, 'milk']) > 0)
 }
 
-/** Whether both writes are acknowledged while the network is partitioned. */
 function areBothWritesAcked(story: Story): boolean {
   return (
     ['c1', 'c2'].every(

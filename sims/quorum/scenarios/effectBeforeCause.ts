@@ -10,7 +10,7 @@ const COPIES = ['n1', 'n2', 'n3']
 const answerOf = (story: Story) => operation(story, 'c2', 1)
 const readBack = (story: Story) => operation(story, 'c2', 2)
 
-/** The note at which c2's context read returns x=1, just before it writes x=2. */
+/** The note recorded when c2 reads x=1 to get its causal context, just before it writes x=2. */
 function findOverwriteStart(story: Story): StoryNote<'asked'> | null {
   return firstNoteAt(story, 'asked', 'c2', 0, ({ fields }) => fields.old === '1' && fields.value === '2')
 }

@@ -23,7 +23,6 @@ const FROM_MS = 300
 const EVERY_MS = 80
 const READS = 25
 
-/** Alternating reads by c2 and c3. */
 const backgroundReads: readonly Intervention[] = Array.from({ length: READS }, (_, i) => [
   read(`c2-${i}`, FROM_MS + i * EVERY_MS, 'c2', 'x', { to: 'n2' }),
   read(`c3-${i}`, FROM_MS + 40 + i * EVERY_MS, 'c3', 'x', { to: 'n3' }),

@@ -17,7 +17,7 @@ import { finalValueAt, firstNoteAt, isAwaitingReply, preloadedTopology, valueAtR
 
 const RESTART_US = 600 * MS
 
-/** The note at which n2 sends c2's read to all three replicas while n3 still has the old value. */
+/** Returns the note that n2 sent c2's read to all three replicas while n3 still had the old value. */
 function findReadOfStaleReplica(story: Story): StoryNote<'coordinatesGet'> | null {
   return firstNoteAt(
     story,

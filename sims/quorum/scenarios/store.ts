@@ -65,7 +65,6 @@ export function firstNoteAt<Code extends NoteCode>(
   return story.first(code, (note) => note.node === node && where(note), fromUs)
 }
 
-/** The node's value for a key just after `row`. */
 export function valueAtRow(story: Story, id: string, row: Row, key: string): Json {
   const { disk } = story.node(id, row, 'replica')
   return resultOf(disk.data[key] ?? [], 'siblings')

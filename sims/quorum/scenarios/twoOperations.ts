@@ -23,7 +23,7 @@ const quickRead = (story: Story) => operation(story, 'c1', 0)
 const strongRead = (story: Story) => operation(story, 'c1', 1)
 const lateRead = (story: Story) => operation(story, 'c1', 2)
 
-/** The note at which the partitioned n1 starts c1's read at level QUORUM. */
+/** Finds the event in which the partitioned node n1 starts c1's read at level QUORUM. */
 function findQuorumReadStart(story: Story): StoryNote<'coordinatesGet'> | null {
   return firstNoteAt(
     story,

@@ -1,5 +1,6 @@
-// Reproduces the staleness and latency table of Bailis et al. by running the store with their four production latency
-// fits. A read that begins some time after a write completed is consistent if it returns that write or a newer one.
+// Reproduces the staleness and latency table of Bailis et al. by running the store with the four latency distributions
+// that they fitted to production data. A read that begins some time after a write completed is consistent if it returns
+// that write or a newer one.
 
 import { type NodeId, percentile, type Table, type TableRow } from '../../../src/kit/index.ts'
 import { type LatencyFit, messageLatenciesOf } from '../latencyFits.ts'
@@ -9,8 +10,8 @@ import { type Experiment, measure } from './trials.ts'
 type Profile = LatencyFit | 'wan'
 
 /**
- * A row of the paper's table 4: p99.9 read and write latency, and how long a write takes to become visible to 99.9% of
- * reads.
+ * A row of table 4 in Bailis et al.: p99.9 read and write latency, and how long a write takes to become visible to
+ * 99.9% of reads.
  */
 interface Published {
   readonly r: number

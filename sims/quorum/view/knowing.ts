@@ -1,4 +1,5 @@
-// "See as one node": draws a node's card from its local state. A node cannot know that its copy is stale.
+// Draws a node's card for the "See as one node" view, using only the node's local state. A node cannot know that its
+// copy is stale.
 
 import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { QuorumSystem } from '../system.ts'

@@ -75,7 +75,7 @@ function explainAnswered(request: Request, { r, w, copies }: QuorumSizes): strin
 }
 
 /**
- * Explains why two versions have a surprising order: each side of a partition numbers its writes independently. The
+ * Explains an unexpected last-write-wins result: each side of a partition assigns version numbers independently. The
  * text is shown on the first replica that holds the losing value.
  */
 function explainVersionOrder({ id, disk }: Replica, view: PictureView): string | null {
@@ -110,7 +110,8 @@ function explainUnusedFallback(id: string, view: PictureView): string | null {
     .slice(-RECENT_OPERATIONS)
     .findLast((each) => each.level === undefined && isJustRefused(each, view))
   if (refused === undefined || whenCutOff !== 'refuse') return null
-  // Skip the explanation if there was a recent request at level “any”, because such a request does use a fallback node.
+  // Do not say that the fallback node is unused if there was a recent request at consistency level "any", because such
+  // a request does use it.
   const isRecentAtAny = ({ level, completedUs }: Operation) =>
     level === 'any' && view.nowUs - (completedUs ?? view.nowUs) <= READ_SHOWN_US
   if (view.history.slice(-RECENT_OPERATIONS).some(isRecentAtAny)) return null

@@ -66,7 +66,7 @@ export const notes = {
   'replyIgnored(server)': '{node} ignores a late reply from {server}',
   'orderUnknown(order)': '{node} does not support the command “{order}”',
 
-  // Observer
+  // Notes recorded by the observer
   'truth(key, value)': '{key}={value} is acknowledged: it is now the latest value',
 }
 

@@ -48,7 +48,8 @@ export const deposedLeader: FaultPlan = {
 
 /**
  * Optionally partitions a minority of followers from the leader, either shortly before the main partition or as soon as
- * the leader is elected. Those followers are already free to vote when the main partition begins.
+ * the leader is elected. Having already lost contact with the leader, those followers can grant votes as soon as the
+ * main partition begins.
  */
 function partitionMinorityEarly(dice: RandomSource, target: Target, outage: Outage): readonly Step[] {
   const { leader, others, fromUs, cutUs, healUs } = outage

@@ -35,7 +35,7 @@ export interface Leadership {
   readonly others: readonly NodeId[]
   /** The time by which `leader` should have been elected. */
   readonly fromUs: number
-  /** A unique value for a client to write. `value + 1` is not used by any other write either. */
+  /** A value that no other write uses. `value + 1` is also unused. */
   readonly value: number
 }
 

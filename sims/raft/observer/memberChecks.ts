@@ -82,7 +82,7 @@ export function checkLeavesJoint(
 
 export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory }: RunningServer): void {
   const { transfer, matchIndex } = memory
-  // A transfer without an operator can only have been triggered by a full disk.
+  // If no operator requested this leadership transfer, it must have been triggered by a full disk.
   if (transfer?.isSent === true && transfer.operator === null)
     state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
   // If TimeoutNow was sent to a lagging target, keep `state.handover` unchanged until it has been checked, even if the
@@ -95,8 +95,8 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
 }
 
 /**
- * Checks the outcome of the latest leadership transfer. It is not a violation if a rival times out at the same moment
- * and wins the term.
+ * Checks the outcome of the latest leadership transfer. It is not a violation if another server times out at the same
+ * moment and wins the election.
  */
 export function checkTransfer(state: Truth, world: WorldView, report: Report): void {
   if (state.handover === null) return

@@ -1,5 +1,5 @@
 // Checks the guarantees after every event. Only the node that handled the event is examined, and only if its state
-// changed. The checks have no false positives, because they rely on recorded facts rather than on likelihood.
+// changed. The checks have no false positives, because they use recorded facts rather than heuristics.
 
 import { compactedIndex, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { Disk, Entry } from '../protocol/state.ts'

@@ -21,7 +21,10 @@ interface CommittedEntry {
   readonly entry: Entry
   /** The term of the leader that committed the entry. */
   readonly term: number
-  /** False for internal entries, for requests without a session, and for duplicates of executed requests. */
+  /**
+   * Whether the state machine executes this entry. False for internal entries, for requests without a session, and for
+   * duplicates of executed requests.
+   */
   readonly isExecuted: boolean
   readonly isCopy: boolean
   readonly atUs: number
@@ -44,7 +47,7 @@ export interface ServerMemo {
   leads: boolean
   term: number
   lastApplied: number
-  /** The log's last compacted index and last index. */
+  /** The index of the last compacted entry (`compacted`) and of the last log entry (`length`). */
   compacted: number
   length: number
   last: Entry | null
@@ -58,8 +61,8 @@ export interface ServerMemo {
   /** The server's latest crash. Reset to null once its log changes or its applied index advances. */
   crash: CrashRecord<Entry> | null
   /**
-   * The state at the server's last observed progress: its lastApplied, the lowest nextIndex that the leader has had for
-   * this server, and the number of snapshot keys received.
+   * A snapshot taken when the server last made progress: its lastApplied, the lowest nextIndex that the leader has had
+   * for this server, and the number of snapshot keys received.
    */
   progress: {
     readonly lastApplied: number
@@ -100,7 +103,7 @@ export interface Truth {
   clients: (ClientMemo | null)[]
   /** The leader of each term, keyed as "t3" for term 3. */
   leaders: Record<string, NodeId>
-  /** Both arrays are indexed by log index - 1. */
+  /** `seen` and `committed` are both indexed by log index - 1. */
   seen: SeenEntry[]
   committed: CommittedEntry[]
   /**
@@ -181,7 +184,7 @@ export function freshServerMemo(configuration: Configuration): ServerMemo {
   }
 }
 
-/** Looks up a key's log index in `latest` or `told`; 0 if there is none. */
+/** Returns the log index that `record` holds for a key, or 0 if there is none. */
 export function indexForKey(record: Readonly<Record<string, number>>, key: string): number {
   return Object.hasOwn(record, key) ? record[key]! : 0
 }

@@ -40,7 +40,7 @@ export interface ClientMemory extends RequesterMemory<Task> {
    * first.
    */
   session: string | null
-  /** True while an explicit `register` order is in progress, with no operation pending. */
+  /** True while an explicit `register` command is in progress, with no operation pending. */
   isRegistering: boolean
   /** The session of the latest command that received a reply. */
   finishedSession: string

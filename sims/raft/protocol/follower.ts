@@ -27,7 +27,10 @@ export function onAppendEntries(state: State, from: NodeId, m: AppendEntries, ct
   })
 }
 
-/** The consistency check: "contains an entry at prevLogIndex whose term matches prevLogTerm". */
+/**
+ * The AppendEntries consistency check: whether the log "contains an entry at prevLogIndex whose term matches
+ * prevLogTerm".
+ */
 function isConsistent(state: State, m: AppendEntries, ctx: RaftCtx): boolean {
   const { disk } = state
   // Compacted entries were committed, so they match the entries in every leader's log.

@@ -40,12 +40,15 @@ export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, 
   }
 }
 
-/** Called after every event on a server with pending follower reads. */
+/** Advances the pending follower reads. Called after every event on a server that has any. */
 export function advanceFollowerReads(state: State, ctx: RaftCtx): void {
   state.memory.followerReads = state.memory.followerReads.filter((read) => !advance(state, read, ctx))
 }
 
-/** Returns true if the read is no longer pending as a follower read. */
+/**
+ * Advances a pending follower read. Returns true if the read was answered, or was passed to the leader's read path
+ * because this server is now the leader.
+ */
 function advance(state: State, read: FollowerRead, ctx: RaftCtx): boolean {
   const { disk, memory } = state
   const { client, sequenceNum, key, readIndex } = read

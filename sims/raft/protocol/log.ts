@@ -5,7 +5,6 @@ import type { Disk, Entry, RaftCtx } from './state.ts'
 
 export type Log = Pick<Disk, 'log' | 'compacted'>
 
-/** The index of the last compacted entry, or 0 if there is none. */
 export function compactedIndex({ compacted }: Log): number {
   return compacted === undefined ? 0 : compacted.index
 }
@@ -33,7 +32,6 @@ export function entryAt(disk: Log, index: number): Entry {
 
 export const NO_ENTRIES: readonly Entry[] = Object.freeze([])
 
-/** Up to `most` entries, starting at `index`. */
 export function entriesFrom(disk: Log, index: number, most: number): readonly Entry[] {
   const from = index - compactedIndex(disk) - 1
   return from >= disk.log.length ? NO_ENTRIES : disk.log.slice(from, from + most)

@@ -71,7 +71,7 @@ export interface AppendEntriesReply {
   readonly round: number
 }
 
-/** Figure 13: one chunk of a snapshot. `offset` is measured in keys, not bytes. */
+/** One chunk of a snapshot (Raft paper, Figure 13). `offset` is measured in keys, not bytes. */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot'
   readonly term: number

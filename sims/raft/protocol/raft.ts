@@ -247,8 +247,8 @@ function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage)
 }
 
 /**
- * Called on a message with a stale term. If the sender is a leader, rejecting the message will depose that leader. This
- * case is recorded as a disruption if this server's higher term came from a removed server.
+ * Detects disruption by a removed server. Called on a message with a stale term: if the sender is a leader, rejecting
+ * the message will depose it. That counts as a disruption if this server got its higher term from a removed server.
  */
 function detectDisruption({ memory }: State, { type }: ServerMessage): void {
   if ((type !== 'AppendEntries' && type !== 'InstallSnapshot') || memory.termFrom === null) return

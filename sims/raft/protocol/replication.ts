@@ -178,8 +178,8 @@ export function countsItselfRemoved({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * The members that count toward a commit. With `removedCountsItself`, the removed leader takes the place of the slowest
- * voter.
+ * The members that count toward a commit. If the `removedCountsItself` bug is enabled, a removed leader counts in place
+ * of the slowest voter.
  */
 function countedMembers(state: State, ctx: RaftCtx): Members {
   const { configuration, matchIndex } = state.memory

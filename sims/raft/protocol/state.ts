@@ -10,7 +10,10 @@ import type { InstallSnapshot } from './messages.ts'
 export interface Command {
   readonly op: 'noop' | 'configure' | 'register' | 'write' | 'cas' | 'append'
   readonly key: string
-  /** For configure: the members. For register: the session's idle timeout in µs. */
+  /**
+   * The command's argument. For `configure`, it is the member list. For `register`, it is the session's idle timeout in
+   * µs.
+   */
   readonly value: Json
   /** For cas: the expected current value. */
   readonly expect: Json
@@ -21,11 +24,11 @@ export interface Command {
    * §6.3).
    */
   readonly timeUs?: number
-  /** For noop: identifies the transfer request that led to this leader's election. */
+  /** For a new leader's no-op: identifies the leadership transfer request that led to its election. */
   readonly $meta?: TransferIds
 }
 
-/** §8: the entry that a leader appends at the start of its term. */
+/** The no-op entry that a leader appends at the start of its term (Raft paper §8). */
 export const NOOP: Command = { op: 'noop', key: '', value: null, expect: null, clientId: '', sequenceNum: 0 }
 
 /** One log entry: a command and the term in which a leader received it. Immutable. */
@@ -47,7 +50,7 @@ export type Members = {
   readonly learners: readonly NodeId[]
 }
 
-/** A membership and the index of its log entry; 0 for the initial configuration. */
+/** A membership and the index of the log entry that holds it. The index is 0 for the initial configuration. */
 export type Configuration = Members & { readonly index: number }
 
 /** §7: the state after applying all entries up to `lastIndex`. Immutable. */
@@ -121,7 +124,6 @@ export interface Operator {
   readonly sequenceNum: number
 }
 
-/** A membership change in progress. */
 export interface Change extends Operator {
   readonly goal: Members
   readonly isJoint: boolean
@@ -130,7 +132,7 @@ export interface Change extends Operator {
     /** The catch-up round ends when the new servers have the entry at this index. */
     readonly lastIndex: number
     readonly beganUs: number
-    /** The replication progress of the new servers, and when it last changed. */
+    /** `position` summarizes the new servers' replication progress, and `movedUs` is when it last changed. */
     readonly position: string
     readonly movedUs: number
   } | null
@@ -177,11 +179,13 @@ export interface Memory {
   followerReads: FollowerRead[]
 
   // Volatile state on candidates
-  /** Vote replies so far: true if granted, false if refused. */
+  /** Vote replies so far: true if the vote was granted, false if it was denied. */
   votes: Record<NodeId, boolean>
   /** True if this election was started by a leadership transfer. */
   isSuccessor: boolean
-  /** The transfer request to record in the log if this candidate wins. */
+  /**
+   * Identifies the leadership transfer that started this election. It is recorded in the log if this candidate wins.
+   */
   transferRequest: TransferIds | null
 
   // Volatile state on leaders, reinitialized after each election

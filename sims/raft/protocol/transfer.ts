@@ -56,7 +56,7 @@ function beginTransfer(state: State, target: NodeId, operator: Operator | null, 
   if (lacks > 0 && ctx.broken.transfersEarly !== true) sendTo(state, target, ctx)
 }
 
-/** Called after every event on a leader with a transfer in progress. */
+/** Advances a leadership transfer. Called after every event on the leader while the transfer is in progress. */
 export function advanceTransfer(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const { transfer } = memory

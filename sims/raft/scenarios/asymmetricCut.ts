@@ -13,7 +13,7 @@ const OPENS_US = 290 * MS
 const OTHERS = ['n1', 'n2', 'n3', 'n4']
 
 const electionsAfterCut = (story: Story) => story.count('elected', ({ atUs }) => atUs > CUT_US)
-/** The notes at which a leader steps down because of a higher term that originated at n5. */
+/** Finds each time that a leader steps down because of a higher term that originated at n5. */
 const depositions = (story: Story) =>
   story.notes
     .filter((note) => note.code === 'steppedDown')

@@ -6,7 +6,7 @@ import type { Scenario, Story, StoryNote } from '../system.ts'
 import { diskWith, isServer, termsOf, timeout, violates } from './cluster.ts'
 import { tally } from './measures.ts'
 
-/** The leader's log, and the figure's followers (a) to (f). */
+/** The term of each log entry in Figure 7 of the Raft paper: the leader first, then followers (a) to (f). */
 const LOGS: Readonly<Record<string, readonly number[]>> = {
   n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
   n2: [1, 1, 1, 4, 4, 5, 5, 6, 6],

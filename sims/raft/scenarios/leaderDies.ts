@@ -14,7 +14,7 @@ const INITIAL_DISK = {
 const CRASH_US = 418 * MS
 const isX7 = (value: unknown) => value === 7
 
-/** The note at which a leader appends the write while its client is still waiting. */
+/** Finds the note that records a leader appending c1's first write while c1 is still waiting for the reply. */
 function firstWrite(story: Story): StoryNote<'proposed'> | null {
   return story.first('proposed', ({ row }) => isWaiting(operation(story, 'c1', 0), row))
 }

@@ -36,7 +36,10 @@ export function followsQuorumRules(story: Story): boolean {
   return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
 }
 
-/** The note at which a leader appends the configuration with these members, written as "n1, n2". */
+/**
+ * Finds the note that records a leader appending a configuration with these members. Member lists have the form "n1,
+ * n2".
+ */
 export function findConfiguration(
   story: Story,
   voters: string,

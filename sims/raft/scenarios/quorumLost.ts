@@ -10,7 +10,7 @@ const LAST_CRASH_US = 900 * MS
 const RESTART_US = 2_500 * MS
 const OPENS_US = 290 * MS
 
-/** The note at which a client's operation completes with this value, if that happens before `beforeUs`. */
+/** Finds the note that records a client operation completing with this value before `beforeUs`, or returns null. */
 function answerTo(story: Story, value: number, beforeUs: number): StoryNote<'completed'> | null {
   return story.first('completed', ({ atUs, fields }) => fields.value === value && atUs < beforeUs)
 }

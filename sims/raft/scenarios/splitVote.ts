@@ -21,7 +21,10 @@ function isFollowedByAll(story: Story, row: Row): boolean {
   )
 }
 
-/** The note at which all four remaining servers are candidates in the same term after the crash, or null. */
+/**
+ * Finds the event after the crash at which the last of the four remaining servers becomes a candidate in the same term.
+ * Null if there is none.
+ */
 function fourthCandidate(story: Story): StoryNote<'candidate'> | null {
   const first = story.first('candidate', undefined, CRASH_US)
   if (first === null) return null

@@ -12,7 +12,7 @@ const OPENS_US = 290 * MS
 
 const gaveUp = (story: Story) => story.first('gaveUp', undefined, CUT_US)
 
-/** Whether PreVote is on, and n1 remains the leader until the end without committing anything after the partition. */
+/** True if PreVote is on and n1 remains the leader until the end, but commits nothing after the partition. */
 function isStuck(story: Story): boolean {
   return (
     story.count('elected') === 1 &&

@@ -77,7 +77,9 @@ export function explainUnappliedLog({ id }: RunningServer, { nodes, truth }: Pic
     : null
 }
 
-/** Explains a write that was sent to a crashed leader before a new one was elected. */
+/**
+ * Explains why a write has no reply: it was sent to a leader that had already crashed, before a new leader was elected.
+ */
 export function explainUnreceivedWrite({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
   if (!memory?.task || memory.task.op === 'read' || memory.isBackingOff) return null
   const { server, operation } = memory

@@ -173,7 +173,6 @@ function arrivalOfReply(m: AppendEntriesReply, from: NodeId, to: NodeId): string
   return `${from} acknowledges ${to}’s entries up to ${m.matchIndex} in term ${m.term}`
 }
 
-/** The label of a client request in a history. */
 export function requestLabel(op: ClientRequest['op'] | 'read', key: string, value: unknown): string {
   if (op === 'register') return 'new session'
   if (op === 'read') return `read ${key}`

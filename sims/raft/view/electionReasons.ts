@@ -1,4 +1,4 @@
-// Explains why no election starts, why none succeeds, and why a failover lost no writes.
+// Explains why no election is starting, why elections keep failing, and why a failover lost no writes.
 
 import { haltText, isCut, isDisconnected, listNodes } from '../../../src/kit/index.ts'
 import { isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'

@@ -3,7 +3,7 @@
 import type { Operation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/state.ts'
 
-/** "x=7", "read x" */
+/** Formats an operation, such as "x=7" or "read x". */
 export function operationLabel({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
   if (f === 'read') return `read ${key}`
   if (f === 'cas') return `${key}: ${(value as readonly unknown[]).map(String).join('→')}`

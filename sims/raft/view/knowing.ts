@@ -44,7 +44,7 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
   }
 }
 
-// Other nodes.
+// What the node can infer about other nodes.
 
 /**
  * Infers the sender's role from its message. Messages do not reveal whether the sender is a non-voter, so voter status
@@ -203,7 +203,7 @@ function agrees(own: Disk, index: number, term: number): boolean {
   return index === 0 || (index <= lastLogIndex(own) && termAt(own, index) === term)
 }
 
-// Requests.
+// Client requests that the node has seen.
 
 /**
  * Lists the client requests that this server received, and the server's replies. Each request's duration is measured

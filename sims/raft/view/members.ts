@@ -96,12 +96,12 @@ export function halvesOf(members: Members, broken: Broken): readonly Half[] {
     : [half('', members.voters)]
 }
 
-/** "2 of n1 n2 n3" */
+/** Formats a quorum requirement, such as "2 of n1 n2 n3". */
 export function halfText({ needed, voters }: Half): string {
   return `${needed} of ${voters.join(' ')}`
 }
 
-/** "majority: 2 of n1 n4 n5 and 2 of n1 n2 n3; learners: n6" */
+/** Formats a configuration's quorum and learners, such as "majority: 2 of n1 n4 n5 and 2 of n1 n2 n3; learners: n6". */
 export function membersText(members: Members, broken: Broken): string {
   const learners = members.learners.length === 0 ? '' : `; learners: ${members.learners.join(' ')}`
   return `majority: ${halvesOf(members, broken).map(halfText).join(' and ')}${learners}`

@@ -34,7 +34,8 @@ function snapshotMetrics({ nodes, settings }: PictureView, noted: NotesByCode): 
 
 function readMetrics({ history, nowUs, settings }: PictureView, noted: NotesByCode): readonly Metric[] {
   const [atFollowers, isBatched] = [settings.reads === 'follower', settings.batchReads === true]
-  // With a read-heavy workload, also report latency for plain reads, as a baseline.
+  // Report read latency if follower reads or batching are on. Otherwise report it only for a read-heavy workload, as a
+  // baseline.
   if (!atFollowers && !isBatched && Number(settings.workloadReads) <= 0.5) return []
   const reads = responseTimesOf(
     history.filter(({ f }) => f === 'read'),

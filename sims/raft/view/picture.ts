@@ -52,7 +52,7 @@ export function picture(view: PictureView) {
   }
 }
 
-// Clients.
+// Client cards.
 
 function drawClient({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT

@@ -20,9 +20,12 @@ export interface RoleTransition<End = ChartRole> {
   readonly from: End
   readonly to: End
   readonly event: string
-  /** Null hides the arrow. Used for crashes, because an arrow from every state adds no information. */
+  /**
+   * The arrow's label, or null to hide the arrow. Crash arrows are hidden, because an arrow from every state adds no
+   * information.
+   */
   readonly label: string | null
-  /** The arrow is drawn only if this condition applies to the run. */
+  /** If set, the transition's arrow is drawn only in runs where this option applies. */
   readonly only?: 'noPreVote' | 'checkQuorum' | 'transfer'
 }
 

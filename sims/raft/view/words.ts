@@ -8,7 +8,7 @@ import { operationNotes, operationReasons, operationRules } from './operationWor
 export const notes = {
   ...operationNotes,
 
-  // Elections
+  // Text templates for elections.
   'preCandidate(term, why, elapsedUs?)':
     '{why:reason}, so it first asks whether it could win an election in term {term}',
   'candidate(term, why, elapsedUs?)': '{why:reason}, so it becomes a candidate in term {term}',
@@ -63,7 +63,7 @@ export const notes = {
   'applied(index, key, value, op)': '{node} applies entry {index}: {op:reason}',
   'appliedMany(index, lastIndex)': '{node} applies entries {index} to {lastIndex}',
 
-  // Client requests on servers
+  // How servers handle client requests.
   'duplicateSkipped(index, client, sequenceNum)':
     'Entry {index} duplicates request {sequenceNum} of {client}, which {node} has executed, so it is not applied again',
   'duplicateRequest(client, sequenceNum, why)':

@@ -81,7 +81,7 @@ function onEnded(
 ): void {
   const operation = world.history[memory.finished]!
   if (operation.outcome !== 'ok') return
-  // A reply that arrives after the partition heals does not count for either side.
+  // A reply that arrives after the partition heals is not counted as served on either side of the partition.
   if (memo.side !== null && sideOf(world, client) === memo.side) truth[memo.side].answered++
   if (operation.f === 'read') judgeRead(truth, world, operation, memory, memo, report)
   else onAcknowledged(truth, world, operation, memory, report)
@@ -168,7 +168,6 @@ interface Behind {
   readonly seen: number
 }
 
-/** Counts the versions numbered in (after, upTo] that are not lost. */
 function versionsBetween(truth: Truth, key: string, after: number, upTo: number): number {
   if (upTo <= after) return 0
   return versionsOf(truth, key)

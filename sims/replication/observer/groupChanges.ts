@@ -1,11 +1,11 @@
-// Records what triggered each removal and failover, because the failover manager forgets the trigger as soon as it
-// announces the new group.
+// Records what triggered each failover or removal of a replica, because the failover manager forgets the trigger as
+// soon as it announces the new group.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { currentOf } from '../protocol/master.ts'
 import type { MasterDisk, MasterMemory } from '../protocol/masterState.ts'
 
-/** The start of a configuration change. */
+/** Records when and why a configuration change started. */
 export interface Trigger {
   readonly epoch: number
   readonly why: string
@@ -13,14 +13,14 @@ export interface Trigger {
   /** The members before the change, starting with the primary. */
   readonly members: readonly NodeId[]
   readonly isChain: boolean
-  /** Members that were reported for missing acks. */
+  /** The members that were reported as failing to acknowledge entries. */
   readonly leaving: readonly NodeId[]
   /** The change ended in a forced promotion. */
   readonly isForced?: true
 }
 
 export interface GroupChanges {
-  /** The trigger of the change in progress. */
+  /** What triggered the configuration change in progress. */
   trigger: Trigger | null
   /** Maps each replica to the trigger of its latest removal. */
   removals: Record<NodeId, Trigger>

@@ -85,7 +85,7 @@ function isSame(a: Entry, b: Entry): boolean {
 
 // Writes taking effect.
 
-/** Records the writes that an isolated replica accepted. They take effect immediately. */
+/** Records the writes that a replica accepted while it was partitioned. They take effect immediately. */
 function watchIsolatedWrites(
   truth: Truth,
   world: WorldView,
@@ -189,12 +189,12 @@ function checkOnce(
     if (entry === undefined) return
     const known = truth.writes[idOf(entry)]
     const isFirst = known === undefined || known.isLost || known.index === 0 || known.index === index
-    // Skip the entry if it is the first occurrence in this log. The original may exist only in another replica's
-    // diverged log.
+    // A retried write is a duplicate only if it also appears earlier in this log. Its first copy may exist only in
+    // another replica's diverged log.
     if (isFirst || disk.log.findIndex((each) => idOf(each) === known.id) === index - 1) continue
     const isExecuted = memory.machine.sessions[entry.clientId]?.index === index
-    // A later entry in the same batch may have overwritten the client's session and hidden that this duplicate was
-    // executed. So a duplicate always counts as executed if the `noDedup` bug is enabled.
+    // A later entry in the same batch can overwrite the client's session record, which hides that this duplicate was
+    // executed. So if the `noDedup` bug is enabled, always count a duplicate as executed.
     if (isExecuted || world.broken?.noDedup === true) markDuplicate(truth, world, known.id)
     if (isExecuted && whyNotExactlyOnce(settingsInEffect(truth, world)) === null)
       report.violate('exactlyOnce', id, entry.clientId, entry.sequenceNum, index)
@@ -226,7 +226,7 @@ function watchPrimaryChange(
 
 /**
  * Marks writes as lost if they took effect but did not survive the change of primary. A write survives if it is in the
- * new primary's log, or is still held by the isolated replica that accepted it.
+ * new primary's log, or is still held by the replica that accepted it during a partition.
  */
 function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, report: Report): void {
   const there = survivingWrites(world, [chief.disk.log])

@@ -5,7 +5,10 @@ import { type Entry, epochAt } from '../protocol/log.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import type { ReplicaMemo, Truth } from './truth.ts'
 
-/** Records what the replica had when it crashed. Must run before the memo is updated for this event. */
+/**
+ * Records the replica's last log entry and applied index when it crashes. Must run before `memo` is updated for this
+ * event.
+ */
 export function trackCrash(memo: ReplicaMemo, { up, disk, memory }: NodeView<'replica'>): void {
   const { applied, lastIndex, lastEntry } = memo
   // An epoch of 0 means that the disk was wiped. The replica lost all entries, synced or not, so no crash record is

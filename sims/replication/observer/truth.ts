@@ -24,7 +24,7 @@ export interface WriteRecord {
   readonly isAcknowledged: boolean
   /** The write was acknowledged while the settings guaranteed durability. */
   readonly isSafe: boolean
-  /** The current primary does not have the write. */
+  /** True if the write is missing from the current primary. */
   readonly isLost: boolean
   /** Conflict resolution discarded the write. */
   readonly isDropped: boolean
@@ -48,7 +48,7 @@ export interface ReplicaMemo {
   matched: number
   answers: number
   alone: number
-  /** The number of writes accepted while isolated that have not been handed over yet. */
+  /** The number of writes that the replica accepted while partitioned and has not yet handed over to the primary. */
   held: number
   isInCharge: boolean
   lastIndex: number
@@ -96,8 +96,7 @@ interface Tally {
 
 export interface Truth {
   /**
-   * The observer's memo for each replica and each client, by node index. An entry is null if the node at that index is
-   * of another kind.
+   * The observer's record of each replica and each client, by node index. The entry is null for other kinds of node.
    */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
@@ -127,7 +126,7 @@ export interface Truth {
   wrong: WrongOperation[]
   /** Maps the id of each duplicated write to the event that applied it a second time. */
   duplicates: Record<string, EventRef>
-  /** Some replica has accepted a write while it was cut off. */
+  /** True once any replica has accepted a write while partitioned. */
   hasWrittenAlone: boolean
   reads: number
   reached: Tally
@@ -135,8 +134,8 @@ export interface Truth {
 }
 
 /**
- * The settings to use when checking guarantees. Once an isolated replica has accepted a write, the run is checked as if
- * `whenCutOff` were 'answer'.
+ * The settings to use when checking guarantees. Once a partitioned replica has accepted a write, the run is checked as
+ * if it were in AP mode (`whenCutOff` is 'answer').
  */
 export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): ReplicationSettings {
   return hasWrittenAlone && settings.whenCutOff !== 'answer'
@@ -224,7 +223,7 @@ export function latestVersion(truth: Truth, key: string, upTo = Number.MAX_SAFE_
   )
 }
 
-/** The number of the latest surviving version that any client has seen. */
+/** Returns the highest version number of the key that any client has seen, ignoring lost writes. */
 export function latestSeenVersionNumber(truth: Truth, key: string): number {
   const isTold = ({ id }: Version) => (truth.writes[id]?.toldUs ?? -1) >= 0 && !isLost(truth, id)
   return versionsOf(truth, key).findLastIndex(isTold) + 1
@@ -242,7 +241,6 @@ export function noteTrueValue(key: string, value: Json, report: Report): void {
   else report.note('truth', key, displayValue(value))
 }
 
-/** Updates or creates the record of a write, and returns it. */
 export function updateWriteRecord(truth: Truth, id: string, change: Partial<WriteRecord>): WriteRecord {
   const known = truth.writes[id] ?? UNKNOWN
   const next = Object.freeze({ id, ...known, ...change })

@@ -64,7 +64,7 @@ function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, 
   replyToWriter(state, entry, index, ctx)
 }
 
-// Replies.
+// Replying to clients.
 
 /**
  * Replies to the client whose write was just applied. A primary replies to its waiting clients; in a chain, the tail
@@ -81,7 +81,10 @@ function replyToWriter(state: State, entry: Entry, index: number, ctx: ReplicaCt
   if (isOwed && isReader(state, ctx.id)) acknowledgeWrite(state, entry.client, entry, index, ctx)
 }
 
-/** Acknowledges a write only if this replica may act for the group. Otherwise the client has to retry. */
+/**
+ * Acknowledges a write only if this replica still has the authority to serve clients (see `mayAct`). Otherwise the
+ * client has to retry.
+ */
 export function acknowledgeWrite(
   state: State,
   to: NodeId,
@@ -128,7 +131,10 @@ export function replyFromLocalState(
   ctx.send(to, { type: 'Reply', sequenceNum, status: 'OK', response: value, version, index, hint: null })
 }
 
-/** A key's value and version on this replica, including its isolated writes. */
+/**
+ * Returns a key's value and version on this replica, including any unreplicated writes that it accepted while
+ * partitioned.
+ */
 export function localValueOf({ disk, memory }: Pick<State, 'disk' | 'memory'>, key: string) {
   const cell = cellOf(memory.machine, key)
   let value: Json = cell?.value ?? null

@@ -32,13 +32,15 @@ interface Task {
 export interface ClientMemory extends RequesterMemory<Task> {
   /** The consistency level of the current operation. */
   level: Level
-  /** The id of the write that the latest reply acknowledged or, for a read, whose value it returned. */
+  /**
+   * The id of the write that the latest reply refers to: the write that was acknowledged, or the write whose value was
+   * read.
+   */
   finishedVersion: string
   /** The client's current guess at which replica serves writes (`writer`) and which serves reads (`reader`). */
   writer: NodeId
   reader: NodeId
   followed: number
-  /** True if some replica has refused the current operation. */
   isRefused: boolean
   /** The session token: the highest applied log index in any reply so far. */
   seen: number

@@ -1,6 +1,6 @@
-// Pure functions that resolve a key written on both sides of a partition, given the policy, the log and a replica's
-// isolated writes. The policies are last write wins (Thomas's rule, RFC 677, 1975), keeping both values as siblings
-// (Dynamo, SOSP 2007, §4.4), and an application-level merge (Dynamo's shopping cart).
+// Pure functions that resolve a key written on both sides of a partition, given the policy, the log and the writes that
+// a replica accepted while partitioned. The policies are last write wins (Thomas's rule, RFC 677, 1975), keeping both
+// values as siblings (Dynamo, SOSP 2007, §4.4), and an application-level merge (Dynamo's shopping cart).
 
 import type { Json } from '../../../src/kit/index.ts'
 import type { ReplicationSettings } from '../settings.ts'
@@ -8,7 +8,10 @@ import { type Entry, idOf } from './log.ts'
 import { isSiblings } from './machine.ts'
 import type { HandedWrite } from './messages.ts'
 
-/** The log's side of a conflict: the writes to a key that the partitioned replica had not seen. */
+/**
+ * The writes to a key that are in the shared log, but that the partitioned replica had not seen when it wrote the same
+ * key.
+ */
 export interface ConflictingWrites {
   readonly value: Json
   readonly stampUs: number
@@ -23,8 +26,8 @@ export interface Resolution {
 }
 
 /**
- * Finds the writes to the key that came from other sources and were logged after index `mine.after`. Returns null if
- * there are none, which means that there is no conflict.
+ * Finds the writes that conflict with `mine`, a write that a replica accepted while partitioned. These are writes to
+ * the same key from other sources, logged after index `mine.after`. Returns null if there are none.
  */
 export function findConflictingWrites(
   log: readonly Entry[],

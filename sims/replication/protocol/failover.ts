@@ -23,14 +23,14 @@ export function fenceRepliesNeeded({ members, acks }: Configuration): number {
   return acks === 0 ? 1 : Math.max(1, members.length - acks)
 }
 
-/** The members of the configuration that replied to the fence, in order of reply. */
+/** The members of the configuration that replied to the fencing request, in the order in which they replied. */
 export function fencedMembers({ members }: Configuration, fenced: Fenced): readonly NodeId[] {
   return Object.keys(fenced).filter((id) => members.includes(id))
 }
 
 /**
- * Counts the members' replies to the fence. A member with a wiped disk is counted only after all members have replied,
- * because at that point waiting longer cannot find a better log.
+ * Counts the members that have replied to the fencing request. A member with a wiped disk counts only once all members
+ * have replied, because waiting longer then cannot find a better log.
  */
 export function countFenceReplies(base: Configuration, fenced: Fenced): number {
   const answered = fencedMembers(base, fenced)
@@ -39,8 +39,8 @@ export function countFenceReplies(base: Configuration, fenced: Fenced): number {
 }
 
 /**
- * The fenced members that may become primary. A wiped member is eligible only if its log is now ahead of every intact
- * member's.
+ * Returns the members that replied to the fence and may become primary. A member that lost its disk is eligible only if
+ * its log is now ahead of every intact member's.
  */
 export function candidates(base: Configuration, fenced: Fenced): readonly NodeId[] {
   const answered = fencedMembers(base, fenced)
@@ -51,8 +51,8 @@ export function candidates(base: Configuration, fenced: Fenced): readonly NodeId
 }
 
 /**
- * Whether the current primary can remain primary. The primary stores every write before acknowledging the write, so a
- * primary with an intact disk needs only enough backups.
+ * Whether the current primary can remain primary. A primary stores every write before acknowledging it, so if its disk
+ * is intact, it can stay as long as enough backups have replied.
  */
 export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
   const primary = base.members[0]!
@@ -69,8 +69,8 @@ export interface Choice {
   /** The replica that the operator asked to promote, or null. */
   readonly wanted: NodeId | null
   /**
-   * The rule that is deliberately broken, if any. 'most' promotes the replica that is furthest behind; 'enough'
-   * promotes the first to reply.
+   * The deliberately injected failover bug, if any. With 'most', the replica that is furthest behind is promoted. With
+   * 'enough', the first replica to reply is promoted.
    */
   readonly leftOut: 'most' | 'enough' | null
 }

@@ -1,7 +1,8 @@
-// Isolated writes. If the settings allow it, a partitioned replica accepts writes without replicating them, and stores
-// them separately from the shared log. After reconnecting, the replica sends the primary its final value for each key
-// (the handover). The primary appends these writes to the log, applying the conflict policy to keys that were written
-// on both sides. The replica retains the writes until the primary confirms that they are committed.
+// Handles writes on an isolated replica. If the settings allow it, a partitioned replica accepts writes without
+// replicating them, and stores them separately from the shared log. After reconnecting, the replica sends the primary
+// its final value for each key (the handover). The primary appends these writes to the log, applying the conflict
+// policy to keys that were written on both sides. The replica retains the writes until the primary confirms that they
+// are committed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { localValueOf } from './apply.ts'
@@ -65,11 +66,11 @@ export function acceptWaitingWritesLocally(state: State, ctx: ReplicaCtx): void 
   memory.waiting = memory.waiting.filter(({ level }) => level !== 'available')
 }
 
-// Handover after reconnecting.
+// Sending the writes accepted during a partition to the primary, after reconnecting.
 
 /**
- * Called on every heartbeat until the handover is complete. Sends the isolated writes to the primary or, if this
- * replica is the primary, appends them to the log.
+ * Hands over the writes that this replica accepted while partitioned: sends them to the primary or, if this replica is
+ * the primary, appends them to the log. Called on every heartbeat until the handover is complete.
  */
 export function handOver(state: State, ctx: ReplicaCtx): void {
   const { disk, memory } = state
@@ -86,8 +87,8 @@ export function handOver(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Collapses the isolated writes to one item per key, holding the key's final value. The items are ordered by each key's
- * last write.
+ * Coalesces the writes accepted during a partition into one item per key, holding the key's final value. The items are
+ * ordered by each key's last write.
  */
 function handedWrites({ disk: { alone } }: State): readonly HandedWrite[] {
   const keys = [...new Set(alone.map(({ key }) => key))]
@@ -118,7 +119,10 @@ export function onHandover(state: State, from: NodeId, m: Handover, ctx: Replica
   ctx.send(from, { type: 'HandedOver', upTo: lastWriteNumber(m.writes) })
 }
 
-/** Appends the handed-over writes that are not in the log yet. Returns true once all of them are committed. */
+/**
+ * Appends the writes that a replica accepted while partitioned, unless they are already in the log. Returns true once
+ * all of them are committed.
+ */
 function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], ctx: ReplicaCtx): boolean {
   const { memory } = state
   const done = memory.machine.sessions[sessionOf(from)]?.sequenceNum ?? 0
@@ -132,7 +136,7 @@ function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], c
   return done >= lastWriteNumber(writes)
 }
 
-/** The session id under which a replica's isolated writes are logged. */
+/** The session id under which to log the writes that a replica accepted while partitioned. */
 export function sessionOf(replica: NodeId): string {
   return `${replica}!`
 }

@@ -2,15 +2,15 @@
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 
-/** A write, with the epoch in which it was accepted. Frozen. */
+/** An immutable log entry: a write, and the epoch in which it was accepted. */
 export interface Entry {
   readonly epoch: number
   readonly op: 'write' | 'append' | 'wipe' | 'snapshot' | 'restore' | 'resolve'
   readonly key: string
   readonly value: Json
   /**
-   * Together with `sequenceNum`, identifies the write. If an isolated replica accepted the write, this field holds the
-   * replica's id instead of the client's id.
+   * Together with `sequenceNum`, identifies the write. If a partitioned replica accepted the write, this field holds
+   * the replica's id instead of the client's id.
    */
   readonly clientId: string
   readonly sequenceNum: number

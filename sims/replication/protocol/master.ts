@@ -78,8 +78,8 @@ export function currentOf({ base, pending }: MasterDisk): Configuration | null {
 }
 
 /**
- * The configuration whose members count toward the fence quorum. Until the first configuration is active, all replicas
- * count as members.
+ * Returns the configuration whose members count toward the quorum of Fence acknowledgements. Until the first
+ * configuration is active, all replicas count as members.
  */
 function baseOf({ base }: MasterDisk, ctx: MasterCtx): Configuration {
   if (base !== null) return base
@@ -131,9 +131,9 @@ function watchPending(state: State, pending: Configuration, ctx: MasterCtx): voi
 }
 
 /**
- * Resets the deadline backoff, but only if the group that became ready is at least as large as the one that timed out.
- * When adding a replica times out, the change is rolled back and retried, and the retry still needs the longer
- * deadline.
+ * Resets the backoff of the deadline for a new group to become ready, but only if this group is at least as large as
+ * the one that timed out. If adding a replica times out, the master rolls back to the smaller group and retries, and
+ * the retry still needs the longer deadline.
  */
 function resetBackoff({ memory }: State, ready: Configuration): void {
   memory.unreachable = []
@@ -237,7 +237,6 @@ function viewFor(state: State, current: Configuration, sentUs: number, ctx: Mast
   return { type: 'View', ...current, isActive, spares, sentUs }
 }
 
-/** Makes the pending configuration the active one and announces it. */
 function activateConfiguration(state: State, pending: Configuration, ctx: MasterCtx): void {
   ctx.write('base', pending)
   if (state.disk.isRecovering) ctx.write('isRecovering', false)
@@ -277,8 +276,8 @@ function fenceOthers({ disk, memory }: State, ctx: MasterCtx): void {
 }
 
 /**
- * Records a report in the current epoch as the reply to the fence. A replica that reports an older epoch is fenced
- * again at the next tick.
+ * Records a replica's report as its acknowledgement of the current epoch's Fence message. A replica that reports an
+ * older epoch is sent another Fence at the next tick.
  */
 function onFenceReply(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
   const { change } = state.memory
@@ -354,8 +353,8 @@ function appoint(state: State, next: Configuration, ctx: MasterCtx): void {
 }
 
 /**
- * How long the master waits for further fence replies beyond the required number, measured from the start of the
- * change.
+ * How long the master waits for more fencing replies than the required minimum, measured from the start of the
+ * configuration change.
  */
 const GATHER_US = 100_000
 

@@ -16,12 +16,12 @@ export interface MasterDisk {
   readonly pending: Configuration | null
   /**
    * True if the master has lost its configuration. Any replica may then hold the only copy of a write, so all replicas
-   * must reply to the fence.
+   * must acknowledge the Fence message.
    */
   readonly isRecovering?: boolean
 }
 
-/** A configuration change in progress. The fence for `disk.epoch` has been sent. */
+/** A configuration change in progress. The Fence message for `disk.epoch` has already been sent. */
 export interface Change {
   readonly why: string
   readonly sinceUs: number

@@ -1,5 +1,5 @@
-// Messages between replicas, the master and clients. Replication messages carry the sender's epoch. `index/epoch` pairs
-// are always printed in that order.
+// Messages between replicas, the failover manager (master) and clients. Replication messages carry the sender's epoch.
+// Log positions are always printed as `index/epoch`.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from './log.ts'
@@ -15,9 +15,9 @@ export interface Configuration {
   readonly leaseUs: number
 }
 
-// Between the master and the replicas.
+// Messages between the master and the replicas.
 
-/** A replica's status. Sent on every heartbeat and in reply to a fence. */
+/** A replica's status, sent to the master on every heartbeat and in reply to a fencing request. */
 export interface Report {
   readonly type: 'Report'
   /** The highest epoch that the replica has accepted. The replica rejects messages from lower epochs. */
@@ -29,15 +29,20 @@ export interface Report {
    * The index up to which the replica's log is known to match the primary's in this epoch, or -1 if not yet checked.
    */
   readonly matched: number
-  /** Primary only: enough members have all the entries that the primary had at the start of the epoch. */
+  /**
+   * Set only by the primary: true once enough members have all the entries that the primary had at the start of the
+   * epoch.
+   */
   readonly isReady: boolean
-  /** Primary only: the replica has restarted and must not continue in this epoch. */
+  /**
+   * Sent by the primary: true if it must not continue as primary in this epoch, for example because it has restarted.
+   */
   readonly cannotLead: boolean
   /** Space-separated ids of the members whose acknowledgements are overdue. */
   readonly missing: string
   /**
-   * Sent while the replica is fenced. `verifiedEpoch` is the last epoch in which its log was checked against the
-   * primary's, or 0 for a wiped disk.
+   * Present only while the replica is fenced. `verifiedEpoch` is the last epoch in which its log was checked against
+   * the primary's, or 0 for a wiped disk.
    */
   readonly $meta?: { readonly verifiedEpoch: number; readonly isWiped?: boolean }
   /** The send time on the sender's clock. The lease is measured from this time. */
@@ -61,14 +66,14 @@ export interface View extends Configuration {
   readonly sentUs: number
 }
 
-/** An operator's request to make the sending replica the primary. */
+/** Sent by a replica when an operator asks for that replica to become the primary. */
 interface Promote {
   readonly type: 'Promote'
-  /** The replica is to be promoted even if it may lack acknowledged writes. */
+  /** If true, the replica is promoted even if it may lack acknowledged writes. */
   readonly isForced?: true
 }
 
-// Between replicas.
+// Messages between replicas.
 
 /**
  * Carries log entries to a backup or to the next replica in the chain. An Append with no entries probes the receiver's
@@ -111,27 +116,34 @@ export interface Handover {
 export interface HandedWrite {
   readonly key: string
   readonly value: Json
-  /** The ids of the isolated writes that were collapsed into this item, in order. */
+  /**
+   * The ids of the writes, accepted while the replica was partitioned, that were coalesced into this item, in order.
+   */
   readonly ids: readonly string[]
   /** True if all of the collapsed writes are list appends, which overwrite nothing. */
   readonly isAddition: boolean
-  /** The time of the last collapsed write, by the accepting replica's clock. */
+  /** The timestamp of the latest coalesced write, by the clock of the replica that accepted it. */
   readonly stampUs: number
   /** The highest log index that the replica knew of when it accepted the earliest of these writes. */
   readonly after: number
-  /** The replica's sequence number for writes accepted while isolated. Increases within a handover. */
+  /**
+   * The write's sequence number among those that the replica accepted while partitioned. Writes are handed over in
+   * increasing order of this number.
+   */
   readonly number: number
 }
 
 export interface HandedOver {
   readonly type: 'HandedOver'
-  /** All handed-over writes up to this sequence number are in the log and acknowledged like any other write. */
+  /**
+   * Of the writes that the replica accepted while partitioned, all those up to this sequence number are now in the log
+   * and acknowledged like any other write.
+   */
   readonly upTo: number
 }
 
-// Between clients and replicas.
+// Messages between clients and replicas.
 
-/** The consistency level of an operation. */
 export type Level =
   /** Only a replica that is currently authorized to act for the group may reply. Otherwise the operation fails. */
   | 'strong'
@@ -148,7 +160,7 @@ export interface Request {
   readonly key: string
   readonly value: Json
   readonly level: Level
-  /** Session token: the highest log index that this client has seen, or 0 if it sends none. */
+  /** Session token: the highest log index that this client has seen, or 0 if the client does not send a token. */
   readonly seen: number
 }
 

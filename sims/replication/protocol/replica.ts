@@ -87,7 +87,7 @@ export const replica: Process<Disk, Memory> = {
     ctx.send(master, { type: 'Promote', ...(isForced && { isForced }) })
   },
 
-  /** A local disk sync can be the last step that a write needs in order to commit. */
+  /** Recheck commit progress after a local disk sync, which may be the last thing that a write is waiting for. */
   onSynced(state, ctx) {
     noteSynced(state, ctx)
     onBackupProgress(state, ctx)

@@ -37,9 +37,9 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * Returns the time at which a new entry is sent. The batch interval is only a minimum gap between batches, so it does
- * not delay a write on an idle primary. An entry joins the batch that is closest to the entry's due time, which keeps
- * the mean replication lag unchanged.
+ * Returns the time at which to send a new entry. The batch interval is only a minimum gap between batches, so it does
+ * not delay a write on an idle primary. An entry joins the batch closest to its unbatched send time, so batching does
+ * not change the mean replication lag.
  */
 function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
   const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings

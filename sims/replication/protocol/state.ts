@@ -14,11 +14,10 @@ export interface Disk {
   readonly log: readonly Entry[]
   /** The commit index at the time of the last log write. */
   readonly committed: number
-  /** Writes accepted while isolated that have not been handed over yet. */
+  /** Writes that this replica accepted while partitioned and has not yet handed over to the primary. */
   readonly alone: readonly IsolatedWrite[]
   /**
-   * The total number of writes ever accepted while isolated. Used to assign a sequence number to the next isolated
-   * write.
+   * The total number of writes that this replica has accepted while partitioned. Used to number the next such write.
    */
   readonly aloneCount: number
   /**
@@ -28,7 +27,7 @@ export interface Disk {
   readonly isWiped?: boolean
 }
 
-/** A write that an isolated replica accepted without replicating it. Frozen. */
+/** A write that a replica accepted while partitioned, without replicating it. Immutable. */
 export interface IsolatedWrite {
   readonly number: number
   readonly op: 'write' | 'append'
@@ -132,7 +131,10 @@ export interface Memory {
   shippable: number
   /** The primary has fallen back to async and no longer waits for acknowledgements. */
   isAsync: boolean
-  /** Maps each replica to the sequence number of its latest isolated write that has been appended to the log. */
+  /**
+   * Tracks the writes that each replica accepted while partitioned: the sequence number of the latest one that has been
+   * appended to the log.
+   */
   integrating: Record<NodeId, number>
   /** For the observer: the number of authoritative replies sent, and the epoch of the last such reply. */
   answers: number
@@ -185,7 +187,7 @@ export function freshMemory(bootEpoch: number, durable: number, nowUs: number, l
   }
 }
 
-// Role in the configuration.
+// The replica's role in the current configuration.
 
 /**
  * The replica's configuration. Null if the replica has no configuration, or has accepted an epoch newer than the
@@ -228,7 +230,7 @@ export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   return readerOf(configuration) === ctx.id ? [...members, ...spares] : members
 }
 
-// Authority to serve clients.
+// Checks on whether the replica may serve clients.
 
 /**
  * Whether the replica holds a valid lease. The master promotes no other replica until the lease has expired. A lease
@@ -253,7 +255,7 @@ export function isCutOff({ memory }: State, ctx: ReplicaCtx): boolean {
   return ctx.now() >= memory.cutOffFromUs
 }
 
-// Disk.
+// Disk persistence.
 
 /** Holds back subsequent messages until everything written so far is on disk. */
 export function persist(state: State, ctx: ReplicaCtx): void {

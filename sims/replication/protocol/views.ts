@@ -50,9 +50,9 @@ function isReady(state: State, ctx: ReplicaCtx): boolean {
 }
 
 /**
- * Whether the replica restarted in this epoch as the primary or tail, and so needs a new epoch. A primary may have sent
- * entries that it no longer has. A primary or tail may also have served reads from a commit index that it has
- * forgotten.
+ * Whether the replica is the primary or tail and restarted in this epoch, so that it needs a new epoch before it can
+ * serve. A primary may have replicated entries that it then lost in the crash. A primary or tail may also have served
+ * reads at a commit index that it did not persist.
  */
 function cannotLead(state: State, ctx: ReplicaCtx): boolean {
   const { bootEpoch, configuration } = state.memory
@@ -68,8 +68,8 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
   if (m.epoch < state.disk.epoch || ignoresNewerEpoch(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
-  // After a disk loss, the replica cannot rejoin in response to the first fence that it receives. That fence may be a
-  // duplicate of an earlier fence, which the replica answered with its old log.
+  // After a disk loss, the replica cannot rejoin in response to the first fencing request that it receives. That
+  // request may duplicate an earlier one, which the replica answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
   acceptEpoch(state, m.epoch, ctx)
@@ -161,7 +161,7 @@ function activate(state: State, ctx: ReplicaCtx): void {
   onChainProgress(state, ctx)
 }
 
-// The lease.
+// Lease handling.
 
 /**
  * Extends the lease. The lease period is measured from when the replica sent its report, so the lease expires on the

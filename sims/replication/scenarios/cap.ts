@@ -24,7 +24,7 @@ const MAJORITY = ['n2', 'n3', 'm', 'c2']
 const writeOfC1 = (story: Story) => operation(story, 'c1', 1)
 const writeOfC2 = (story: Story) => operation(story, 'c2', 0)
 
-/** The note in which n1 rejects c1's write during the partition. */
+/** Finds the event in which n1 rejects c1's write during the partition. */
 function refusal(story: Story): StoryNote<'refused'> | null {
   return story.first(
     'refused',

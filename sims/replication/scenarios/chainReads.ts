@@ -7,7 +7,7 @@ import { appliedValueAt, completionWithValue, hasLoggedWrite, requestOf, topolog
 
 const lateRead = (story: Story) => operation(story, 'c2', 0)
 
-/** The note in which the head serves a stale read, although the newer write is already in its log. */
+/** Finds the stale read that the head of the chain serves even though the newer write is already in its log. */
 function staleHeadRead(story: Story): StoryNote<'readHere'> | null {
   return story.first(
     'readHere',

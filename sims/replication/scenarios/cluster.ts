@@ -41,7 +41,7 @@ export function slowDisk(id: string, atMs: number, node: string, syncMs: number)
   return { id, atUs: atMs * MS, do: { kind: 'slowDisk', node, syncUs: syncMs * MS } }
 }
 
-// Story queries.
+// Helpers that query a recorded run.
 
 /** The request that a client sends in the same event as the given intervention, or null. */
 export function requestOf(story: Story, intervention: string): StoryNote<'invoked'> | null {

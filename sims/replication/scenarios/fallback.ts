@@ -27,7 +27,7 @@ function isAckedBeforeCrash(story: Story): boolean {
   return writeCompletedUs(story) < CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok'
 }
 
-/** The note in which n1 accepts x=7 while it needs an ack from a replica that it cannot reach. */
+/** Returns the note that n1 accepted x=7 while it needed an ack from an unreachable replica. */
 function blockedWrite(story: Story): StoryNote<'taken'> | null {
   return story.first(
     'taken',

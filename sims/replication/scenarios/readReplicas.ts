@@ -8,7 +8,6 @@ const BEGIN_US = 200 * MS
 const SHIFT_US = 800 * MS
 const END_US = 1_400 * MS
 
-/** The number of operations that succeeded in [fromUs, untilUs). */
 function countSucceeded(story: Story, fromUs: number, untilUs: number): number {
   return story.history.filter(
     ({ outcome, completedUs }) =>

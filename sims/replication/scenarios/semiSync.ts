@@ -24,7 +24,7 @@ import {
 
 const CRASH_US = 400 * MS
 
-/** Whether n3 is promoted without x=7, which n2 has. */
+/** True if n3 is promoted while it lacks the write x=7 and n2 has it. */
 function isLaggard(story: Story): boolean {
   const row = story.intervention('promote')
   return row !== null && hasLoggedWrite(story, 'n2', row, 'x', 7) && !hasLoggedWrite(story, 'n3', row, 'x', 7)

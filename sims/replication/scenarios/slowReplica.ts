@@ -39,7 +39,7 @@ function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
   return configuration?.acks === others.length ? others : []
 }
 
-/** The note in which n2 has stored the first write while the primary still has to wait for n3. */
+/** Finds the note that records n2 storing the first write while the primary is still waiting for n3. */
 function waitsForSlow(story: Story): StoryNote<'stored'> | null {
   return story.first(
     'stored',

@@ -24,8 +24,8 @@ const CRASH_US = 560 * MS
 const LINK = between(['n1'], ['n2'])
 
 /**
- * The acknowledgement of Alice's write of x=value, with its latency. Returns null unless `isReplicated` matches whether
- * n2 has the write at that point.
+ * Returns the acknowledgement of Alice's write of x=value, with its latency. At that point n2 must have the write if
+ * `isReplicated` is true, and must lack it otherwise. Returns null if not.
  */
 function acknowledged(story: Story, value: number, isReplicated: boolean): StoryNote<'completed'> | null {
   const done = completionWithValue(story, 'c1', value)

@@ -22,7 +22,7 @@ export interface Bench {
   readonly interventions: readonly Intervention[]
 }
 
-/** Creates a world without an observer, since benchmarks check no guarantees. */
+/** Creates a world without an observer, because benchmarks do not check guarantees. */
 export function benchWorld({ seed, replicas, clients, client, settings, interventions }: Bench): World {
   const defaults = Object.fromEntries(specs.map((spec) => [spec.key, spec.default]))
   return createWorld({
@@ -41,5 +41,5 @@ export function benchWorld({ seed, replicas, clients, client, settings, interven
   })
 }
 
-/** By this time the first configuration is active. */
+/** The time by which the first configuration is active. */
 export const READY_US = 1_000_000

@@ -1,4 +1,5 @@
-// Explains why a client's request was stale, refused or unanswered. Each sentence names the request.
+// Explains why a client's request returned stale data, was rejected or got no reply. Each explanation identifies the
+// request.
 
 import {
   describeStaleRead,

@@ -1,4 +1,4 @@
-// The "See as one node" view: the node's own card, without the observer's verdicts.
+// The "See as one node" view: the node's own card, without annotations that require global knowledge.
 
 import { CLIENT, type LocalViewRenderer } from '../../../src/kit/index.ts'
 import type { ReplicationSystem } from '../system.ts'

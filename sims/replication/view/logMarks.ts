@@ -10,8 +10,8 @@ import type { PictureView } from '../system.ts'
 const PINNED_US = 10_000_000
 
 /**
- * Chooses the log index to keep visible. The candidates, in order of priority, are a stuck entry, a recently lost
- * write, and a current or recently repaired divergence.
+ * Chooses the log index to keep visible. In order of priority: the first entry of a long uncommitted backlog, a
+ * recently lost write, or a current or recently repaired divergence.
  */
 export function choosePinned(view: PictureView): number | null {
   const { chief, committed, loss, divergence } = view.truth

@@ -62,8 +62,8 @@ export function lateAfterUs(view: Settings): number {
 }
 
 /**
- * Draws the heartbeat timeout of the first late member, or of the primary if no member is late. The manager acts on an
- * expired timeout at the manager's next periodic check.
+ * Draws the heartbeat timer of the first member whose heartbeat is late, or of the primary if none is late. The manager
+ * acts on an expired timer only at its next periodic check.
  */
 function drawTimer(node: Manager, current: Configuration | null, view: Settings): NodePart {
   const { memory, clock } = node

@@ -33,8 +33,8 @@ export function explainManager(node: Manager, view: PictureView): string | null 
 }
 
 /**
- * Explains what a configuration change is waiting for. Returns null for the first two heartbeat intervals, while fence
- * replies arrive.
+ * Explains what a configuration change is waiting for. Returns null for the first two heartbeat intervals, while
+ * replicas are still replying to the fencing request.
  */
 function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: PictureView): string | null {
   const { id, disk, memory, clock } = node

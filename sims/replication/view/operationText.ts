@@ -8,7 +8,7 @@ interface RequestFields {
   readonly value: Parameters<typeof displayValue>[0]
 }
 
-/** "x=7", "read x", "delete all" */
+/** Formats an operation, such as "x=7", "read x" or "delete all". */
 export function label({ f, key, value }: RequestFields): string {
   if (f === 'read') return `read ${key}`
   if (f === 'append') return `${key}+=${displayValue(value)}`

@@ -14,7 +14,8 @@ export interface Move {
   readonly to: Role
   readonly event: string
   /**
-   * Null hides the arrow. Used for transitions that can start in any state, where the arrows would add no information.
+   * The arrow's label, or null to hide the arrow. Transitions that can start in any state are hidden, because their
+   * arrows would add no information.
    */
   readonly label: string | null
 }

@@ -1,5 +1,5 @@
-// Describes what triggered a removal or a failover. The wording must remain accurate for as long as the text is
-// displayed.
+// Describes what triggered a failover or the removal of a replica. The text stays on screen for some time, so it must
+// remain accurate as the run continues.
 
 import { formatSeconds } from '../../../src/kit/index.ts'
 import type { Trigger } from '../observer/groupChanges.ts'

@@ -80,7 +80,7 @@ export const notes = {
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
-  // Isolated writes and reconciliation
+  // Writes accepted during a partition, and their reconciliation
   'takenAlone(client, key, value)':
     '{node} has no lease but stays available: it accepts {key}={value} from {client} without replicating it',
   'handedIn(replica, key, value, policy)':

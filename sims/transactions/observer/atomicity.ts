@@ -66,7 +66,6 @@ function loseSteps(truth: Truth, memo: NodeMemo, length: number): void {
 
 const MAX_LOGGED = 300
 
-/** Adds a record to the bounded list of recent log records from all nodes. */
 export function addRecentRecord(truth: Truth, logged: Logged): void {
   truth.logged.push(logged)
   if (truth.logged.length > MAX_LOGGED) truth.logged.shift()
@@ -212,7 +211,7 @@ function onDecided(
 /** Checks AC4: if nothing fails and all sites vote yes, the transaction commits. A timeout counts as a failure. */
 function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void {
   const { coordinator, writers, yes, sinceUs, decidedUs, tx } = fate
-  // A retry may abort because the first attempt has already committed.
+  // Skip retries: a retry can legitimately abort if the first attempt has already committed.
   if (tx !== requestOf(tx)) return
   if (coordinator !== 'abort' || writers.length === 0 || !writers.every((site) => yes[site] === true)) return
   const { settings } = world

@@ -24,11 +24,11 @@ interface Logged extends LogChange {
   readonly replaced: readonly (number | undefined)[]
 }
 
-/** The effect of one part of a request at its site. */
+/** The effect that a request had at one of its sites. */
 interface Effect {
   /** The events that applied this part: commits, and saga steps that were not compensated. */
   readonly applied: readonly EventRef[]
-  /** The part is prepared on disk, so it can still commit. */
+  /** True if the site has durably prepared its part of the transaction, so that part can still commit. */
   readonly isInDoubt: boolean
   /**
    * The events that caused a lost update: each overwrote a row with a value that was not based on the row's current

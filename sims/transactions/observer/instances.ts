@@ -11,8 +11,8 @@ import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'
 
 /**
- * Tracks an acceptor record until it is durable. For the transaction's latest record, the acceptor's memory says which
- * sync will make the record durable. Earlier records from the same event become durable with the next sync.
+ * Tracks an acceptor's log record until it is durable. The acceptor's state says which fsync covers the transaction's
+ * latest record. Earlier records written in the same event are covered by the next fsync.
  */
 export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, record: AcceptorRecord): void {
   const { memory } = node

@@ -31,7 +31,7 @@ interface Write {
 interface RowUse {
   /** The transaction that wrote the newest version, or empty for the initial value. */
   by: string
-  /** The highest `commitRank` among the transactions that read or wrote the row. */
+  /** The latest position in commit order of any transaction that read or wrote the row. */
   commitRank: number
 }
 
@@ -44,7 +44,10 @@ export interface Isolation {
   latest: { readonly tx: string; readonly nth: number }[]
   commits: number
   rows: Record<string, RowUse>
-  /** The `nth` (position in start order) of the newest suspect transaction, or -1 if there has been none. */
+  /**
+   * The position in start order of the newest transaction that may not be serializable in commit order, or -1 if there
+   * has been none.
+   */
   lastSuspect: number
   isBroken: boolean
 }
@@ -121,7 +124,10 @@ export function markSuspect(isolation: Isolation, { nth }: Fate): void {
   isolation.lastSuspect = Math.max(isolation.lastSuspect, nth)
 }
 
-/** Adds a committed transaction to the window. A participant's commit may be observed before the coordinator's. */
+/**
+ * Adds a committed transaction to the list of recent transactions, unless it is already there. A participant's commit
+ * may be observed before the coordinator's.
+ */
 export function onCommitted(isolation: Isolation, fate: Fate): void {
   rank(isolation, fate)
   const { latest } = isolation
@@ -139,7 +145,7 @@ export function forget(isolation: Isolation, tx: string): void {
   if (isolation.latest[0]?.tx === tx) isolation.latest.shift()
 }
 
-/** Checks after a commit that the transactions in the window are serializable. */
+/** After a commit, checks that the most recent transactions are serializable. */
 export function checkIsolation(truth: Truth, report: Report): void {
   const { isolation } = truth
   if (isolation.isBroken || isolation.lastSuspect < isolation.latest[0]!.nth) return
@@ -188,9 +194,9 @@ function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<st
 }
 
 /**
- * Whether the version written by `by` is known to precede the version written by `first`. `by` is a transaction outside
- * the window. If the result is false, the caller ignores the read: either `by` ran for so long that its version falls
- * among those in the window, or `by` was evicted and its version's position is unknown.
+ * Whether `by` is known to have written `key` before `first` did. `by` is outside the window of recent transactions. If
+ * the result is false, the caller ignores the read: either `by` ran for so long that it wrote after a transaction in
+ * the window, or `by` is no longer tracked and the order is unknown.
  */
 function isBefore(wrote: Isolation['wrote'], by: string, first: string | undefined, key: string): boolean {
   if (by === '' || first === undefined) return true

@@ -44,7 +44,7 @@ export interface Ledger {
   readonly lengths: Record<NodeId, number>
   /** Maps each participant to the oldest transaction whose work was lost in that participant's latest crash. */
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
-  /** Each participant's latest takeover. */
+  /** Each participant's latest attempt to finish a 3PC transaction without its coordinator. */
   readonly takeovers: Record<NodeId, Takeover>
   readonly setbacks: Setbacks
   readonly first: Record<'parted' | 'doubleCharge' | 'oversold', EventRef | null>

@@ -38,7 +38,10 @@ export function watchProvider(
   checkCharges(truth, world, report)
 }
 
-/** Rechecks the charges after an event at a site, because that event may have left the system idle. */
+/**
+ * Rechecks the charges after an event at a site. The check applies only when all sites are idle, and this event may
+ * have finished the last pending work.
+ */
 export function watchBooks(truth: Truth, world: WorldView, { memory }: SiteView, report: Report): void {
   if (truth.hasProvider && memory!.touched.length > 0) checkCharges(truth, world, report)
 }
@@ -53,7 +56,10 @@ function checkCharges(truth: Truth, world: WorldView, report: Report): void {
   if (wrong !== undefined) report.violate('chargesMatch', wrong.card, wrong.paid + wrong.held, wrong.booked)
 }
 
-/** The amounts for one card: captured by the provider, on hold, and booked by the company. */
+/**
+ * One card's totals: the amounts that the payment provider has captured and has on hold, and the amount charged
+ * according to the application's own records.
+ */
 interface Card {
   readonly card: string
   readonly paid: number

@@ -109,8 +109,8 @@ function checkEnd({ tx, net, ended }: SagaFate, steps: number, report: Report): 
 }
 
 /**
- * Records that the saga made progress. If the saga was partially applied, the time since its previous progress is added
- * to its partial time.
+ * Records that the saga made progress. If it was partially applied, adds the time since its last progress to the total
+ * time spent in that state.
  */
 function recordSagaProgress(truth: Truth, saga: SagaFate, nowUs: number): void {
   if (isHalfDone(saga)) addPartialTime(truth, saga, nowUs)

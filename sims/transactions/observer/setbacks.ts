@@ -67,9 +67,8 @@ function isWaiting(open: Transaction | undefined): boolean {
 }
 
 /**
- * Whether the wait ended in an abort or a pre-commit timeout. If the coordinator's single timer is now unset or set
- * later than the wait's deadline, the timer must have fired. This test distinguishes a timeout from the arrival of the
- * last ack.
+ * Whether the wait ended in an abort or a pre-commit timeout. The pre-commit wait timed out, rather than ending with
+ * the last ack, if the coordinator's only timer is now unset or is set past the wait's deadline.
  */
 function isSetback({ request, phase, dueUs }: Wait, { requests, tickUs }: Memory): boolean {
   return phase === 'precommits' ? tickUs < 0 || tickUs > dueUs : requests[request]?.outcome === 'abort'

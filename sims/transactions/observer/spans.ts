@@ -67,8 +67,9 @@ function close(truth: Truth, span: Span, nowUs: number): void {
 }
 
 /**
- * Updates the spans of a node that has crashed. Unprepared work and its locks are lost. Prepared transactions stay in
- * doubt, even if the crash erased their outcome record, and the outcome of logged charges remains unknown.
+ * Updates the lock and in-doubt intervals of a node that has crashed. Unprepared work and its locks are lost. Prepared
+ * transactions stay in doubt, even if the crash erased their outcome record, and the outcome of logged charges remains
+ * unknown.
  */
 export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
   const promised = inDoubtRowCounts(node.disk)

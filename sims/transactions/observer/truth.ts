@@ -33,7 +33,10 @@ export interface Fate {
   readonly sinceUs: number
   /** When the coordinator decided, or -1 if it has not. */
   decidedUs: number
-  /** When a site last logged an outcome. `halfUs` is the time spent partially committed up to then. */
+  /**
+   * `movedUs` is the last time that a site logged an outcome. `halfUs` is how long the transaction had been partially
+   * committed by then.
+   */
   movedUs: number
   halfUs: number
   /** Set only under Paxos Commit. */
@@ -43,7 +46,7 @@ export interface Fate {
 export interface Instances {
   /** Maps the key "site ballot vote" to the acceptors that have that vote on disk. */
   readonly acceptors: Record<string, readonly NodeId[]>
-  /** The chosen vote of each site's instance. */
+  /** The vote that Paxos has chosen for each site. Paxos Commit runs one Paxos instance per site. */
   readonly chosen: Record<NodeId, Choice>
   /**
    * Maps each acceptor to the highest ballot that it has promised. A promise counts only once a leader has received it.
@@ -65,7 +68,7 @@ export interface Span {
   readonly kind: SpanKind
   readonly rows: number
   readonly fromUs: number
-  /** -1 while the span is open. */
+  /** The end time, or -1 while the span is still open. */
   untilUs: number
 }
 
@@ -82,7 +85,9 @@ export interface SagaFate {
   isGoingBack: boolean
   ended: Outcome | null
   readonly sinceUs: number
-  /** When the saga last made progress. `halfUs` is the time spent partially applied up to then. */
+  /**
+   * `movedUs` is when the saga last made progress. `halfUs` is how long the saga had been partially applied by then.
+   */
   movedUs: number
   halfUs: number
 }
@@ -129,7 +134,7 @@ export interface Truth {
   /** Maps each request to the transaction that committed it. */
   done: Record<string, string>
   initial: Readonly<Record<string, number>>
-  /** The open spans, by node and transaction. */
+  /** The intervals still in progress, such as lock waits, by node and then by transaction. */
   open: Record<NodeId, Record<string, Span[]>>
   spans: number
   past: Span[]
@@ -137,8 +142,8 @@ export interface Truth {
   /** The most recent log records, across all nodes. */
   logged: Logged[]
   /**
-   * Statistics of closed spans for each kind: the total of duration in µs × rows (`spent`) and the longest duration
-   * (`longestUs`).
+   * Statistics of finished spans, by kind. `spent` is the sum of duration (µs) × number of rows. `longestUs` is the
+   * longest duration.
    */
   spent: Record<SpanKind, number>
   longestUs: Record<SpanKind, number>
@@ -148,7 +153,7 @@ export interface Truth {
   parted: number
   /** The number of aborts caused by a row that another transaction had locked or changed. */
   conflicts: number
-  /** Cards are charged through an external payment provider. */
+  /** True if cards are charged through an external payment provider. */
   hasProvider: boolean
   /** Maps each order to the idempotency key of its latest charge. */
   charged: Record<string, string>
@@ -169,7 +174,6 @@ function isOver({ coordinator, writers, ended }: Fate): boolean {
   return coordinator !== null && writers.every((site) => ended[site] !== undefined)
 }
 
-/** Whether the transaction committed at one site and aborted at another. */
 export function hasSplitOutcome({ writers, ended }: Fate): boolean {
   return writers.some((site) => ended[site] === 'abort') && writers.some((site) => ended[site] === 'commit')
 }
@@ -193,8 +197,8 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   }
   truth.fates[tx] = fate
   truth.names.push(tx)
-  // If the request has already committed, an earlier record of this transaction may have been evicted. The
-  // transaction's position in commit order is then unknown, so mark the transaction as a suspect.
+  // If the request has already committed, an earlier record of this transaction may have been evicted. Its position in
+  // commit order is then unknown, so flag it as a possible serializability violation.
   if (truth.done[requestOf(tx)] !== undefined) markSuspect(truth.isolation, fate)
   while (truth.names.length > MAX_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!
@@ -219,7 +223,6 @@ export function requestOf(tx: string): string {
   return tx
 }
 
-/** The number of confirmed orders beyond the initial stock. */
 export function oversold({ sold, initial }: Truth): number {
   return Math.max(0, sold - (initial[ITEM] ?? 0))
 }

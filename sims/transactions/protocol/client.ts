@@ -154,9 +154,12 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// Generated workload.
+// The automatically generated client workload.
 
-/** Issues a random request. The same random numbers are drawn whichever kind of request is chosen. */
+/**
+ * Issues a random request. All random parameters are drawn up front, so the number of draws does not depend on which
+ * kind of request is chosen.
+ */
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workload, workloadReads, workloadKeys } = ctx.settings
   const isAudit = ctx.random('workload read') < workloadReads

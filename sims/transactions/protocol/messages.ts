@@ -67,7 +67,7 @@ export interface Work {
   readonly ops: readonly Op[]
   /** All sites that write in this transaction. */
   readonly writers: readonly NodeId[]
-  /** All other sites have finished their work, so the receiver votes without waiting for a Prepare. */
+  /** True if all other sites have finished their work, so the receiver votes without waiting for a Prepare. */
   readonly isLast: boolean
   /** Set only under Paxos Commit. */
   readonly council?: AcceptorGroup
@@ -87,13 +87,13 @@ export interface Cancel {
   readonly tx: string
 }
 
-// The two phases.
+// Two-phase commit: the prepare and commit phases.
 
 export interface Prepare {
   readonly type: 'Prepare'
   readonly tx: string
   readonly presumption: Presumption
-  /** The receiver's part is read-only. */
+  /** True if the receiving participant only reads in this transaction. */
   readonly isReader: boolean
 }
 
@@ -125,7 +125,7 @@ export interface Ack {
   readonly outcome?: 'commit'
 }
 
-// Termination.
+// The termination protocol: how an in-doubt participant learns the outcome.
 
 /** A request for the outcome of a transaction that is in doubt. */
 export interface Inquiry {
@@ -148,7 +148,7 @@ interface Logged {
   readonly tx: string
 }
 
-// Deadlocks.
+// Messages for deadlock detection.
 
 /**
  * A deadlock probe. The probe goes to the coordinator of `tx`, and from there to the sites where `tx` may be waiting.
@@ -159,7 +159,7 @@ export interface Probe {
   /** The transaction whose wait started the probe. `at` is the site of that wait. */
   readonly initiator: string
   readonly at: NodeId
-  /** The transaction that the probe is currently following. */
+  /** The transaction that the deadlock probe has reached in the wait-for chain. */
   readonly tx: string
   /**
    * Of the transactions on the probe's path, the one that began waiting last. `lastAt` is the site where it waits, and

@@ -99,7 +99,7 @@ function replayCoordinatorRecord(memory: Memory, record: CoordinatorRecord, nowU
   const why = kind === 'commit' ? '' : 'restarted'
   if (kind === 'end' || (kind === 'commit' && presumption === 'commit')) delete memory.deals[tx]
   else memory.deals[tx] = transactionOf(record, nowUs, why)
-  // Under three-phase commit and Paxos Commit, other nodes may have finished the transaction in the meantime.
+  // Under three-phase commit and Paxos Commit, other nodes may have finished the transaction while this node was down.
   if (kind === 'begin' && presumption === 'nothing' && sites.length > 0) {
     const phase = record.council === undefined ? 'asks' : 'claims'
     // Keep the logged read values, which the client needs if the transaction turns out to have committed.
@@ -119,7 +119,7 @@ function transactionOf(record: CoordinatorRecord, nowUs: number, why: string): T
   return Object.assign(transaction, told, council !== undefined && { council, lead: freshLead() })
 }
 
-// Sagas.
+// Recovery of sagas.
 
 function replaySagaRecord(memory: Memory, record: SagaRecord, nowUs: number): void {
   const { tx, kind, request, parts, outcome, why, values } = record

@@ -12,7 +12,6 @@ const PRICE = 40
 /** The key of the row that holds the number of items in stock. */
 export const ITEM = 'item'
 
-/** A client's request. */
 export type TransactionRequest =
   | { readonly f: 'order' }
   | { readonly f: 'transfer'; readonly from: string; readonly to: string; readonly amount: number }

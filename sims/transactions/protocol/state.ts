@@ -24,7 +24,7 @@ import type { LockTable } from './site/locks.ts'
 
 export type Outcome = 'commit' | 'abort'
 
-/** A row's latest committed value. Frozen. */
+/** A row's latest committed value. Immutable. */
 export interface Row {
   readonly value: number
   /** The transaction that wrote the value, or empty for the initial value. */
@@ -137,18 +137,18 @@ export interface Task {
   readonly presumption: Presumption
   readonly ops: readonly Op[]
   readonly writers: readonly NodeId[]
-  /** The participant votes as soon as its work is done, without a Prepare. */
+  /** If true, the participant votes as soon as its work is done, without waiting for a Prepare. */
   readonly isLast: boolean
   /** The number of inquiries sent about the outcome. */
   asked: number
   /**
-   * For three-phase commit. `isPre`: the pre-commit has arrived. `isRecovered`: the task was restored from the log.
-   * `standings`: the peers' states, once this site runs termination.
+   * Three-phase commit state. `isPre` is true once the pre-commit has arrived, and `isRecovered` if the task was
+   * restored from the log. `standings` holds the peers' states while this site runs the termination protocol.
    */
   isPre: boolean
   readonly isRecovered: boolean
   standings: Record<NodeId, TerminationState> | null
-  /** Waiting for locks, work done, or voted yes. */
+  /** The task is waiting for locks ('waits'), has finished its work ('worked'), or has voted yes ('prepared'). */
   phase: 'waits' | 'worked' | 'prepared'
   effects: readonly Effect[]
   values: readonly ReadValue[]
@@ -221,21 +221,23 @@ export interface Acceptance {
   readonly council: AcceptorGroup
   /** The promised ballot. The acceptor rejects lower ballots. */
   promised: number
-  /** Maps each site to the vote accepted in its Paxos instance. */
+  /** Maps each participant to the vote that this acceptor has accepted in that participant's Paxos instance. */
   kept: Record<NodeId, AcceptedVote>
-  /** The ballot in which the votes of all instances were accepted and logged, or -1 while votes are missing. */
+  /** The ballot in which this acceptor accepted and logged every site's vote, or -1 while votes are missing. */
   whole: number
-  /** The acceptor's latest record for this transaction is on disk once this many syncs have finished since boot. */
+  /**
+   * The number of syncs since boot that must complete before the acceptor's latest record for this transaction is on
+   * disk.
+   */
   after: number
   /** The outcome, if this node determined it as the leader. */
   outcome?: Outcome
 }
 
-/** An orchestrator's state for a saga in progress. */
 export interface Saga {
   readonly tx: string
   readonly request: string
-  /** null if the saga was recovered from the log. */
+  /** The client that requested the saga. Null if the saga was recovered from the log. */
   readonly client: NodeId | null
   readonly parts: readonly Part[]
   direction: 'forward' | 'back'
@@ -309,7 +311,7 @@ export interface Memory {
   steps: Record<string, 'done' | 'refused' | 'undone'>
   outbox: Record<string, Outgoing>
 
-  // As a coordinator
+  // Coordinator state
   sagas: Record<string, Saga>
   deals: Record<string, Transaction>
   requests: Record<string, RequestRecord>

@@ -97,26 +97,28 @@ export const LONG_TIMEOUTS = {
   clientTimeoutUs: 1_500 * MS,
 } as const
 
-// Story queries.
+// Helpers that query a recorded run.
 
 export function valueAt(story: Story, id: string, key: string): number | null {
   return nodeNamed(story, id, 'participant').memory?.rows[key]?.value ?? null
 }
 
-/** The request that a client sends in the same event as the given intervention, or null. */
+/** Finds the client request that the given intervention sends, or returns null if there is none. */
 export function requestSentBy(story: Story, intervention: string): StoryNote<'asks'> | null {
   const row = story.intervention(intervention)
   return row === null ? null : story.first('asks', (note) => note.row === row)
 }
 
-/** A predicate that matches notes about transaction `tx`. */
 export function isOf(tx: string) {
   return ({ fields }: { readonly fields: { readonly tx: string } }) => fields.tx === tx
 }
 
 type ParticipantStep = 'worked' | 'votesYes' | 'commits' | 'aborts'
 
-/** The last note with this code for the transaction, or null unless there are exactly `sites` such notes. */
+/**
+ * Returns the transaction's last note with this code, provided that there are exactly `sites` such notes. Otherwise
+ * returns null.
+ */
 export function lastOf(
   story: Story,
   code: ParticipantStep,
@@ -130,7 +132,6 @@ export function beatsOnlyIf(isSo: (story: Story) => boolean, beats: readonly Bea
   return beats.map((beat) => ({ ...beat, at: (story) => (isSo(story) ? beat.at(story) : null) }))
 }
 
-/** The first note with this code after the intervention `id`. */
 export function firstAfter<Code extends NoteCode>(
   story: Story,
   id: string,

@@ -23,7 +23,9 @@ import { longestInDoubt, splitDecisions } from './tradeoffs.ts'
 const ORDER_MS = 50
 /** At this time all votes have been sent, and no decision has been made. */
 const CRASH_MS = 97
-/** The crash time in the variant. At this time the commit has been sent to one participant but not yet to the next. */
+/**
+ * The crash time in the scenario's variant, when the commit has been sent to one participant but not yet to the next.
+ */
 const LATER_MS = 133
 const OTHER_MS = 300
 const BACK_MS = 1_200

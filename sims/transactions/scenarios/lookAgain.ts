@@ -23,7 +23,10 @@ const conflicts = (story: Story) => story.count('rowLocked') + story.count('rowC
 const firstConflict = (story: Story) =>
   story.notes.find((note) => note.code === 'rowLocked' || note.code === 'rowChanged') ?? null
 const isEarly = ({ node, atUs }: StoryNote) => node === 'stock' && atUs < SECOND_TRY_MS * MS
-/** The first successful validation, if all four transactions have done their work by then. */
+/**
+ * Finds the first successful validation. Returns null unless all four transactions have finished their work phase by
+ * then.
+ */
 function firstVote(story: Story): StoryNote | null {
   const [worked, validates] = [story.last('workedFreely', isEarly), story.first('validates')]
   if (worked === null || validates === null || validates.row < worked.row) return null

@@ -7,7 +7,7 @@ import { beatsOnlyIf, onMessage, order, requestSentBy } from './cluster.ts'
 import { ANSWER_MS, amountCharged, PROVIDER, providerTopology, REQUEST_MS } from './paid.ts'
 import { chargedToClient, occurrences } from './tradeoffs.ts'
 
-/** The card service's notes up to its timeout, which are the same in both variants. */
+/** The notes that the card service records until it times out. They are the same in both variants. */
 const SEEN = 'logs charging, charges c1.1/2, outcomeUnknown c1.1/2'
 
 function seenByCard(story: Story): string {

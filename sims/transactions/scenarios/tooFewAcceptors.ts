@@ -8,8 +8,8 @@ import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 const ORDER_MS = 50
 const BACK_MS = 1_200
 /**
- * The crash time in the variant that sends the outcome to one site at a time. At this point, the outcome has been sent
- * to only one site.
+ * The time at which the leader crashes in the variant, where it notifies sites one at a time. By then it has sent the
+ * outcome to only one site.
  */
 const DIES_MS = 133
 const TX = 'c1.1'

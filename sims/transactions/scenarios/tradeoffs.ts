@@ -32,8 +32,8 @@ export const longestLockWait = longest('Longest lock wait', 'waits')
 export const longestInDoubt = longest('Longest time in doubt', 'doubts')
 
 /**
- * How long a partial result was visible. It is 0 for commit protocols, whose locks hide the fact that participants
- * commit at different times.
+ * How long a partial result was visible. It is 0 for atomic commit protocols, because their locks hide the fact that
+ * participants commit at different times.
  */
 export const halfFinished: Row = {
   measure: ({ truth, endUs }) =>

@@ -22,12 +22,12 @@ export const ORDER_SENT_US = 100_000
 
 export interface Bench {
   readonly sites: number
-  /** Defaults to 1. c1 sends its request to the first coordinator. */
+  /** The number of coordinators, 1 by default. Client c1 sends its request to the first one. */
   readonly coordinators?: number
   readonly seed?: string
   readonly settings: Settings
   readonly broken?: readonly string[]
-  /** The last site is out of stock and votes no. */
+  /** If true, the last site is out of stock and votes no. */
   readonly isRefused?: boolean
   /** The name of c1's request. Defaults to 'order'. */
   readonly wish?: string

@@ -14,8 +14,8 @@ export interface Costs {
   readonly participants: number
   readonly records: number
   /**
-   * The forced records needed to determine the outcome: prepare records, plus the commit decision or the acceptors'
-   * records.
+   * The number of forced log writes needed to determine the outcome: the prepare records, plus the commit decision or
+   * the acceptors' records.
    */
   readonly stable: number
   /**

@@ -70,7 +70,8 @@ function explainLockTimeout(site: Site, sites: readonly Site[], view: PictureVie
       kind === 'waits' && timedOut.includes(tx) && untilUs - fromUs >= site.settings.lockTimeoutUs,
   )
   if (wait === undefined || view.nowUs - wait.untilUs > ABORT_SHOWN_US) return undefined
-  // Spans do not record which rows they cover, so the blocker is known only if a single transaction held locks.
+  // The recorded lock intervals do not say which rows were locked, so the blocker can be identified only if exactly one
+  // transaction held locks.
   const [holder, ...others] = spans.filter((span) => span.kind === 'locks' && covers(span, wait.untilUs))
   if (holder === undefined || others.length > 0 || holder.tx === wait.tx) return undefined
   return `${wait.tx} timed out at ${formatSeconds(wait.untilUs)} waiting for a lock at ${nodeName(site, id)}: ${holder.tx} held it and had not finished`

@@ -1,5 +1,5 @@
-// Finds the unreachable node that a transaction waits for. The "Why not?" and "What happened" explanations both use
-// this module.
+// Finds the unreachable node that a transaction is waiting for. Used by both the "Why not?" and "What happened"
+// explanations.
 
 import { canTalk, type NodeId } from '../../../src/kit/index.ts'
 import { isSite, type Transaction } from '../protocol/state.ts'

@@ -64,7 +64,10 @@ function isForgotten({ state }: Site, tx: string): boolean {
   return !(tx in state.deals) && !(requestOf(tx) in state.requests)
 }
 
-/** The latest finished transaction. Successful audits are skipped, since they leave nothing to show. */
+/**
+ * Finds the latest finished transaction. Successful read-only transactions (audits) are skipped, because there is
+ * nothing to show for them.
+ */
 function findLatest({ state, recent, requests }: Site): string | undefined {
   const known = requests
     .map((request) => state.requests[request])

@@ -142,7 +142,9 @@ export function explainCompensations(
   return reasons
 }
 
-/** A suffix that says why the saga failed. Empty if no orchestrator has a recent record of the reason. */
+/**
+ * Returns a sentence suffix that says why the saga failed, or '' if no orchestrator has a recent record of the reason.
+ */
 function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): string {
   const turned = sites
     .flatMap(({ recent }) => recent)
@@ -152,7 +154,7 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   const name = (index: number) => nodeName(sites[0]!, parts[index]!.site)
   if (why === 'noStep' || why === 'lockTimeout')
     return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
-  // When a step is retried, the service remembers that it refused the step, but not why.
+  // The reason may be unknown: a service that receives a retried step remembers that it refused the step, but not why.
   const op = parts[step + 1]!.ops[0]!
   const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why, isInventory(op.key))}`
   return `, because ${name(step + 1)} refused step ${step + 2} (${opText(op)})${detail}`

@@ -1,4 +1,4 @@
-// The notes that the stage shows beside a card, the most important first.
+// Lists the protocol events that are shown as a callout beside a node's card, most important first.
 
 import type { CodeOf } from '../../../src/kit/index.ts'
 import type { notes } from './words.ts'
@@ -65,7 +65,7 @@ export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   'proposesAgain',
   'outbids',
   'knowsAlready',
-  // Late messages that are ignored. Late cancels are left out, because every lock timeout is followed by a late cancel.
+  // Notes about ignored late messages. Late cancel messages are not listed, because one follows every lock timeout.
   'notMine:worked',
   'notMine:vote',
   'notMine:ack',

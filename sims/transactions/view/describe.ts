@@ -19,7 +19,7 @@ const replyIf = (isOk: boolean) => (isOk ? 'reply' : 'refusal')
 const about = (verb: string) => (m: { tx: string }) => `${verb} ${m.tx}`
 const firstOp = (ops: readonly Op[], sign: 1 | -1 = 1) => opText(ops[0]!, sign)
 
-/** "order c1.1", "audit", "$10 Alice to Bob" */
+/** Returns the caption for a client's request, such as "order c1.1", "audit c1.1" or "$10 Alice to Bob". */
 function orderCaption({ request, parts }: Order): string {
   const ops = parts.flatMap((part) => part.ops)
   if (ops.every(({ kind }) => kind === 'read')) return `audit ${request}`
@@ -39,7 +39,8 @@ function answerCaption({ outcome, why, values }: Answer): string {
 }
 
 /**
- * Captions an ack. An ack does not carry the decision, so the caption is derived from the message that it acknowledges.
+ * Returns the caption for an ack. An ack does not always say whether the decision was commit or abort, so the
+ * acknowledged message is checked too.
  */
 function ackCaption({ tx, outcome }: Ack, trigger?: Message): string {
   if (outcome === 'commit' || trigger?.type === 'Commit') return `commit ack ${tx}`
@@ -50,7 +51,7 @@ function stepResult({ isDone, isUndo, step: index, why }: Stepped): string {
   return isDone ? `${isUndo ? 'undo' : 'step'} ${index + 1} done` : failureText(why)
 }
 
-/** "Alice has 90", if the reply carries a value that was read. */
+/** Formats the value that a reply read, such as "Alice has 90". Returns null if the reply carries none. */
 function readText({ isDone, values: [read] }: Stepped | Worked): string | null {
   return isDone && read ? `${rowName(read.key)} has ${read.value}` : null
 }
@@ -192,8 +193,8 @@ const own = describeMessages<TransactionMessage>(
 const isRaft = ({ type }: Message) => /^(?:Append|Request|Client)/.test(type)
 
 /**
- * Describes a message, using its display label instead of its type name, because some released type names are not the
- * standard terms.
+ * Describes a message by its display label rather than its type name, because some type names are nonstandard and are
+ * kept only for compatibility.
  */
 export const describe = (m: Message) =>
   isRaft(m) ? raft.describe(m) : own.describe(m).replace(m.type, own.look(m).label)

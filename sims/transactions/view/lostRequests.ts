@@ -34,8 +34,7 @@ export function isRequestLost(tx: string, id: NodeId, view: PictureView): boolea
   if (outage === undefined || wait?.phase !== 'works') return false
   const { latencyMaxUs, workOrder } = view.settings
   const { silent, sentUs } = wait
-  // If sites execute sequentially, the request has been sent only to the first of the participants that have not
-  // replied.
+  // If sites execute sequentially, only the first participant that has not replied has been sent the request.
   if (!(workOrder === 'inOrder' ? silent[0] === id : silent.includes(id))) return false
   return (
     outage.fromUs <= sentUs + latencyMaxUs &&

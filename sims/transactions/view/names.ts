@@ -17,12 +17,12 @@ export function isInventory(key: string): boolean {
   return key === ITEM || key === 'slot'
 }
 
-/** "−$10", "+1" */
+/** Formats a change to a balance or a stock count, such as "−$10" or "+1". */
 export function deltaText(key: string, delta: number): string {
   return `${delta < 0 ? '\u2212' : '+'}${isInventory(key) ? '' : '$'}${Math.abs(delta)}`
 }
 
-/** "Alice −$10", "read Bob". A `sign` of −1 describes the compensation. */
+/** Formats an operation, such as "Alice −$10" or "read Bob". If `sign` is −1, formats its compensation. */
 export function opText({ key, kind, add }: Op, sign: 1 | -1 = 1): string {
   if (kind === 'read') return `read ${rowName(key)}`
   if (kind === 'hold') return `${sign > 0 ? 'reserve' : 'release'} ${rowName(key)}`

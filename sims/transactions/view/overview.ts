@@ -13,7 +13,10 @@ const LINES = { transactions: 3, sagas: 2 }
 
 const MAX_STATUS_LENGTH = 34
 
-/** Whether the card has an overview list. Without a workload, requests rarely overlap, and lessons need the space. */
+/**
+ * Whether the card shows a list of the other transactions. The list is omitted without a workload, because requests
+ * then rarely overlap and lessons need the space.
+ */
 function hasOverview({ settings }: Site): boolean {
   return settings.workloadEveryUs > 0
 }
@@ -78,8 +81,8 @@ function describeSaga(site: Site, { direction, step, parts, attempts }: Saga): s
 }
 
 /**
- * Lists the pinned transactions that the coordinator has no record of. Under 2PC, a participant that inquires about
- * such a transaction gets the presumed outcome.
+ * Lists the transactions that stay on display (`pinned`) but that the coordinator has no record of. Under 2PC, a
+ * participant that inquires about such a transaction gets the presumed outcome.
  */
 function listForgotten({ settings, pinned = [], state, recent }: Site): RowPicture[] {
   if (settings.protocol !== 'twoPhase' || settings.place === 'replicated') return []

@@ -53,7 +53,10 @@ export function participantCard(site: Site): DrawnNode {
   }
 }
 
-/** The transaction table and the timer. With a co-located coordinator, the decision replaces the timer. */
+/**
+ * Draws the transaction table and the timer. If the coordinator is co-located with the participant, its decision is
+ * shown instead of the timer.
+ */
 function commitParts(site: Site, tasks: readonly Task[]): NodePart[] {
   const lines = 3 - rowLines(site)
   const rows = [...tasks.map((task) => drawTask(site, task)), ...listOutcomes(site, lines, tasks.length)]
@@ -99,8 +102,8 @@ function listOutcomes(site: Site, lines: number, taken: number): RowPicture[] {
 }
 
 /**
- * Lists the pinned transactions that aborted at this participant without a log record, which happens if they abort
- * before the participant votes.
+ * Lists the transactions that stay displayed (`pinned`) and that aborted at this participant without a log record. That
+ * happens if they abort before the participant votes.
  */
 function listRolledBack(site: Site, pinned: readonly string[], logged: readonly RowPicture[]): RowPicture[] {
   return [...new Set(pinned)]
@@ -108,7 +111,10 @@ function listRolledBack(site: Site, pinned: readonly string[], logged: readonly 
     .map((key) => ({ key, text: 'aborted', state: 'stale', hue: hueOfFinished(key, site.requests) }))
 }
 
-/** The task's timer. After a yes vote, a timeout only triggers another inquiry, except in three-phase commit. */
+/**
+ * Draws the participant's timeout. After a yes vote, a timeout only makes the participant ask for the outcome again,
+ * except in three-phase commit.
+ */
 function timeoutPart(site: Site, task: Task | undefined): NodePart {
   const { protocol, inquireUs, lockTimeoutUs, idleUs } = site.settings
   if (task === undefined) return deadlinePart(site, 'timeout', -1, 0)

@@ -31,7 +31,7 @@ type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 /** The maximum number of log records in the table. Earlier records are shown only as a count. */
 const MAX_COLUMNS = 40
 export const MAX_RECENT_REQUESTS = 12
-/** How many of the latest transactions are searched for a split decision. */
+/** How many recent transactions to search for one that committed at some sites and aborted at others. */
 const RECENT_VERDICTS = 40
 /**
  * A split decision stays on the cards, regardless of its age, as long as its transaction is one of the last
@@ -142,7 +142,7 @@ interface RequestFields {
   readonly value: unknown
 }
 
-/** "order", "$20 Alice to Bob", "audit" */
+/** Formats a short label for a request, such as "order", "$20 Alice to Bob" or "audit". */
 export function label({ f, key, value }: RequestFields): string {
   return value === null ? f : `$${String(value)} ${key.split(' ').map(rowName).join(' ')}`
 }

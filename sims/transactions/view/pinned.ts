@@ -17,7 +17,7 @@ const STUCK_US = 1_000_000
  */
 export const ABORT_SHOWN_US = 5_000_000
 
-/** The ids of the transactions to pin, the most important first. */
+/** Returns the ids of the transactions that should stay listed on the cards, the most important first. */
 export function listPinned({ truth, nowUs }: PictureView): string[] {
   const fates = truth.names.slice(-MAX_SEARCHED).map((tx) => truth.fates[tx]!)
   const sagas = truth.sagaNames.slice(-MAX_SEARCHED).map((tx) => truth.sagas[tx]!)

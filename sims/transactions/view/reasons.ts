@@ -71,7 +71,7 @@ function explainCoordinator(site: Site, transaction: Transaction, view: PictureV
   if (phase === 'works') {
     const lost = explainLostRequest(site, transaction, view)
     if (lost !== undefined) return lost
-    // A participant that has to wait for a lock is not late.
+    // Do not report a participant as late if the transaction had to wait for a lock.
     const isLocked = [...openSpans(view.truth), ...view.truth.past].some(
       (span) => span.tx === tx && span.kind === 'waits',
     )

@@ -77,7 +77,7 @@ function participantRole({ tasks, decided }: Memory, tx: string): string {
   return tasks[tx]?.phase ?? decided[tx] ?? 'none'
 }
 
-// Paxos Commit.
+// The state charts for Paxos Commit.
 
 const LEADER = {
   none: 'Idle',

@@ -16,7 +16,7 @@ export function rowsPart(site: Site): NodePart {
   return tablePart(titleOf(site, keys[0]), rowLines(site), rows)
 }
 
-/** "$90", "item=4" */
+/** Formats the value of the participant's first displayed row, such as "$90" or "item=4". */
 export function mainValue(site: Site): string {
   const [key] = listKeys(site)
   if (key === undefined) return 'empty'

@@ -28,7 +28,7 @@ export function serviceParts(site: Site): NodePart[] {
   return [tablePart(title, lines, listEvents(site, lines)), queuePart('processed', 1, processed)]
 }
 
-/** "c1.3 step 2", "c1.3 undo 1", "c1.3 end" */
+/** Formats a saga event, such as "c1.3 step 2", "c1.3 undo 1" or "c1.3 end". */
 export function eventText({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'>): string {
   return kind === 'ended' ? `${tx} end` : `${tx} ${kind === 'do' ? 'step' : 'undo'} ${step + 1}`
 }
@@ -62,7 +62,7 @@ interface Processed {
   readonly change: string
 }
 
-/** The latest steps and compensations, the newest first. A step that was applied again is listed once. */
+/** Lists the latest saga steps and compensations, newest first. A step that ran more than once is listed only once. */
 function listRecords(site: Site, count: number, pinned: readonly string[] = []): Processed[] {
   const listed: Processed[] = []
   site.recent.forEach(({ record, isVolatile }, age) => {

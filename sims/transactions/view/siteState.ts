@@ -76,7 +76,6 @@ function replay(disk: Disk): Memory {
   return replays.get(last)!
 }
 
-/** The row changes that a record commits. */
 export function committedEffects(record: LogRecord): readonly Effect[] {
   const isCommit = record.role === 'participant' && record.kind === 'commit'
   return isCommit || record.role === 'step' ? record.effects : []
@@ -91,7 +90,10 @@ export function nodeName({ node }: Site, id: NodeId): string {
   return (node.plan.labels as Readonly<Record<NodeId, string>> | undefined)?.[id] ?? id
 }
 
-/** "BankA", "BankA, BankB", "3 participants" */
+/**
+ * Formats a list of nodes as "BankA" or "BankA, BankB", or as a count such as "3 participants" if there are more than
+ * two.
+ */
 export function nodeNames(site: Site, ids: readonly NodeId[]): string {
   const names = ids.map((id) => nodeName(site, id))
   return names.length <= 2 ? names.join(', ') : `${names.length} participants`

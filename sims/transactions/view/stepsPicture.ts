@@ -71,7 +71,7 @@ function stateOf(saga: SagaFate, place: number, current: number): StepPicture['s
   return isNow ? 'running' : 'ahead'
 }
 
-/** "item −1, shop +$40" */
+/** Formats the writes of a saga step, such as "item −1, shop +$40". If `sign` is −1, formats their compensation. */
 function opsText({ ops }: Part, sign: 1 | -1): string {
   return ops
     .filter(({ kind }) => kind !== 'read')

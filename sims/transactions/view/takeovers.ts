@@ -8,8 +8,8 @@ import { isRecent } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 /**
- * Explains the participant's latest takeover. The text is shown while the takeover is recent, or while the
- * participant's last log record is the resulting commit or abort.
+ * Explains the last time that this participant took over from the coordinator. The text is shown while the takeover is
+ * recent, or while the participant's last log record is the resulting commit or abort.
  */
 export function explainTakeover(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const takeover = truth.ledger.takeovers[site.node.id]
@@ -26,8 +26,8 @@ export function explainTakeover(site: Site, { truth, nowUs }: PictureView): stri
 }
 
 /**
- * Describes why the takeover reached its outcome. Returns undefined if the outcome does not follow from what the
- * participant knew, for example because the coordinator replied after all.
+ * Explains why a 3PC participant that took over from the coordinator chose this outcome. Returns undefined if the
+ * outcome does not follow from what the participant knew, for example because the coordinator replied after all.
  */
 function describeGrounds(
   site: Site,

@@ -64,7 +64,6 @@ function waitsOf(sites: readonly Node[]): readonly WaitPicture[] {
   })
 }
 
-/** Whether the wait-for graph has a path from `start` to `goal`. */
 function reaches(
   waits: readonly { readonly from: string; readonly to: string }[],
   start: string,

@@ -24,7 +24,7 @@ import { sagaAnswer } from './whyNotSaga.ts'
 
 type Answer = WhyNotQuestion['answer']
 
-/** The questions in order of importance: participants in doubt, then waiting clients. */
+/** Returns the "Why not?" questions in order of importance: in-doubt participants first, then waiting clients. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...inDoubtQuestions(view), ...missingReplyQuestions(view)]
 }

@@ -10,7 +10,7 @@ export const notes = {
   'recovers(inDoubt, open)':
     '{node} recovers only what is in its log: {open:transactions} to resume, and {inDoubt} waiting for a decision',
 
-  // Work
+  // The work phase, before voting
   'begins(tx, sites, client)': '{client} requests {tx}, and {node} sends its operations to {sites:nodes}',
   'orderAgain(from, request, status)':
     '{node} recognizes the ID of request {request} and does not run it again: {status:reason}',
@@ -73,7 +73,7 @@ export const notes = {
     '{from} acknowledges the outcome of {tx}. Acknowledgments still missing: {left}',
   'forgets(tx, outcome)': '{node} can forget {tx} now: no participant still needs its outcome',
 
-  // With a Raft cluster
+  // Decisions stored in a Raft cluster
   'proposesCommit(tx)':
     'All participants voted yes on {tx}, so {node} proposes the commit to the Raft cluster, which stores the decision',
   'proposesAbort(tx, from)':
@@ -182,7 +182,7 @@ export const notes = {
   'emits(name, to)': '{node} sends the event “{name}” from its outbox to {to}',
   'takenUp(from, name)': '{from} has received the event “{name}”',
 
-  // Charges, at a site
+  // A site's calls to the payment provider
   'charges(key, amount, card, attempt)':
     '{node} asks the payment provider to charge {card} {amount}, with the key {key} (attempt {attempt})',
   'refunds(key, amount, card, attempt)':
@@ -339,7 +339,7 @@ const timers: Words['timers'] = {
 
 const own = defineWords({ notes, reasons, rules })
 
-/** Includes the templates of the Raft servers that store replicated decisions. */
+/** This system's text templates, merged with Raft's because Raft servers store the replicated decisions. */
 export const words: Words = {
   notes: { ...raftWords.notes, ...own.notes },
   fields: { ...raftWords.fields, ...own.fields },

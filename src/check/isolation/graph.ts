@@ -32,8 +32,9 @@ export interface Graph {
 }
 
 /**
- * Limits how many edges lead from each reader of the base version to the writers, because linking all pairs would be
- * quadratic. The version order search adds the remaining edges on demand.
+ * The base version is the last version of a key whose order is known. This limits the edges from each of its readers to
+ * later writers, because linking all pairs would be quadratic. The version order search adds the remaining edges on
+ * demand.
  */
 const MAX_EDGES_PER_BASE_READER = 16
 

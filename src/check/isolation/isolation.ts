@@ -153,8 +153,8 @@ class LevelCheck {
   }
 
   /**
-   * Searches for an order without real-time constraints. Orders close to real time are far easier to find, so they are
-   * tried first. Only the final, unconstrained search can prove that no order exists.
+   * Searches for a serialization order that need not respect real time. Orders close to real time are far easier to
+   * find, so they are tried first. Only the final, unconstrained search can prove that no order exists.
    */
   private searchWithoutRealTime(): Finding {
     const { graph, budget, transactions, events } = this

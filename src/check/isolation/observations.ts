@@ -13,7 +13,6 @@ export interface Write {
   readonly text: string
   /** The preceding write to this key by the same transaction, or null if there is none. */
   readonly previous: Write | null
-  /** Whether this is the transaction's last write to this key. */
   isFinal: boolean
 }
 
@@ -22,7 +21,10 @@ export interface Read {
   readonly value: Value
   /** The writes that produced the value: one per list element, or one for a register. Initial contents are excluded. */
   readonly writes: readonly Write[]
-  /** The latest write in `writes` that another transaction made, or null if the read saw the initial value. */
+  /**
+   * The latest of `writes` that was made by a transaction other than the reader, or null if the read saw the initial
+   * value.
+   */
   readonly version: Write | null
 }
 

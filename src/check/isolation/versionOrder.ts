@@ -31,11 +31,11 @@ interface Ordering {
   readonly later: Version
 }
 
-/** An ordering whose edges are in the graph. */
+/** A chosen order of two versions of a key, with the edges that it added to the graph. */
 interface Choice {
   readonly sequence: number
   readonly ordering: Ordering
-  /** The conflict that rules out the opposite order, or null for a free decision. */
+  /** The conflict that rules out the opposite order, or null if the search chose this order without being forced to. */
   readonly forcedBy: Conflict | null
   readonly edges: SearchEdge[]
   /** Forced choices that must be retracted together with this decision. */
@@ -46,7 +46,7 @@ interface Conflict {
   readonly cycle: Cycle
   /** The earlier conflicts that forced some of this cycle's edges into the graph. */
   readonly causes: readonly Conflict[]
-  /** The free decisions on which this conflict depends. */
+  /** The decisions (choices that no conflict forced) on which this conflict depends. */
   readonly decisions: Set<Choice>
 }
 
@@ -55,8 +55,8 @@ interface SearchEdge extends EventEdge {
 }
 
 /**
- * This many version comparisons cost one budget step. Checking a version against its neighbor is much cheaper than a
- * graph search.
+ * The number of version comparisons that count as one step of the budget. Comparing a version with its neighbor is much
+ * cheaper than a graph search.
  */
 const SCANS_PER_STEP = 8
 
@@ -67,7 +67,7 @@ export class VersionOrderSearch {
   private readonly order: TopologicalOrder<SearchEdge>
   private sequence = 0
 
-  /** The known edges must not contain a forbidden cycle. */
+  /** The initial graph must not already contain a forbidden cycle. */
   constructor(history: History, { edges, unordered }: Graph, events: Events, budget: Budget) {
     this.unordered = unordered
     this.events = events

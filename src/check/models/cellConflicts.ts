@@ -7,7 +7,7 @@ import type { CellStep } from './cellOperations.ts'
 
 type StepOf = (operation: HistoryOperation) => CellStep
 
-/** What a single operation reveals about a cell: its whole value or, for a list, only the last item. */
+/** What a single operation reveals about a key's value: the whole value or, for a list, only the last item. */
 type CellTag = string
 
 /** Returns completed operations that contradict each other, or null if these quick checks find none. */

@@ -42,8 +42,8 @@ export function createHelperLookup(
 }
 
 /**
- * Adds the open operations that could explain the result of `operation`. Returns false if the index cannot find them,
- * which happens for a list that is also overwritten and for a cas that returned false.
+ * Collects the operations with an unknown outcome that could explain the result of `operation`. Returns false if the
+ * index cannot identify them, which happens for a list that is also overwritten and for a cas that returned false.
  */
 function collectHelpers(
   operation: HistoryOperation,

@@ -58,7 +58,6 @@ function start(hasOnlyLists: boolean): Machine<Cell> {
   }
 }
 
-/** True if there is at least one append, and all other operations are appends or reads. */
 function isAppendOnly(operations: readonly HistoryOperation[]): boolean {
   return (
     operations.some(({ f }) => f === 'append') && operations.every(({ f }) => f === 'append' || f === 'read')

@@ -1,6 +1,6 @@
-// Search pruning for keys that hold a value or a list. If an unplaced operation still has to observe a value, that
-// value must not be overwritten unless another operation can write it again in time. A write that no operation observes
-// can be placed just before any other write.
+// Search pruning for keys that hold a value or a list. If an operation that has not been ordered yet still has to
+// observe a value, that value must not be overwritten unless another operation can write it again in time. A write that
+// no operation observes can be ordered just before any other write.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -22,8 +22,9 @@ export class CellPruner implements Pruner<Cell> {
   private readonly givers = new Queues<Cell>()
   private readonly appenders = new Queues<Item>()
   /**
-   * Counts of unplaced operations. `openNeeders` maps each cell value to the number of open operations that require it.
-   * `vagueLeft` counts the operations that depend on the state but do not require one particular value.
+   * Counts of the operations that the search has not ordered yet. `openNeeders` maps each value to the number of
+   * operations with an unknown outcome that require it. `vagueLeft` counts the operations that depend on the state but
+   * do not require one particular value.
    */
   private readonly openNeeders = new Map<Cell, number>()
   private vagueLeft = 0

@@ -29,7 +29,10 @@ interface Zone {
   to: number
 }
 
-/** Orders writes by their zones (Gibbons and Korach). Returns null if a value is written more than once. */
+/**
+ * Orders writes by their zones (Gibbons and Korach). A write's zone runs between the earliest completion and the latest
+ * invocation among the write and the reads of its value. Returns null if a value is written more than once.
+ */
 function orderOfWrites(
   operations: readonly HistoryOperation[],
   initial: Value,
@@ -51,9 +54,9 @@ function orderOfWrites(
 }
 
 /**
- * Sorts writes by the lower bound of their zones. A write with a backward zone can take effect at that bound. If the
- * bound lies inside another write's forward zone, the write with the backward zone takes effect just after the forward
- * zone ends.
+ * Sorts writes by the start of their zones (see `Zone`). A write with a backward zone can take effect at the start of
+ * that zone. If that point lies inside another write's forward zone, it takes effect just after the forward zone ends
+ * instead.
  */
 function writesByZone(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)

@@ -1,5 +1,5 @@
 // Search pruning for append-only lists. The longest list that any operation returned determines every earlier state. A
-// read cannot be placed once the list is longer than the read's result.
+// read can no longer be linearized once the list is longer than the read's result.
 
 import { type HistoryOperation, isOpen } from '../history.ts'
 import { isList, type Value } from '../values.ts'
@@ -10,9 +10,9 @@ import type { Pruner } from './model.ts'
 export class ListPruner implements Pruner<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isOpen: readonly boolean[]
-  /** Every prefix of the longest list returned, indexed by length. */
+  /** Every prefix of the longest list that any operation returned, indexed by length. */
   private readonly stages: readonly List[]
-  /** Number of unplaced reads, indexed by the length of the list that they returned. */
+  /** The number of reads not yet linearized, indexed by the length of the list that they returned. */
   private readonly reads: Int32Array
 
   constructor(operations: readonly HistoryOperation[], steps: readonly CellStep[], empty: List) {

@@ -7,7 +7,6 @@ import type { Value } from '../values.ts'
 export interface Model {
   readonly name: string
   readonly operations: readonly string[]
-  /** The default initial value of a key. */
   readonly initial: Value
   /**
    * Returns an error message if the operation's input or output is malformed, and null otherwise. The model must
@@ -18,40 +17,42 @@ export interface Model {
   partOf(operation: HistoryOperation): string
   start(): Machine
   /**
-   * Returns the order of one part's updates if only one order can be linearizable, or null if there may be several.
-   * Read-only operations are not included. Callers must first drop the open operations that cannot affect a completed
-   * operation.
+   * Given the operations of one independent part (usually a key), returns the order of its updates if only one order
+   * can be linearizable, or null if there may be several. Read-only operations are not included. Callers must first
+   * drop the operations with unknown outcomes that cannot affect a completed operation.
    */
   forced(operations: readonly HistoryOperation[], initial: Value): readonly HistoryOperation[] | null
 }
 
 /** The state machine of a model. States are immutable, and equal states must be equal as `Map` keys. */
 export interface Machine<S = unknown> {
-  /** The state of a part that holds `value`. */
+  /** Returns the state in which one independent part of the model (usually one key) holds `value`. */
   holding(value: Value): S
   /** Compiles an operation. Repeated calls for one operation return the same `Step`. */
   stepOf(operation: HistoryOperation): Step<S>
-  /** Filters one part's operations, dropping the open ones that cannot affect any completed operation. */
+  /**
+   * Given the operations of one independent part of the history (usually a key), drops the pending operations that
+   * cannot affect any completed operation.
+   */
   serving(operations: readonly HistoryOperation[]): readonly HistoryOperation[]
   /**
-   * Looks for a linearizability violation in one part without a search. Returns the conflicting operations, or null if
-   * it finds none. `state` is the initial state.
+   * Looks for a linearizability violation in one part of the history (usually one key) without a search. Returns the
+   * conflicting operations, or null if it finds none. `state` is the initial state.
    */
   seenAtOnce(operations: readonly HistoryOperation[], state: S): readonly HistoryOperation[] | null
   /**
-   * Indexes the open operations and returns a lookup function. Given a few completed operations, that function returns
-   * a superset of the open operations that could affect them, or null if finding those open operations would take a
-   * full scan.
+   * Indexes the pending operations and returns a lookup function. Given a few completed operations, the function
+   * returns a superset of the pending operations that could affect them, or null if that would take a full scan.
    */
   helpers(
     open: readonly HistoryOperation[],
   ): (closed: readonly HistoryOperation[]) => readonly HistoryOperation[] | null
   /**
-   * Creates a pruner for one part's operations, or returns null if the model has none. `isInTime` is true if the order
-   * must respect real time.
+   * Creates a search pruner for the operations of one independent part of the history (usually one key), or returns
+   * null if the model has no pruner. `isInTime` is true if the order must respect real time.
    */
   watch(operations: readonly HistoryOperation[], isInTime: boolean): Pruner<S> | null
-  /** Explains why the operation is illegal in this state. */
+  /** Explains why the model does not allow the operation in this state. */
   refusal(operation: HistoryOperation, state: S): CheckMessage
   show(state: S): string
 }
@@ -67,20 +68,20 @@ export interface Step<S = unknown> {
 }
 
 /**
- * Tracks the unplaced operations so that the search can prune dead ends. Operations are identified by their index in
- * the list passed to `Machine.watch`.
+ * Tracks the operations that are not yet in the order, so that the search can prune dead ends. Operations are
+ * identified by their index in the list passed to `Machine.watch`.
  */
 export interface Pruner<S = unknown> {
   placed(index: number): void
   takenBack(index: number): void
-  /** True if, starting from this initial state, some operation can never be placed. */
+  /** True if, starting from `state`, some operation can never be added to the ordering. */
   isHopeless(state: S): boolean
   /**
-   * True if placing this operation is pointless: either the state change makes some completed operation impossible to
-   * place, or the operation is open and no other operation needs its effect.
+   * True if linearizing this operation next is pointless: either the new state makes some completed operation
+   * impossible to linearize, or this operation's outcome is unknown and no other operation needs its effect.
    */
   isVain(index: number, before: S, after: S): boolean
-  /** True if the operation is a blind write that no unplaced operation could observe. */
+  /** True if the operation is a blind write that none of the operations still to be linearized could observe. */
   isDead(index: number): boolean
 }
 

@@ -1,8 +1,9 @@
-// Named queues of operation indexes, with a fast lookup of the first operation in a queue that is not yet placed.
+// Named queues of operation indexes, with a fast lookup of a queue's first operation that the search has not ordered
+// yet.
 
 interface Queue {
   readonly members: number[]
-  /** All members before this position are placed. */
+  /** All operations before this position in `members` are already linearized. */
   from: number
 }
 
@@ -23,7 +24,10 @@ export class Queues<Name> {
     return [...this.byName.keys()]
   }
 
-  /** The first unplaced operation in the queue other than `exception`, or -1 if there is none. */
+  /**
+   * Returns the first operation in the queue, other than `exception`, that has not been linearized yet, or -1 if there
+   * is none.
+   */
   first(name: Name, isPlaced: Uint8Array, exception: number): number {
     const queue = this.byName.get(name)
     if (queue === undefined) return -1
@@ -36,7 +40,7 @@ export class Queues<Name> {
     return -1
   }
 
-  /** Marks an operation as unplaced again. Call it when the search backtracks over the operation. */
+  /** Marks an operation as no longer linearized. Call it when the search backtracks over the operation. */
   returned(index: number): void {
     const queue = this.queueOf[index]
     if (queue !== undefined) queue.from = Math.min(queue.from, this.indexInQueue[index]!)

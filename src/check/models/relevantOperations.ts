@@ -55,7 +55,10 @@ function neededWrites(
   return [...kept]
 }
 
-/** The open appends whose item is in the longest list returned. Any other append happened after all reads, or never. */
+/**
+ * Returns the appends with unknown outcomes whose item appears in the longest list that was read. Any other such append
+ * took effect after all reads, or never.
+ */
 function observedAppends(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],

@@ -56,7 +56,7 @@ function assignProcesses(ops: readonly ParsedOp[]): Expanded {
 
 function findRequest(op: ParsedOp, pending: ReadonlyMap<string, unknown>): string {
   const { f, value, line } = op
-  // A read is invoked with nil, or with [key nil].
+  // A read's invocation lacks the result: its value is nil or [key nil].
   const inputs = f === 'read' ? [value, isList(value) ? [value[0] ?? null, null] : null, null] : [value]
   const request = inputs.map((input) => requestOf(op, input)).find((each) => pending.has(each))
   if (request !== undefined) return request

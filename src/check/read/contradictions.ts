@@ -25,8 +25,8 @@ const WRITING_FUNCTIONS: readonly string[] = ['write', 'append', 'cas']
  * Throws `BadHistory` if the completion and its invocation differ in the key, the written value or a transaction step.
  */
 export function checkCompletion(begin: ParsedOp, end: ParsedOp, arePairs: boolean): void {
-  // The two lines have different `f` fields only if a failed transaction omits its steps, which leaves nothing to
-  // compare.
+  // An invocation and its completion have different `f` fields only if a failed transaction omits its steps. There is
+  // then nothing to compare.
   if (begin.f !== end.f) return
   const invoked = listRequests(begin, arePairs)
   const completed = listRequests(end, arePairs)

@@ -41,7 +41,6 @@ const JSON_WORDS: ReadonlyMap<string, Value> = new Map<string, Value>([
   ['False', false],
 ])
 
-/** Detects the notation from the start of the text. */
 export function notationOf(text: string): Notation {
   return /^\s*(?:\[\s*)?\{\s*["']/.test(text) ? JSON_TEXT : EDN
 }

@@ -46,7 +46,6 @@ function firstOutOfTimeOrder(ops: readonly ParsedOp[]): ParsedOp | null {
   return null
 }
 
-/** Groups consecutive lines with equal timestamps. */
 function groupByTimestamp(sorted: readonly ParsedOp[]): ParsedOp[][] {
   const groups: ParsedOp[][] = []
   for (const op of sorted) {

@@ -40,8 +40,8 @@ export function pairInvocations(ops: Iterable<ParsedOp>, arePairs: boolean): rea
 }
 
 /**
- * Whether the line completes an unsuccessful transaction without listing its steps. The `f` of such a line stays `txn`
- * even if its invocation was converted to a plain operation.
+ * Whether this history line completes an unsuccessful transaction without listing its steps. Such a line keeps `txn` as
+ * its `f` field, even if its invocation was converted to a plain operation.
  */
 function isBareFailure({ f, type, value }: ParsedOp): boolean {
   return f === 'txn' && type !== 'ok' && value === null

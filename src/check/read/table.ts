@@ -11,14 +11,14 @@ export function isTable(text: string): boolean {
   return /^\s*[\w:.-]+[ \t]+:?(?:invoke|ok|fail|info)[ \t]/.test(text)
 }
 
-/** Yields one form for each client line. Throws `BadHistory` on a malformed line. */
+/** Parses each client operation line, skipping nemesis lines. Throws `BadHistory` on a malformed line. */
 export function* readTable(text: string): Generator<Form> {
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const row = untrimmed.trim()
     if (row === '' || /^:?nemesis\b/.test(row)) continue
     const [, process = '', type = '', f = '', rest = ''] = ROW.exec(row) ?? []
-    // Only unsuccessful operations have an error after the value. Copying from a terminal may have replaced the tab
-    // before the error with spaces.
+    // An unsuccessful operation may have an error after its value. Copying from a terminal can turn the tab between
+    // them into spaces, so trailing text is allowed for those operations only.
     const value = readValue(rest.split('\t')[0]!, EDN, type === 'fail' || type === 'info')
     if (value === undefined)
       throw new BadHistory(

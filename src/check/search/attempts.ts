@@ -1,5 +1,5 @@
-// Repeatedly searches for a legal order of one set of operations, each time treating a subset as completed and the rest
-// as open.
+// Repeatedly searches for a legal order of one set of operations. Each attempt treats a subset as completed, and the
+// rest as having unknown outcomes.
 
 import type { Budget } from '../checkContext.ts'
 import { type HistoryOperation, withUnknownOutcome } from '../history.ts'
@@ -7,8 +7,8 @@ import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
 
 /**
- * Each attempt is limited to a fixed number of steps and to a fraction of the budget. All attempts together are limited
- * to a multiple of the budget.
+ * Each attempt is limited to a fixed number of steps and to a fraction of the check's step budget. The total over all
+ * attempts is limited to a multiple of that budget.
  */
 const MAX_STEPS_PER_ATTEMPT = 100_000
 const MAX_ATTEMPT_BUDGET_SHARE = 1 / 20
@@ -24,7 +24,10 @@ export class Attempts {
   private readonly rules: Rules
   private readonly budget: Budget
   private readonly whenOpen: ReadonlyMap<HistoryOperation, HistoryOperation>
-  /** Looks up the open operations that could affect a set of completed operations. Built on first use. */
+  /**
+   * A function that finds the open operations (pending, or with an unknown outcome) that could affect a given set of
+   * completed operations. Created on first use.
+   */
   private helpersOf: ReturnType<Rules['machine']['helpers']> | null = null
 
   constructor(operations: readonly HistoryOperation[], rules: Rules, budget: Budget) {
@@ -51,8 +54,9 @@ export class Attempts {
   }
 
   /**
-   * Returns the operations for one attempt: those in `closed` unchanged, and all others treated as open. Irrelevant
-   * open operations are dropped if they are cheap to identify.
+   * Returns the history to check in one attempt. Operations in `closed` keep their results, and all others are treated
+   * as pending (outcome unknown). Pending operations that cannot affect the verdict are dropped if they are cheap to
+   * identify.
    */
   private with(closed: readonly HistoryOperation[]): readonly HistoryOperation[] {
     const kept = new Set(closed)
@@ -74,6 +78,7 @@ export class Attempts {
 }
 
 /**
- * The index of open operations is used only if the history is more than this many times as large as the chosen subset.
+ * The index of operations with unknown outcomes is used only if the history is more than this many times as large as
+ * the subset being tested.
  */
 const MIN_RATIO_FOR_HELPER_INDEX = 4

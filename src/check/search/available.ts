@@ -1,8 +1,11 @@
-// The operations that can be placed next, in two circular linked lists (rings): read-only operations and updates. A
+// The operations that can be linearized next, in two circular linked lists (rings): read-only operations and updates. A
 // removed element keeps its own links, so removals can be undone in reverse order (Knuth's dancing links).
 
 export class AvailableOperations {
-  /** The sentinel indexes of the two rings: read-only operations (`pure`) and updates (`changing`). */
+  /**
+   * The indexes of the sentinel nodes of the two circular lists: read-only operations (`pure`) and updates
+   * (`changing`).
+   */
   readonly pure: number
   readonly changing: number
   private readonly isPure: readonly boolean[]
@@ -36,7 +39,7 @@ export class AvailableOperations {
     return this.previous[index]!
   }
 
-  /** Appends the operation to its ring. */
+  /** Appends the operation to the list of read-only operations or the list of updates, as appropriate. */
   add(index: number): void {
     const end = this.isPure[index] ? this.pure : this.changing
     this.previous[index] = this.previous[end]!

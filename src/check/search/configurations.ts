@@ -1,5 +1,5 @@
-// The set of configurations that a search has visited. A configuration is the set of placed operations plus the
-// resulting states. Entries are compared in full, so hash collisions are harmless.
+// The set of configurations that a search has visited. A configuration is the set of operations linearized so far, plus
+// the resulting states. Entries are compared in full, so hash collisions are harmless.
 
 const FIRST_SLOTS = 1 << 10
 const FIRST_WORDS = 1 << 13
@@ -45,8 +45,8 @@ export class Configurations {
   private count = 0
 
   /**
-   * Adds a copy of the configuration, and returns true if the set did not already contain it. Equal configurations must
-   * have equal `hash`.
+   * Adds a copy of a search configuration (`sets` and `states`), and returns true if it is new. Equal configurations
+   * must have the same `hash`.
    */
   add(hash: number, sets: readonly Bits[], states: Int32Array): boolean {
     const begin = this.used

@@ -1,5 +1,5 @@
-// Checks linearizability without a search when the order of updates is known. Each read is placed at the earliest
-// position that fits, and one pass over invocations and completions verifies real-time order.
+// Checks linearizability without a search when the order of updates is known. Each read is linearized at the earliest
+// valid position, and one pass over invocations and completions verifies real-time order.
 
 import { endOf, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
@@ -14,8 +14,9 @@ export interface Placement {
 }
 
 /**
- * Builds an order for one part by placing its other operations between its updates. `changes` lists the updates in
- * order. `operations` must not be empty. Open operations that are not in `changes` are omitted.
+ * Builds a linearization for one part of the history (usually one key) by inserting the other operations between the
+ * updates. `changes` lists the updates in order. `operations` must not be empty. Operations with unknown outcomes are
+ * omitted unless they are in `changes`.
  */
 export function placeAroundUpdates(
   changes: readonly HistoryOperation[],

@@ -7,7 +7,10 @@ import { legalPrefix } from './legalPrefix.ts'
 import { Replay } from './replay.ts'
 import type { Rules } from './rules.ts'
 
-/** Describes a legal prefix: the state after each operation, and why each candidate cannot be placed next. */
+/**
+ * Describes a legal prefix of an ordering: the state after each operation, and why each candidate operation cannot come
+ * next.
+ */
 export function buildLongestOrder(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -37,9 +40,9 @@ export function missingFrom(
 }
 
 /**
- * Sorts the operations by completion, and binary-searches for the longest prefix that has a legal order. Returns that
- * order. A prefix that includes all of `broken` has no legal order. The longest prefix that does not include all of
- * `broken` usually has a legal order, so that prefix is tried first.
+ * Sorts the operations by completion, binary-searches for the longest prefix that has a legal order, and returns that
+ * order. `broken` is a set of operations known to have no legal order. The prefix that ends just before the last of
+ * them usually has one, so it is tried first.
  */
 export function orderOfLongestPrefix(
   operations: readonly HistoryOperation[],

@@ -4,7 +4,7 @@
 import { endOf, groupOperations, type HistoryOperation, isBefore, isOpen, precedes } from '../history.ts'
 
 export interface Precedence {
-  /** Precedence applies only between operations of the same session. */
+  /** Returns the operation's session. Ordering constraints apply only between operations of the same session. */
   readonly sessionOf: (operation: HistoryOperation) => string
   readonly isBefore: (a: HistoryOperation, b: HistoryOperation) => boolean
   readonly edges: (operations: readonly HistoryOperation[]) => Edges

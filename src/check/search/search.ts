@@ -1,12 +1,12 @@
 // Searches for a legal order: a sequence in which every operation returns its recorded result and follows its
 // predecessors. This is Wing and Gong's search with Lowe's memoization. Open operations (those with unknown outcomes)
-// may be placed or omitted. The search can be paused after any number of steps and resumed.
+// may be included or omitted. The search can be paused after any number of steps and resumed.
 //
 // Optimizations:
-// - A read-only operation is placed as soon as it is legal, without a choice point, since any legal order could be
+// - A read-only operation is appended as soon as it is legal, without a choice point, since any legal order could be
 // rearranged that way.
 // - Among equivalent operations, only the one that blocks the most successors is tried.
-// - An open operation is placed only if another operation can observe it.
+// - An open operation is included only if another operation can observe it.
 // - Candidates that enable the earliest-completing operation are tried first.
 // - The model's pruner may detect dead ends early.
 
@@ -17,19 +17,22 @@ import type { Edges } from './precedence.ts'
 import type { Twins } from './twins.ts'
 
 export interface Problem {
-  /** The compiled operations. The first `mustPlace` of them must be placed, and the rest are optional. */
+  /** The compiled operations. The first `mustPlace` must appear in the linearization, and the rest may be omitted. */
   readonly steps: readonly Step[]
   readonly mustPlace: number
-  /** The part index of each operation, and the initial state of each part. */
+  /**
+   * The history is split into independent parts, usually one per key. `partOf` maps each operation to its part, and
+   * `initial` holds each part's initial state.
+   */
   readonly partOf: Int32Array
   readonly initial: readonly unknown[]
   readonly edges: Edges
   readonly twins: Twins
-  /** The completion position of each operation, or Infinity if it is open. */
+  /** For each operation, the position of its completion in the history, or Infinity if its outcome is unknown. */
   readonly ends: Float64Array
   /**
-   * `watches` holds each part's pruner, or null if dead ends should be explored too. `placeInPart` is each operation's
-   * index within its part.
+   * `watches` holds the pruner for each independent part of the history, or null if dead ends should be explored too.
+   * `placeInPart` is each operation's index within its part.
    */
   readonly watches: readonly (Pruner | null)[]
   readonly placeInPart: Int32Array
@@ -37,13 +40,16 @@ export interface Problem {
 
 export type SearchStatus = 'order' | 'none' | 'more'
 
-/** A placed operation, with the state needed to backtrack over it. */
+/** A backtracking stack frame: an operation added to the order, and the state needed to undo that step. */
 interface Frame {
   readonly index: number
   readonly stateBefore: number
-  /** True if the placement was not a choice, so backtracking continues past it. */
+  /** True if this operation was the only one to try at this position, so backtracking continues past it. */
   readonly isForced: boolean
-  /** The search's `goal`, `dead` and `isAiming` at the time of the placement. */
+  /**
+   * The values of the search's `goal`, `dead` and `isAiming` fields when this operation was added to the order, saved
+   * for backtracking.
+   */
   readonly goal: number
   readonly dead: number
   readonly isAiming: boolean
@@ -57,7 +63,7 @@ export class Search {
   private longest: readonly number[] = []
   private longestPlaced = -1
 
-  // The current configuration.
+  // The current search state.
   private readonly frames: Frame[] = []
   private placed = 0
   private readonly states: Int32Array
@@ -70,7 +76,7 @@ export class Search {
 
   // Candidates for the next position.
   private readonly available: AvailableOperations
-  /** For each equivalence class, the number of required operations that are available to be placed. */
+  /** For each class of interchangeable operations, the number of required operations that can be linearized next. */
   private readonly availableOf = new Map<number, number>()
   private readonly waits: Int32Array
   /** The next candidate to try. Once a circular list of candidates is exhausted, the cursor is that list's sentinel. */
@@ -82,8 +88,8 @@ export class Search {
   private goal = -1
   private isAiming = false
   /**
-   * An available blind write that no operation could observe, or -1. This write is placed before any other blind write
-   * to the same part.
+   * The index of a candidate blind write that no operation can observe, or -1. It is linearized before any other blind
+   * write to the same part (usually a key).
    */
   private dead = -1
   private isOver: boolean
@@ -135,8 +141,8 @@ export class Search {
   }
 
   /**
-   * Starts a choice point once all legal read-only operations are placed. Backtracks if this configuration was already
-   * visited.
+   * Starts a choice point once all legal read-only operations are linearized. Backtracks if this search state was
+   * already visited.
    */
   private choose(): void {
     this.steps++
@@ -198,8 +204,8 @@ export class Search {
   }
 
   /**
-   * True if this operation is a blind write that must not be placed yet: either it would overwrite an open operation
-   * that nothing has observed, or `dead` must be placed first.
+   * True if this is a blind write that must not be linearized yet. Either it would overwrite an operation with an
+   * unknown outcome before anything has observed it, or the write in `dead` must go first.
    */
   private isHiding(index: number): boolean {
     const { steps, mustPlace, partOf } = this.problem
@@ -218,8 +224,8 @@ export class Search {
   }
 
   /**
-   * True if this operation's effect can be observed, that is, if some available state-dependent operation would be
-   * legal directly after it.
+   * True if another operation could observe this one's effect: some operation that depends on the state could legally
+   * be linearized directly after it.
    */
   private isSeen(index: number, after: number): boolean {
     const { partOf, steps } = this.problem

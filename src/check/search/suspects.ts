@@ -1,12 +1,13 @@
-// Heuristic search for a small violating set near the operation that could not be placed.
+// Heuristic search for a small set of operations that shows a violation, starting near the operation that could not be
+// linearized.
 
 import { endOf, type HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
 
 /**
- * Looks for a small violating set in two groups of operations: those that share a value with `stuck`, and those that
- * came just before `stuck`. The number taken from each group doubles with every attempt, up to `most`. Returns null if
- * no attempt finds a violation.
+ * Looks for a small subset of operations that still violates the model. It draws on those that share a value with
+ * `stuck` and those that came just before `stuck`. The number taken from each group doubles with every attempt, up to
+ * `most`. Returns null if no attempt finds a violation.
  */
 export function suspectsAround(
   stuck: HistoryOperation,

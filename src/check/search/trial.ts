@@ -35,7 +35,10 @@ export class Trial {
     return this.found
   }
 
-  /** A few conflicting operations that can be found without a search, or null. The result is cached. */
+  /**
+   * Returns a small set of operations that shows a violation without a search, or null if none is found. The result is
+   * cached.
+   */
   seenAtOnce(): readonly HistoryOperation[] | null {
     const { operations, rules } = this
     if (this.seen === undefined)

@@ -1,5 +1,5 @@
-// Symmetry reduction. Twins are operations with the same input and result. If twins A and B can both be placed next and
-// A blocks at least as many successors as B, only A needs to be tried, because A and B can be swapped in any legal
+// Symmetry reduction. Twins are operations with the same input and result. If twins A and B can both be linearized next
+// and A blocks at least as many successors as B, only A needs to be tried, because A and B can be swapped in any legal
 // order.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
@@ -8,15 +8,16 @@ export interface Twins {
   /** The equivalence class id of each operation. Twins have the same id. */
   readonly kinds: Int32Array
   /**
-   * The twins to prefer over each operation. A completed operation yields to the overlapping twins that complete
-   * earlier (under real-time order only). An open operation yields to the previously invoked open twin.
+   * For each operation, the equivalent operations (twins) that the search tries first. For a completed operation, these
+   * are the overlapping twins that complete earlier (under real-time order only). For an operation with an unknown
+   * outcome, it is the previously invoked twin whose outcome is also unknown.
    */
   readonly sooner: readonly (readonly number[])[]
 }
 
 /**
- * Finds the twins of each operation. `operations` must list completed operations before open ones, with each group in
- * invocation order.
+ * Finds each operation's twins: the operations with the same input and result. `operations` must list completed
+ * operations before open ones, with each group in invocation order.
  */
 export function twinsAmong(
   operations: readonly HistoryOperation[],

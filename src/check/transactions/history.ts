@@ -32,8 +32,8 @@ export interface TransactionHistory {
 }
 
 /**
- * The `nth` of the transaction's last write to the key, which is the only write to that key that other transactions may
- * see. -1 if the transaction did not write the key.
+ * The 0-based index of the transaction's last write among its writes to `key`, or -1 if there are none. Other
+ * transactions may see only that last write.
  */
 export function lastWrite({ writes }: Transaction, key: string): number {
   return writes.filter((each) => each === key).length - 1

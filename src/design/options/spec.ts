@@ -34,13 +34,13 @@ export interface OptionSpec {
   readonly modes?: readonly ReplicationMode[]
   /** The title and spellings of the value 0, for options where 0 turns the feature off. */
   readonly zero?: readonly [title: 'none' | 'unlimited', spellings: string]
-  /** Spellings that contain no number, and the value that is assumed for them. */
+  /** Ways to write the option without a number, and the value that they imply. */
   readonly bare?: readonly [spellings: string, value: number]
   /**
    * Spellings whose number must be converted, and the conversion function. For example, "90% reads" means 10% writes.
    */
   readonly derived?: readonly [spellings: string, convert: (value: number) => number, reported?: 'assumed']
-  /** The value is divided by the design's slice factor, so `max` applies after slicing. */
+  /** True if the value is divided by N when the design runs at 1:N scale. `max` then applies to the scaled value. */
   readonly isSliced?: true
 }
 

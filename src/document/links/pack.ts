@@ -43,8 +43,8 @@ export function userInterventionId(number: number): string {
 }
 
 /**
- * Packs each intervention as [id, time since the previous one, after, kind, ...fields]. An id of 0 means the next
- * consecutive id.
+ * Packs each intervention as [id, time since the previous one, `after`, kind, ...fields]. An id of 0 stands for the
+ * next id in sequence.
  */
 export function packInterventions(list: readonly Intervention[]): Json[] {
   let atUs = 0
@@ -103,7 +103,10 @@ function unpackField(field: string, value: unknown): unknown {
   return value
 }
 
-/** Packs network links in the two-sided form if possible, and otherwise grouped by sender: "n1>n2,n3 n2>n1". */
+/**
+ * Encodes network links compactly: as two groups of nodes if possible (see `packSides`), and otherwise grouped by
+ * sender, as in "n1>n2,n3 n2>n1".
+ */
 function packLinks(links: readonly (readonly [string, string])[]): string {
   const sides = packSides(links)
   if (sides !== null) return sides

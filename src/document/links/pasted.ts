@@ -66,7 +66,10 @@ function cutAtDelimiter(fragment: string): string {
 
 const OPENING: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
-/** Restores closing brackets that belong to the link, as in the hand-typed "line=users -> db(raft)". */
+/**
+ * Appends closing brackets from `rest` while the link has unmatched opening ones, as in the hand-typed "line=users ->
+ * db(raft)".
+ */
 function withClosingBrackets(link: string, rest: string): string {
   const closing = rest.charAt(0)
   const opening = OPENING[closing]

@@ -34,7 +34,7 @@ export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['
   return Object.keys(own).length === 0 ? null : own
 }
 
-/** The parts to pack, or null if the run needs no payload. */
+/** Returns the values to encode in a link's payload, or null if the run needs no payload. */
 export function payloadOf(document: RunDocument, family: LinkBranchTree | null): readonly Json[] | null {
   const { added, planned, disabled } = document
   const parts: Json[] = [packInterventions(added), planned, disabled]

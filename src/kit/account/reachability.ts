@@ -7,7 +7,6 @@ import { type Condition, stuck } from './words.ts'
 
 type View = Pick<WorldView, 'faults'>
 
-/** Returns "down" or "paused", or null if the node is running. */
 export function haltedStatusOf({ faults }: View, id: NodeId): 'down' | 'paused' | null {
   for (const { command } of faults)
     if ((command.kind === 'crash' || command.kind === 'pause') && command.node === id)

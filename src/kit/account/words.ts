@@ -28,7 +28,7 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
   role?(node: NodeId, view: AccountView<S>): string | null
   /** Describes an order as a verb phrase with no subject, such as "added n5". Return null for the default wording. */
   order?(order: Order, node: NodeId): string | null
-  /** Names of the client orders that do not start an operation in the history. */
+  /** The names of the commands that can be given to a client but do not start an operation in the history. */
   readonly commands?: readonly string[]
   /**
    * Set if it matters which client sends a request. The description of a user's request then includes the client, as in
@@ -36,8 +36,8 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    */
   readonly namesClient?: true
   /**
-   * True if this order started the operation. Implement it if a client may skip an order, or may run extra operations
-   * before or after it.
+   * True if this command to a client (`order`) started the operation. Implement it if a client may skip a command, or
+   * may run extra operations before or after it.
    */
   isOperationOf?(order: Order, operation: Operation): boolean
   /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */
@@ -55,12 +55,12 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    */
   fate?(operation: Operation, view: AccountView<S>): string | null
   /**
-   * Returns the request that was harmed in this row. Implement this hook if server faults never change the start times
-   * of the system's requests. Blame is then decided per request rather than from the rate of such harms: an action is
-   * blamed if the same request is unharmed in a rerun without that action.
+   * Returns the request affected by the failure at this trace row. Implement this hook if server faults never change
+   * when the system's requests start. Blame is then assigned per request rather than by comparing failure rates: an
+   * action is blamed if the same request is unaffected in a rerun without that action.
    */
   findHarmed?(row: number, view: AccountView<S>): Operation | undefined
-  /** Formats the count of each kind of harm. The keys are outcome fields or detail ids. */
+  /** Formats the count of each kind of failure or anomaly. The keys are outcome fields or detail ids. */
   readonly harms?: Readonly<Record<string, (count: number) => string>>
   /** Timers that model user arrivals. "Why?" stops tracing causes at these timers. Default: `workload`. */
   readonly arrivalTimers?: readonly string[]
@@ -104,21 +104,21 @@ export interface Condition {
    */
   readonly tone: 'stuck' | 'safe' | 'event'
   /**
-   * Write the text in the past tense, or give both tenses, as in "n1 [waits|waited]". The present tense is then used
-   * while the condition lasts.
+   * The description, either in the past tense or with both tenses, as in "n1 [waits|waited]". If both are given, the
+   * present tense is used while the condition lasts.
    */
   readonly text: string
   readonly subject?: string
   /**
-   * The node at which requests wait because of this condition. "Why?" links events on that node to the condition's
-   * cause.
+   * The node at which requests wait because of this condition. The "Why?" explanation traces events on that node to the
+   * condition's cause.
    */
   readonly node?: NodeId
 }
 
 /**
- * Return this event for a note that records a failed request. Systems whose history holds only a sample of the requests
- * need this event to report failures.
+ * Return this event for a note that records a failed request. If a system's history only samples the requests, this is
+ * how its failures get reported.
  */
 export const FAILED_REQUEST: AccountEvent = { topic: 'errors', text: '' }
 

@@ -19,9 +19,12 @@ interface LessonTopic {
   /** The scenario that the Sandbox menu opens. Default: `<system>/sandbox`. */
   readonly sandboxId?: string
   readonly question: string
-  /** Topics are listed in ascending order. */
+  /** The sort key. Topics are listed in ascending order of it. */
   readonly order: number
-  /** Four to six scenario ids, starting with the introduction. The system's other stories are listed under "More". */
+  /**
+   * The ids of the four to six main scenarios, starting with the introduction. The system's other stories are listed
+   * under "More".
+   */
   readonly core: readonly string[]
   /** Set to show the topic on the home page. */
   readonly isFeatured?: true
@@ -32,8 +35,8 @@ export interface Course {
   readonly id: string
   readonly title: string
   /**
-   * Courses are listed in ascending order. A story that belongs to several courses is shown as part of the first such
-   * course by default.
+   * The course's sort key, in ascending order. By default, a story that belongs to several courses is shown under the
+   * first of them.
    */
   readonly order: number
   readonly says: string
@@ -48,7 +51,7 @@ export interface CoursePart {
 
 export interface Topic {
   readonly title: string
-  /** Topics are listed in ascending order. */
+  /** The topic's sort key. Lower values are listed first. */
   readonly order: number
   readonly terms: readonly TermDefinition[]
 }

@@ -15,7 +15,7 @@ export interface ChallengeBrief {
    * req/s. …". Otherwise null.
    */
   readonly slice: string | null
-  /** Other fixed parameters, such as "Service server: 4 workers, 20ms (200 req/s)". */
+  /** The challenge's remaining fixed parameters, such as "Service server: 4 workers, 20ms (200 req/s)". */
   readonly givens: readonly string[]
   readonly budget: { readonly limit: number; readonly unitCosts: readonly UnitCost[] }
   /** Hints, which are revealed one at a time. */
@@ -31,16 +31,16 @@ export interface ChallengeBrief {
 
 /** The cost of one unit, in abstract cost units rather than any vendor's prices. */
 export interface UnitCost {
-  /** For example "Service server". */
+  /** The name of the unit, such as "Service server". */
   readonly title: string
   readonly cost: number
 }
 
 interface DrillBrief {
   readonly id: string
-  /** For example "Primary crash". */
+  /** The drill's title, such as "Primary crash". */
   readonly title: string
-  /** A one-sentence description of the drill. */
+  /** A one-sentence description of the drill, a test scenario that the design must pass. */
   readonly text: string
 }
 

@@ -27,7 +27,7 @@ export interface Submission {
 export interface Trial {
   readonly title: string
   readonly seed: string
-  /** Runs the drill. `world` must be a fresh run of the submitted design with this seed. */
+  /** Runs the test scenario (drill). `world` must be a fresh run of the submitted design with this seed. */
   run(world: World): Result<TrialResult>
 }
 
@@ -42,7 +42,7 @@ export interface TrialResult {
 export interface Measurement {
   /** Null if there was nothing to measure, which fails the requirement. */
   readonly value: number | null
-  /** The time in the run at which the measured result is visible. `explanation` says what happens at that time. */
+  /** The simulated time that best illustrates this measurement. `explanation` says what happens at that time. */
   readonly atUs: number
   readonly explanation: string | null
   readonly component: string | null

@@ -2,7 +2,7 @@
 
 export interface RequirementScore {
   readonly id: string
-  /** For example "Primary crash". */
+  /** The requirement's name, such as "Primary crash". */
   readonly title: string
   readonly text: string
   /** `skipped` means that nothing was measured, because the design lacks a request path that the challenge requires. */
@@ -16,7 +16,7 @@ export interface RequirementScore {
   readonly measured: Figure | null
   /** The requirement's limit. The text says whether it is an upper or a lower bound: "at most 200 ms". */
   readonly required: Figure | null
-  /** The drill and seed of the worst run. */
+  /** The test scenario (drill) and seed of the worst run. */
   readonly drill: { readonly id: string; readonly title: string; readonly text: string } | null
   readonly seed: string | null
   /** Describes which time range of the worst run was measured, and what was counted. */

@@ -31,7 +31,7 @@ export interface ChaosOptions {
   readonly untilUs: number
   /** The name of a timer that a fault may force to fire on several servers at once, or null if there is none. */
   readonly timer: string | null
-  /** Disruptive orders to send to random servers, such as an early timeout. */
+  /** Disruptive commands to send to random servers, such as one that forces an early timeout. */
   readonly chaosOrders: readonly Order[]
   /** Operator commands, such as setting changes or orders, to issue at random times. Defaults to none. */
   readonly chaosCommands?: readonly Command[]

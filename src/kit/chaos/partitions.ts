@@ -24,12 +24,11 @@ export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Link[] {
   return from.flatMap((a) => to.filter((b) => b !== a).map((b): Link => [a, b]))
 }
 
-/** Returns all links between the two sides, in both directions. */
+/** Includes both directions. */
 export function between(a: readonly NodeId[], b: readonly NodeId[]): Link[] {
   return [...oneWay(a, b), ...oneWay(b, a)]
 }
 
-/** Cuts a node off from all servers and clients. */
 export function isolate(node: NodeId, everyone: readonly NodeId[]): Shape {
   return { name: `${node} cut off`, links: between([node], without(everyone, [node])) }
 }
@@ -39,7 +38,6 @@ export function isolateFromServers(node: NodeId, servers: readonly NodeId[]): Sh
   return { name: `${node} alone with the clients`, links: between([node], without(servers, [node])) }
 }
 
-/** Partitions `side` from the other servers. */
 export function split(side: readonly NodeId[], servers: readonly NodeId[]): Shape {
   return { name: `${side.join(', ')} cut off`, links: between(side, without(servers, side)) }
 }

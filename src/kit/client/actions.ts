@@ -37,7 +37,6 @@ export function nextWrite(history: readonly Operation[]): Order {
   return { name: 'write', key: 'x', value: nextValue(history) }
 }
 
-/** An order to read the most recently written key. */
 export function nextRead(history: readonly Operation[]): Order {
   return { name: 'read', key: history.findLast(({ f }) => f !== 'read')?.key ?? 'x' }
 }

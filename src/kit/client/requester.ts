@@ -50,7 +50,6 @@ export interface RequesterSpec<Task, Memory, M extends Message> {
   readonly servers: string
   /** The memory field that counts redirects, and the note code that is recorded when the client follows a redirect. */
   readonly redirects: readonly [field: 'redirects' | 'followed', note: string]
-  /** Converts a value to a note parameter. */
   readonly shown: (value: Json) => Scalar
   readonly taskFor: (op: 'read' | 'write', key: string, value: Json) => Task
   /** Returns the request to record in the history. May also choose the first server to contact. */

@@ -27,7 +27,7 @@ interface ClientSpec<Task, Disk, Memory, M, C, State = NodeState<Disk, Memory>> 
   format(): Disk
   /** Returns the system-specific part of the client's initial memory. */
   boot(ctx: C): Omit<Memory, keyof RetryingMemory<Task>>
-  /** Converts an order to a task. Returns null for an unknown order. */
+  /** Converts an external command (`Order`) to a client task. Returns null for an unknown command. */
   parseOrder(order: Order, ctx: C): Task | null
   /**
    * Draws the next workload operation. It is called even while the client is busy, so that later random draws stay the

@@ -36,7 +36,6 @@ export function drawOperation(ctx: Draws): { readonly key: string; readonly isRe
   return { key, isRead: ctx.random('workload read') < workloadReads }
 }
 
-/** Keys are named x, y and z, then k3, k4 and so on. */
 function keyName(index: number): string {
   return ['x', 'y', 'z'][index] ?? `k${index}`
 }

@@ -13,7 +13,7 @@ export interface ClusterNode {
   /** The name of one of the node kinds in `ClusterKit.kinds`. */
   readonly kind: string
   readonly region: string | null
-  /** The position on the board, or null to use the automatic layout. */
+  /** The node's position in the drawing, or null to use the automatic layout. */
   readonly place: BoardPlace | null
   /** Option strings as written. The system interprets them. */
   readonly options: readonly string[]
@@ -69,8 +69,8 @@ export interface ClusterKit {
     readonly max?: number
   }[]
   /**
-   * `key` names the replication factor setting, and `phrase` is one phrase that sets the replication factor. Text such
-   * as "5 nodes, 3 replicas" also changes this setting.
+   * The replication factor setting: its `key`, and one `phrase` that sets it. Text such as "5 nodes, 3 replicas" also
+   * changes this setting.
    */
   readonly copies?: { readonly key: string; readonly phrase: string }
 }

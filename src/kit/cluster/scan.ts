@@ -14,8 +14,8 @@ export interface Group extends Span {
   /** The name of a single named node, or null for nodes that are numbered automatically. */
   readonly name: string | null
   /**
-   * The word that gave the node's role, such as "master". The word becomes the node's name if other nodes of the same
-   * kind are named explicitly.
+   * The word in the text that specifies the node's role, such as "master". It is used as the node's name if other nodes
+   * of the same kind are named explicitly.
    */
   word?: string
   count: number
@@ -172,8 +172,8 @@ class Scanner {
   }
 
   /**
-   * Handles "in eu". Assigns the region to the preceding groups, working backward until it reaches a group that already
-   * has a region or that gives a total count.
+   * Parses a region clause such as "in eu". Assigns the region to the preceding node groups, working backward until it
+   * reaches a group that already has a region or that gives a total node count.
    */
   private place(first: string): true {
     const regions = [this.addRegion(first)]

@@ -58,8 +58,8 @@ export function readWithSpans(
 }
 
 /**
- * True if the text is valid strict notation but was probably meant as free form. Examples are a range, a primary
- * without a failover manager, and a role in parentheses.
+ * True if the text parses in the strict notation but was probably meant as free-form text, for example because it has a
+ * range of names (n1-n3), a primary without a failover manager, or a role in parentheses.
  */
 function looksFreeForm({ nodes }: Cluster, phrases: readonly string[], kit: ClusterKit): boolean {
   const isPrimary = ({ id }: ClusterNode) => kit.hasPrimary && meaningOf(id, kit)?.role === 'primary'

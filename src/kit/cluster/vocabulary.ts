@@ -7,8 +7,8 @@ import type { ClusterKit } from './cluster.ts'
 export interface Meaning {
   readonly kind: string
   /**
-   * `any` is the role of generic words such as "nodes". The node count given with such a word may be a total that
-   * includes the other groups of nodes.
+   * Generic words such as "nodes" have the role `any`. In a phrase such as "5 nodes", the count may be a total that
+   * includes nodes of other roles.
    */
   readonly role: 'any' | 'primary' | 'replica' | 'shard' | 'spare' | 'other'
 }
@@ -55,7 +55,7 @@ export interface ExtractedSettings {
   readonly settings: Settings
 }
 
-/** Finds phrases such as "W=2" or "semi-sync". */
+/** Extracts settings from phrases in the text, such as "W=2" or "semi-sync". */
 export function extractSettings(text: string, kit: ClusterKit): ExtractedSettings {
   const phrases: string[] = []
   const settings: Record<string, Settings[string]> = {}

@@ -46,7 +46,6 @@ export function timeUntilTimerText(view: PictureView, id: NodeId, name: string):
   return timer === undefined ? null : `in ${milliseconds(Math.max(0, timer.dueUs - view.nowUs))} ms`
 }
 
-/** Joins items as an English list: "n1, n2 and n3". */
 export function joinWithAnd(ids: readonly string[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`
 }

@@ -6,8 +6,8 @@ import type { Operation } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
 
 /**
- * A true statement about the current state. `holds` is true if the fact helps the expected event to happen, and false
- * if it prevents the event.
+ * A true statement about the current state. `holds` is true if it describes a precondition of the expected event that
+ * is met, and false if it describes an obstacle.
  */
 export interface Fact {
   readonly text: string

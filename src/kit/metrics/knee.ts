@@ -87,7 +87,10 @@ export interface Knee {
   readonly most: LoadPoint | null
   /** The lowest tested load above `most`. Null if the highest tested load was sustained. */
   readonly over: LoadPoint | null
-  /** The component that saturates at `over`; null if no load failed, or if requests fail even in an idle system. */
+  /**
+   * The component that saturates at the load `over`. Null if every load was sustained, or if requests fail even in an
+   * idle system.
+   */
   readonly bottleneck: ComponentLoad | null
   /** The load at which the most heavily used resource would saturate, extrapolated from `most`. */
   readonly saturationPerS: number | null

@@ -13,7 +13,7 @@ export interface Metric {
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
   /** If the amount is a count out of a total, this is the total: the 5 in "3 of 5". */
   readonly of?: number
-  /** The amount is still growing, because the measured request is still pending. */
+  /** True if the amount is still growing, because the measured request is still pending. */
   readonly isSoFar?: true
   /** Text shown when `amount` is null, such as "failed". Default: "none yet". */
   readonly none?: string
@@ -76,7 +76,6 @@ function amountText(amount: number, unit: Metric['unit']): string {
   return formatDecimal(amount, 2)
 }
 
-/** Formats a number with thousands separators and at most `decimals` decimal places. */
 function formatDecimal(value: number, decimals: number): string {
   const [whole = '0', rest] = String(Number(value.toFixed(decimals))).split('.')
   return whole.replace(/\B(?=(\d{3})+$)/g, ',') + (rest === undefined ? '' : `.${rest}`)

@@ -40,7 +40,6 @@ export interface Findings {
   readonly details?: readonly Detail[]
 }
 
-/** A system-specific metric. */
 export interface Detail {
   /** The detail's key in `outcome.details`. For a duration, the id ends in `Ms` and the value is in milliseconds. */
   readonly id: string
@@ -49,7 +48,9 @@ export interface Detail {
   readonly value: number | null
   /** Set if a higher value is neither better nor worse. */
   readonly isNeutral?: true
-  /** Set if the detail measures a harm to clients. The harm is reported once its count is above zero. */
+  /**
+   * Set if this metric counts a kind of client-visible failure. The failure is reported once its count is above zero.
+   */
   readonly harm?: Incidents & { readonly text: string }
 }
 

@@ -35,8 +35,8 @@ export function measureOutcome(
 }
 
 /**
- * Strips the event list from a detail to keep frames small. Every frame carries the details, and the list can have one
- * event for each job in a backlog.
+ * Removes the event list from an outcome metric (`Detail`) to keep frames small. Every frame includes these metrics,
+ * and the list can have one event for each job in a backlog.
  */
 function withoutEvents(detail: Detail): Detail {
   if (detail.harm === undefined) return detail

@@ -25,19 +25,19 @@ export interface RunOutcome {
   readonly conflictingReads: number | null
   /** System-specific metrics, by id: `blockedMs`, `keysMoved`, `backlog`. */
   readonly details: Readonly<Record<string, number | null>>
-  /** Most severe first. Empty only if no client was harmed. */
+  /** The client-visible failures, most severe first. Empty only if no client was affected. */
   readonly harms: readonly Harm[]
 }
 
 export interface Harm {
-  /** The kind of harm: a name such as "lostWrites" or "errors", or an id in `details`. */
+  /** The kind of client-visible failure: a name such as "lostWrites" or "errors", or an id in `details`. */
   readonly kind: string
   readonly count: number
-  /** Summary with the count: "1 acknowledged write lost". */
+  /** A summary that includes the count, such as "1 acknowledged write lost". */
   readonly text: string
-  /** Why the harm was possible, if known: "Async replication does not protect against this." */
+  /** Why the failure was possible, if known, such as "Async replication does not protect against this." */
   readonly explanation: string | null
-  /** The 1-based number of the event at which the harm first occurred. Violations use the same numbering. */
+  /** The 1-based number of the event at which the failure first occurred. Violations use the same numbering. */
   readonly event: number
   readonly atMs: number
 }

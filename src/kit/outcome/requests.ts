@@ -1,4 +1,4 @@
-// Classifies client requests as pending, answered or failed. The outcome, the metrics and the "What happened" account
+// Classifies client requests as pending, answered or failed. The outcome, the metrics and the "What happened" summary
 // all use this classification.
 
 import type { Operation } from '../../engine/observer.ts'

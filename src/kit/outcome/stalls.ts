@@ -17,11 +17,14 @@ export interface Silence extends Span {
   readonly request: EventRef
 }
 
-/** Silences shorter than this are too frequent to record, and too short to matter. */
+/**
+ * A silence is an interval in which a request is pending but no client receives a reply. Silences shorter than this are
+ * common and harmless, so they are not recorded.
+ */
 export const MIN_SILENCE_US = 100_000
 /**
- * A silence counts as a stall only if it exceeds the longest silence before the first fault by this margin. A system
- * that is always slow therefore has no stalls.
+ * An interval without replies counts as a stall only if it is this much longer than the longest such interval before
+ * the first fault. A system that is always slow therefore has no stalls.
  */
 export const STALL_MARGIN_US = 1_000_000
 /** Recovery takes time, so a silence that starts this soon after a fault ends is still attributed to the fault. */

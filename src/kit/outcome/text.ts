@@ -7,7 +7,8 @@ import type { MeasuredOutcome } from './measure.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 
 /**
- * Formats a harm with its explanation: "1 acknowledged write lost. Async replication does not protect against this."
+ * Formats a client-visible failure with its explanation, such as "1 acknowledged write lost. Async replication does not
+ * protect against this."
  */
 export function describeHarm({ text, explanation }: Harm): string {
   return explanation === null ? `${text}.` : `${text}. ${explanation}`
@@ -42,7 +43,7 @@ export function describeService({ errorRate, p50Ms, p99Ms, longestOutageMs }: Ru
 
 export const SUCCEEDED_TITLE = 'requests succeeded'
 
-/** The outcome as rows of a table. Harms that the system does not measure are left out. */
+/** Formats the outcome as table rows. Omits anomaly counts, such as stale reads, that the system does not measure. */
 export function outcomeMetrics(measured: MeasuredOutcome): readonly Metric[] {
   const { outcome } = measured
   const kinds = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
@@ -81,7 +82,7 @@ const HARM_TITLES: Readonly<Record<string, string>> = {
   slow: 'delayed requests',
 }
 
-/** Returns the title of a kind of harm, without a count. Used for tallies over many runs. */
+/** Returns the title of a kind of client-visible failure, without a count. Used for tallies over many runs. */
 export function harmTitle({ details }: MeasuredOutcome, kind: string): string {
   return HARM_TITLES[kind] ?? details.find(({ id }) => id === kind)!.title
 }

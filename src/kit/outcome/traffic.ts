@@ -75,7 +75,10 @@ function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
   return longestUs
 }
 
-/** Returns the silences that end at the given times, which must be in ascending order. */
+/**
+ * Returns the intervals in which a request was pending but no client received a reply. Each interval ends at one of
+ * `timesUs`, which must be in ascending order.
+ */
 function findSilences(
   history: readonly Operation[],
   timesUs: readonly number[],

@@ -8,7 +8,7 @@ import { type EventRef, type Findings, incidentsAt, type OutcomeView } from './f
 
 export interface WrongOperation extends WrongAnswer {
   readonly operation: number
-  /** The event that revealed the reply to be wrong, and an explanation of why that was possible. */
+  /** The event that revealed the reply to be wrong, and an explanation of how the wrong reply could occur. */
   readonly incident: EventRef & { readonly explanation: string | null }
 }
 
@@ -62,9 +62,7 @@ export function countWrongAnswers({
   return { lostWrites: incidentsAt(among(false)), staleReads: incidentsAt(among(true)) }
 }
 
-/**
- * Builds the explanation for a harm that the current settings allow. `reason` says why the guarantee does not apply.
- */
+/** Explains that the current settings allow an anomaly. `reason` says why the guarantee does not apply. */
 export function allowedBecause(reason: string | null): string | null {
   return reason === null ? null : `These settings allow it: ${reason}.`
 }

@@ -81,7 +81,7 @@ export function nodeValue(held: { readonly key: string; readonly text: string } 
   return { value: fitting ?? `${held.text.slice(0, MAX_VALUE_LENGTH - 1)}…` }
 }
 
-/** Describes a key's copies: "x differs: 7 at n1; 5 at n2 and n3, behind". */
+/** Describes the value that each node holds for a key, such as "x differs: 7 at n1; 5 at n2 and n3, behind". */
 export function agreementText({ key, isApart, shows }: KeyPicture): string {
   const [only] = shows
   if (only !== undefined && shows.length === 1) return `${key}: ${only.text} at ${joinNodeIds(only.nodes)}`

@@ -40,7 +40,7 @@ export interface ReplicaPicture {
   readonly kind: 'leader' | 'follower' | 'manager'
   /** Replication lag, such as "70 ms behind"; null if the replica is up to date or lag does not apply. */
   readonly lag: string | null
-  /** The failover manager has removed this replica from the configuration. */
+  /** True if the failover manager has removed this replica from the configuration. */
   readonly isStale?: true
   /**
    * Set while this replica is not replicating normally. The value replaces the mode label on the link from the leader.
@@ -102,6 +102,6 @@ export interface WirePicture {
   readonly isOptional: boolean
   /** The connection is used only while a cache is down. */
   readonly isFallback?: true
-  /** The callee is sharded: each of its servers holds different keys. */
+  /** True if the callee is sharded, so that each of its servers holds different keys. */
   readonly isToShard?: true
 }

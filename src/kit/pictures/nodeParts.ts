@@ -171,7 +171,7 @@ export function logPart(
   const end = isFarBehind || unsynced !== null ? last + 1 : Math.max(last, longest)
   const start = Math.max(first, end - LOG_WINDOW + 1)
   const isPinned = pinned !== null && pinned >= first && pinned < start
-  // The pinned entry and the count of hidden entries take one cell each.
+  // If an older entry is pinned, it takes one cell and the count of skipped entries takes another.
   const indexes = isPinned ? [pinned] : []
   for (let index = isPinned ? Math.min(start + 2, last) : start; index <= last; index++) indexes.push(index)
   const entries = indexes.map((index) => ({ index, ...entryAt(index) }))

@@ -279,8 +279,8 @@ export interface LanePicture {
   readonly style: 'leads' | 'follows' | 'stands' | 'down' | 'paused'
   readonly hue: Hue
   /**
-   * Set in a local view if the interval is based on the messages that the viewing node received from this node. The
-   * interval may therefore be out of date.
+   * Set in a node's local view if this interval was inferred from messages that the viewing node received, so it may be
+   * out of date.
    */
   readonly isHearsay?: true
 }
@@ -305,7 +305,7 @@ export interface ChartPicture {
 
 export interface GuaranteePicture {
   readonly id: string
-  /** Plain-language title: "One leader per term". */
+  /** A plain-language title, such as "One leader per term". */
   readonly title: string
   /** Formal name: "Election Safety". */
   readonly formal: string

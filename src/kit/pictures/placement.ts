@@ -34,8 +34,8 @@ export interface PlacingPicture {
    */
   readonly needless: number
   /**
-   * A node's load divided by the mean load. The first two fields give this ratio for the most loaded node, before and
-   * after the change. `sdOverMean` is the ratio's standard deviation across nodes after the change.
+   * The most loaded node's load divided by the mean load, before and after the change. `sdOverMean` is the standard
+   * deviation of the loads divided by their mean, after the change.
    */
   readonly maxOverMeanBefore: number
   readonly maxOverMean: number
@@ -48,8 +48,8 @@ export interface PlacingPicture {
 }
 
 /**
- * Answers a placement query. Returns null if nothing is placed yet, or if the query is about the latest change and the
- * run has none.
+ * Answers a key placement query. Returns null if no keys are assigned to nodes yet, or if the query is about the latest
+ * change and the run has had no change.
  */
 export type PlacementSimulator = (view: PictureView, ask: PlacementQuery) => PlacingPicture | null
 

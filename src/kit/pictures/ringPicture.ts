@@ -63,9 +63,7 @@ export interface RingFlightPicture {
   readonly arrivesUs: number
 }
 
-/**
- * A client or node with an outdated view of the ring. It routes some keys to different nodes than the drawn ring does.
- */
+/** A client or node with an outdated view of the ring, which routes some keys differently from the displayed ring. */
 export interface RingBehindPicture {
   readonly who: string
   /** A label for the outdated view of the ring, such as "view 1". */
@@ -94,7 +92,7 @@ export interface RingPicture {
   readonly scheme: string
   /** How keys are placed: a heading and its details. */
   readonly rule?: readonly [string, string]
-  /** Why some keys are unavailable: "without C". */
+  /** A phrase that explains why some keys are unavailable, such as "without C" when node C is missing. */
   readonly outageReason?: string
   /**
    * The lookup that a client is performing. `key` is an index into `keys`, and `steps` shows the calculation in two
@@ -105,7 +103,6 @@ export interface RingPicture {
   readonly schemeBefore: string | null
   /** The latest change, as a clause that can follow the word "when": "n6 joins". Null if nothing has changed yet. */
   readonly change: string | null
-  /** True while keys are still being transferred. */
   readonly isMoving: boolean
   readonly nodes: readonly RingNodePicture[]
   /** Null if the scheme does not use a ring. */

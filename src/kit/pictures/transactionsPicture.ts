@@ -1,5 +1,5 @@
-// Pictures of transactions: their locks, the wait-for graph, their progress, and the intermediate state visible to
-// readers. Like all pictures, they are plain data, independent of both the system and the view.
+// Display data for transactions: their locks, the wait-for graph, their progress, and the intermediate state visible to
+// readers. Like all `Picture` types, these are plain data, independent of both the system and the view.
 
 import type { Hue } from './picture.ts'
 
@@ -16,7 +16,7 @@ export interface HoldPicture {
   readonly untilUs: number | null
   readonly style: 'waits' | 'locks' | 'doubts'
   readonly hue: Hue
-  /** The bar's label, such as "in doubt: may not let go". */
+  /** The bar's label, such as "in doubt: keeps its locks". */
   readonly text: string
 }
 
@@ -39,7 +39,6 @@ export interface WaitPicture {
   /** The database row whose lock the transaction is waiting for. */
   readonly what: string
   readonly hue: Hue
-  /** True if this edge is part of a deadlock cycle. */
   readonly isInCycle: boolean
 }
 

@@ -11,8 +11,8 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
    * The two or three controls that define the system's trade-off. For a comparison, the user's faults are replayed with
-   * the most relevant control switched to its opposite extreme. The design or cluster text counts as the setting
-   * `line`, so an option can replace that text.
+   * the most relevant control switched to its opposite extreme. The design or cluster text is exposed as the setting
+   * `line`, so a control's option can replace it too.
    */
   controls?(
     settings: SettingsOf<S> & { readonly line?: Settings[string] },
@@ -40,7 +40,10 @@ export interface ComparisonRules<S extends SystemTypes = AnySystem> {
   readonly levels?: readonly string[]
   /** Ids of the outcome's details that should not be compared. */
   readonly ignored?: readonly string[]
-  /** Latency percentiles between two moments, for a system whose history is only a sample of its requests. */
+  /**
+   * Returns the latency percentiles between two moments. Needed by systems whose history records only a sample of their
+   * requests.
+   */
   latenciesBetween?(
     before: S['truth'],
     after: S['truth'],

@@ -29,7 +29,6 @@ export function isOk(story: Story, client: string, nth = 0): boolean {
   return operation(story, client, nth)?.outcome === 'ok'
 }
 
-/** True if the operation was pending just after the event at `row`. */
 export function isWaiting(operation: Operation | null, row: Row): boolean {
   if (operation === null || operation.invokedRow > row) return false
   return operation.completedRow === null || operation.completedRow > row

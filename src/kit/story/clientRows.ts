@@ -1,4 +1,4 @@
-// Trade-off rows for systems whose clients read and write keys.
+// Rows of the trade-off table, for systems whose clients read and write keys.
 
 import type { Operation } from '../../engine/observer.ts'
 import { count, duration } from '../metrics/metric.ts'

@@ -56,7 +56,6 @@ export function cut(
   return { id, atUs: atMs * MS, do: { kind: 'cut', ...shape } }
 }
 
-/** Heals the given fault, or all faults if `fault` is omitted. */
 export function heal(id: string, atMs: number, fault?: string): Intervention {
   return { id, atUs: atMs * MS, do: fault === undefined ? { kind: 'heal' } : { kind: 'heal', fault } }
 }

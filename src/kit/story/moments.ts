@@ -18,7 +18,6 @@ export function findNote<S extends SystemTypes, Code extends NoteCode<S>>(
   })
 }
 
-/** Marks these steps as occurring only when the lesson's run has been modified. */
 export function forChangedRuns<S extends SystemTypes>(beats: readonly Beat<S>[]): Beat<S>[] {
   return beats.map((beat) => ({ ...beat, isForChangedRuns: true }))
 }

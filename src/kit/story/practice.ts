@@ -40,7 +40,6 @@ export interface Allowance {
 export interface Practice<S extends SystemTypes = AnySystem> {
   /** The id must be unique within the system. */
   readonly id: string
-  /** The id of the scenario that the task is based on. */
   readonly scenario: string
   /** One sentence that states exactly what the learner must achieve. */
   readonly task: string

@@ -24,7 +24,7 @@ import type { Tradeoff } from './tradeoff.ts'
 
 export interface ScenarioNode {
   readonly id: string
-  /** Name of one of the sim's processes. */
+  /** The name of the system's process that this node runs. */
   readonly process: string
   /**
    * A display name that replaces the id on the stage, such as "Alice" or "Payment". It does not affect the simulation.
@@ -75,7 +75,6 @@ type Where<S extends SystemTypes, Code extends NoteCode<S>> = NoInfer<(note: Sto
  */
 export interface Story<S extends SystemTypes = AnySystem> {
   readonly nodes: readonly NodeOf<S>[]
-  /** The settings at the end of the run. */
   readonly settings: SettingsOf<S>
   /** True if the rule was enabled for the entire run. */
   follows(rule: RuleId<S>): boolean
@@ -136,11 +135,11 @@ export interface Beat<S extends SystemTypes = AnySystem> {
    */
   readonly say: string
   readonly show?: StepFigure
-  /** The step occurs only in a modified run. The unmodified scenario never reaches it. */
+  /** True if this story step occurs only in a modified run, and never in the unmodified scenario. */
   readonly isForChangedRuns?: true
   /**
-   * Set on the step that reveals whether the user's prediction was right. Default: the step at which the result of the
-   * prediction's `answer` becomes final.
+   * Set on the step that reveals whether the user's prediction was right. By default, this is the step at which the
+   * correct answer becomes final.
    */
   readonly showsAnswer?: true
 }
@@ -219,11 +218,11 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   /** The grammar version of `line`. Defaults to 1. */
   readonly grammar?: Grammar
   /**
-   * The original values of the fields that were corrected after grammar version 1. Links and files without a grammar
-   * version still use these values.
+   * Some fields were corrected after grammar version 1. This holds their old values, which links and files without a
+   * grammar version still use.
    */
   readonly inGrammar1?: Partial<Pick<Scenario, 'line' | 'topology' | 'interventions' | 'durationUs'>>
-  /** The user can replace `line` with their own design or cluster text. */
+  /** If true, the user can replace `line` with their own design or cluster text. */
   readonly isOwn?: true
   readonly design?: Design
   readonly settings: SomeSettings<S>
@@ -251,8 +250,8 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
     readonly change: Change<S>
     readonly claims: readonly Claim<S>[]
     /**
-     * Set to false if the variant violates more guarantees than the one declared for its disabled rule. The rule switch
-     * then does not link to this scenario as an example.
+     * Set to false if the variant violates other guarantees besides the one that its disabled rule protects. The rule's
+     * toggle then does not link to this scenario as an example.
      */
     readonly isRuleExample?: false
     readonly tradeoff?: Tradeoff<Story<S>>

@@ -5,7 +5,7 @@ import type { Metric } from '../metrics/metric.ts'
 import type { RunOutcome } from '../outcome/outcome.ts'
 
 export interface Tradeoff<Story> {
-  /** The conclusion: "2PC blocks. A saga exposes partial results." */
+  /** The comparison's conclusion, such as "2PC blocks. A saga exposes partial results." */
   readonly title: string
   /** The two columns: first the lesson's own run, then the variant. */
   readonly sides: readonly [TradeoffSide, TradeoffSide]

@@ -68,7 +68,7 @@ import type {
 } from './sim.ts'
 import type { Words } from './words.ts'
 
-/** A system's identity and stories: the top level of its definition. */
+/** The top level of a system's definition: its id, description and scenarios. */
 export interface SimInfo {
   readonly id: string
   readonly title: string
@@ -153,7 +153,10 @@ export interface SimChecks<S extends SystemTypes = AnySystem> {
 
 /** The inputs from which sweeps and chaos runs are generated. */
 export interface SimChaos<S extends SystemTypes = AnySystem> {
-  /** Generates the designs for `sweep --any-cluster`, for a system that has `nodesOf` but no `kit`. */
+  /**
+   * Generates the designs for `sweep --any-cluster`, for a system that builds its topology from text (`nodesOf`) but
+   * has no cluster editor (`kit`).
+   */
   readonly randomDesigns?: RandomDesigns
   /** Settings that make clients generate operations automatically. Sweeps run with them. */
   readonly traffic: SomeSettings<S>
@@ -170,7 +173,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
   readonly chaosTopologies?: readonly (Scenario['topology'] | null)[]
   /** Returns the extra nodes that a chaos run needs under its randomly picked settings. Default: none. */
   readonly chaosNodes?: (settings: SettingsOf<S>) => readonly ScenarioNode[]
-  /** Orders that a chaos run sends to random servers to provoke races. */
+  /** Commands that a chaos run sends to random servers to provoke races. */
   readonly chaosOrders: readonly Order[]
   /** Operator commands that a chaos run injects occasionally, such as setting changes or administrative orders. */
   readonly chaosCommands?: readonly Command[]
@@ -194,8 +197,9 @@ export interface SimControls<S extends SystemTypes = AnySystem> {
   /** The settings, requests and triggers of the system's sandbox. Loaded on demand. */
   readonly sandbox?: () => Promise<Sandbox<S>>
   /**
-   * Validates an order for a node. Returns an error message that names the invalid value and suggests a fix, or null if
-   * the order is valid. A rejected order never becomes part of a run. Default: every order is accepted.
+   * Validates a command (order) for a node. Returns an error message that names the invalid value and suggests a fix,
+   * or null if the command is valid. A rejected command never becomes part of a run. Default: every command is
+   * accepted.
    */
   readonly orderProblem?: (
     node: ScenarioNode,
@@ -233,7 +237,7 @@ export interface SimMessages {
   readonly arrival: (message: Message, from: NodeId, to: NodeId) => string
 }
 
-/** How a moment of a run is drawn. */
+/** The hooks that draw a system's state at one point in a run. */
 export interface SimView<S extends SystemTypes = AnySystem> {
   /**
    * Memory fields that a process or observer uses only for internal bookkeeping. They are omitted from an event's list
@@ -342,8 +346,8 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
     readonly afterUs: number
     readonly overUs: number
     /**
-     * Returns a title for the result, given the gauge values at the start and end of the evaluated window: "nearly all
-     * are answered in time".
+     * Returns a title for the result, such as "nearly all are answered in time", given the gauge values at the start
+     * and end of the evaluated window.
      */
     readonly titleOf: (
       before: readonly number[],
@@ -355,7 +359,7 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   readonly keptNotes?: readonly NoteCode<S>[]
   /** Present if the system has a leader that can fail over. If omitted, leaderless time is not measured. */
   readonly leadership?: {
-    /** The label for time without a leader: "no primary". */
+    /** The label for a period without a leader, such as "no primary". */
     readonly without: string
     /**
      * True if a node counts as leader only while it can reach a majority of the voters. The voters are all servers,
@@ -385,6 +389,5 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
    * evaluated only while charts are shown.
    */
   readonly levels?: Levels
-  /** Returns system-specific metrics, in addition to those that every system has. */
   readonly metrics?: (view: PictureView<S>, notes?: readonly RetainedNote[]) => readonly Metric[]
 }

@@ -32,7 +32,10 @@ export function defineGuarantees<const List extends Guarantees>(
   })
 }
 
-/** Preserves the rule ids as literal types. `defineSim` checks that each rule breaks a declared guarantee. */
+/**
+ * Preserves the rule ids as literal types. `defineSim` checks that each rule names a declared guarantee that is
+ * violated when the rule is off.
+ */
 export function defineRules<const Id extends string, const Breaks extends string>(
   rules: readonly RuleSwitch<Id, Breaks>[],
 ): readonly RuleSwitch<Id, Breaks>[] {

@@ -40,7 +40,7 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
    */
   settings(roundTripUs: number): Settings
   toMessage(request: HostedRequest, ctx: Pick<Ctx, 'id' | 'settings'>): Message
-  /** Converts any message that is addressed to a session into a reply. */
+  /** Converts a protocol message that is addressed to a client session into a `HostedReply`. */
   toReply(message: Message): HostedReply
   /** Returns the newest value of a key on this server, whether or not it is committed, or 0 if there is none. */
   latest(state: NodeState<Disk, Memory>, key: string): number

@@ -1,4 +1,4 @@
-// Builds a system's `orderProblem` validator from a table of the orders that each process accepts.
+// Builds a system's `orderProblem` validator from a table of the commands (orders) that each process accepts.
 
 import type { Json } from '../../engine/json.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
@@ -17,7 +17,7 @@ export type FieldCheck = (
 
 type Table<T> = Readonly<Record<string, T>>
 
-/** The table is keyed by process, then order name, then field. */
+/** Builds a command validator. `table` is keyed by process, then command name, then field. */
 export function checkOrders(table: Table<Table<Table<FieldCheck>>>): NonNullable<Sim['orderProblem']> {
   return (node, { name, ...fields }, topology) => {
     const orders = table[node.process] ?? {}

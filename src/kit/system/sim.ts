@@ -50,7 +50,7 @@ export type SettingSpec<Key extends string = string> = {
 /** A switch that disables one rule of the protocol. */
 export interface RuleSwitch<Id extends string = string, Breaks extends string = string> {
   readonly id: Id
-  /** The behavior without the rule: "Votes twice in a term". */
+  /** Describes how the system behaves without the rule, such as "Votes twice in a term". */
   readonly title: string
   readonly help: string
   /** The id of the guarantee that can be violated when the rule is disabled. */
@@ -85,9 +85,9 @@ export interface ActionSpec<S extends SystemTypes = AnySystem> {
   readonly appliesTo: (node: NodeOf<S>) => boolean
   /** The action overrides a safety check, so the failure search must not use it. */
   readonly isUnsafe?: true
-  /** The process that receives the order, if the recipient is not the selected node itself. */
+  /** The process that receives the command, if it is not the selected node itself. */
   readonly to?: string
-  /** Builds the order from the current state, so that each write can use a new value. */
+  /** Builds the command from the current state, so that each write can use a new value. */
   readonly order: (node: NodeOf<S>, history: readonly Operation[]) => Order
 }
 
@@ -115,7 +115,7 @@ export type NodeActionsView<S extends SystemTypes = AnySystem> = Pick<
   readonly nodes: readonly NodeOf<S>[]
 }
 
-/** A note whose code is among a system's `keptNotes`. */
+/** A note that is retained for metrics and labels, because the system lists its code in `keptNotes`. */
 export interface RetainedNote {
   readonly row: number
   readonly atUs: number

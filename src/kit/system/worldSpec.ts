@@ -22,7 +22,6 @@ export function startSettings(sim: Sim, scenario: Scenario, difference: Settings
   return { ...defaultSettings(sim), ...scenario.settings, ...difference }
 }
 
-/** Returns an error message if the value is invalid for this setting, otherwise null. */
 function settingProblem(spec: SettingSpec, value: unknown): string | null {
   const is = `${spec.key} is ${quoted(value)}`
   switch (spec.type) {

@@ -1,6 +1,5 @@
-// Defers a computation until its result is first needed.
+// Defers a computation until its result is first needed, and caches the result.
 
-/** Returns a function that calls `compute` on first use, and returns the same value from then on. */
 export function once<T>(compute: () => T): () => T {
   let result: { readonly value: T } | undefined
   return () => {

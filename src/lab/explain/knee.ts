@@ -5,7 +5,9 @@ import { createWorld } from '../../engine/world.ts'
 import { type Knee, kneeOf, type LoadPoint, loadsAround, nextLoad } from '../../kit/metrics/knee.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 
-/** Returns the request rates that the search starts with, or an empty list for a system without a fixed rate. */
+/**
+ * Returns the request rates that the capacity search starts with, or an empty list for a system without a fixed rate.
+ */
 export function loadsFor({ sim: { underLoad }, scenario: { topology } }: Place): readonly number[] {
   if (underLoad === undefined) return []
   const perS = underLoad.loadOf(topology)

@@ -68,8 +68,8 @@ export function measureTradeoff({ place, document }: Recording): TradeoffPicture
   }
   const base = withoutContrast(document, place.scenario)
   const variant = produce(base, (draft) => applyContrast(draft, contrast.change))
-  // Use the author's conclusion only for the unmodified lesson, because the conclusion may not hold after the user's
-  // changes.
+  // The author's title states a conclusion that may not hold after the user's changes, so use it only for the
+  // unmodified lesson.
   const title = isStock(place, base)
     ? tradeoff.title
     : `${tradeoff.sides[0].name} vs ${tradeoff.sides[1].name}`

@@ -35,10 +35,7 @@ const SLOW_MS = 5_000
 export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   let state: LabState = emptyState()
   let current: PendingCall | null = null
-  /**
-   * The run as it was when `recordOn` was last sent. If the run is unchanged after that call, the call made no
-   * progress.
-   */
+  /** The run's state when `recordOn` was last sent. Used to detect that the call made no progress. */
   let partial: RunInfo | null = null
   let latest: Promise<unknown> = Promise.resolve()
   /** The arguments of the last `open` call. A worker restart uses these arguments if no session is open yet. */
@@ -53,8 +50,8 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   function enqueue(call: Call, isMove: boolean): Promise<Answer> {
-    // A `link` call is cheap and the address bar waits for its result, so the call is placed ahead of any queries at
-    // the end of the queue.
+    // A `link` call is cheap and the URL update depends on it, so it jumps ahead of any queries at the end of the
+    // queue.
     const at = call.verb === 'link' ? queue.findLastIndex(isOrdered) + 1 : queue.length
     const overtaken = at < queue.length ? latest : null
     const answered = new Promise<Answer>((settle, fail) => {
@@ -170,7 +167,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     },
     state: (node) => ask('nodeState', node),
     async gallery() {
-      // Bypass the queue, so that stepping does not wait for the download.
+      // Bypass the call queue, so that stepping through the run is not blocked while the systems download.
       await carry({ verb: 'fetchSystems', args: [] }).catch(() => {})
       return ask('gallery')
     },
@@ -183,7 +180,10 @@ function isOrdered({ call, isMove }: PendingCall): boolean {
   return isMove || call.verb === 'link'
 }
 
-/** True if `call` supersedes `last`: both are absolute seeks with the same `asksFirst`. */
+/**
+ * True if `call` supersedes `last`: both are absolute seeks, and they agree on whether to stop at a prediction question
+ * (`asksFirst`).
+ */
 function supersedes(call: Call, last: Call): boolean {
   return isAbsoluteSeek(call) && isAbsoluteSeek(last) && call.args[1] === last.args[1]
 }

@@ -172,8 +172,8 @@ function canReuseSession(session: Session, { document }: LinkReadResult): boolea
 const ANSWER_FIRST = 'Answer the question first: until then the run stays as it was handed over.'
 
 /**
- * Calls that are refused until a handout's question is answered, because they would reveal later events or change the
- * run.
+ * Calls that are rejected until the question in a shared run is answered, because they would reveal later events or
+ * change the run.
  */
 const VERBS_BLOCKED_UNTIL_ANSWERED: readonly Verb[] = [
   'inject',

@@ -58,7 +58,7 @@ export interface Lab {
    * later events, this creates a new branch and leaves the original run unchanged.
    */
   inject(command: Command): Promise<LabState>
-  /** Adds several interventions as one undoable action: “Take down dublin”. */
+  /** Adds several interventions as one undoable action, with a title such as "Take down dublin". */
   injectAll(title: string, commands: readonly Command[]): Promise<LabState>
   /** Opens a lesson as a sandbox, arms a trigger, replays with other settings, or drops or delays a message. */
   editSandbox(edit: SandboxEdit): Promise<LabState>
@@ -103,11 +103,11 @@ export interface Lab {
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
   /** Seeks to the story's opening event and resets the story's question to unanswered. */
   rehearse(): Promise<LabState>
-  /** Evaluates a question's probe against the run. Returns null if the question has no probe. */
+  /** Computes a question's answer from the run, using the question's `probe`. Returns null if it has none. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
   /** Returns the story's steps, speaker notes and correct answer, for the presenter. */
   script(): Promise<Script>
-  /** Returns the feed lines for the rows in [from, to). */
+  /** Returns the event list's lines for the trace rows in [from, to). */
   feed(from: number, to: number): Promise<readonly FeedLine[]>
   /** Returns the actions available at the playhead for a node, or the global actions if `node` is null. */
   menu(node: string | null): Promise<readonly MenuItem[]>
@@ -149,7 +149,7 @@ export interface Lab {
    * seek to the following line.
    */
   account(): Promise<Account>
-  /** Replaces the story with the "What happened" account up to the playhead. This change can be undone. */
+  /** Replaces the story with the "What happened" summary up to the playhead. This change can be undone. */
   saveAccountAsStory(): Promise<LabState>
   fingerprint(): Promise<string>
   /** A link to the run, at the playhead by default. */
@@ -176,7 +176,8 @@ export interface Lab {
   /** Validates design or cluster text. Returns null if `setLine` would accept it. */
   checkLine(line: string): Promise<LineProblem | null>
   /**
-   * Parses grammar 2 text into components and calls with all their options. Returns null for a system without designs.
+   * Parses design text (grammar version 2) into components and calls with all their options. Returns null if the system
+   * does not support designs.
    */
   readDesign(text: string): Promise<TextReading<DesignModel> | null>
   challenge(): Promise<ChallengeBrief | null>
@@ -201,7 +202,7 @@ export interface Lab {
    * building the frame does not grow with the length of the run.
    */
   setBrief(isBrief: boolean): void
-  /** Clears `LabState.trouble`. */
+  /** Dismisses the current input error (`LabState.trouble`). */
   dismiss(): void
   /** Switches to one node's local view. Null restores the global view. */
   seeAs(node: string | null): Promise<LabState>

@@ -34,10 +34,10 @@ interface PlaybackContext {
    * The simulated time on screen. It keeps fractions of a µs, so that rounding errors do not accumulate across frames.
    */
   readonly cursorUs: number
-  /** Index into RATES. */
+  /** Index into RATES, the list of playback speeds. */
   readonly rate: number
   readonly stops: readonly Stop[]
-  /** Set while playing to a fixed goal, at a speed that overrides `rate`. */
+  /** Set while playback is heading for a specific stop, at a speed that overrides `rate`. */
   readonly journey: { readonly goal: Stop; readonly usPerSecond: number } | null
   /** Why playback stopped automatically; null if the user paused it. */
   readonly stoppedBy: Stop['why'] | 'end' | 'start' | null
@@ -203,7 +203,6 @@ export function createPlayback(): Playback {
   return createActor(playbackMachine).start()
 }
 
-/** An observable boolean setting that can change during playback. */
 export interface ObservableFlag {
   readonly get: () => boolean
   readonly subscribe: (listener: () => void) => () => void

@@ -25,7 +25,6 @@ export function serveLab(registry: Registry, wire: Wire): void {
   wire.start?.()
 }
 
-/** Returns the fields of `after` that differ by identity from `before`. */
 function changedParts(before: LabState | null, after: LabState): Partial<LabState> {
   if (before === null) return after
   const parts = Object.entries(after).filter(([key, value]) => before[key as keyof LabState] !== value)

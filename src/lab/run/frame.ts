@@ -126,7 +126,7 @@ export interface Frame {
   readonly charts: readonly ChartPicture[]
   readonly ring: RingPicture | null
   readonly transactions: TransactionsPicture | null
-  /** True if the system has a transactions picture. Also set in a brief frame, which omits `transactions`. */
+  /** True if the system has a transactions picture, even if this frame is a reduced one that omits `transactions`. */
   readonly hasTransactions: boolean
   readonly database?: DatabasePicture
   readonly flow: FlowPicture | null

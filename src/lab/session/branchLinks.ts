@@ -67,8 +67,8 @@ export function mergeLinkedBranches(
 }
 
 /**
- * Returns the existing branch that has the same run, or adds a new branch. If the link's main branch differs from the
- * session's, it is added as a child of the session's main branch.
+ * Returns the existing branch that has the same run, or adds a new branch. If the shared link's main branch differs
+ * from the session's main branch, it is added as a child of the session's.
  */
 function branchFor(
   branches: Branches,

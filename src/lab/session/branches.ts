@@ -54,7 +54,7 @@ export class Branches {
     this.asideIds = evictedBranchIds(tree)
   }
 
-  /** The whole tree, for external storage. Every operation replaces it with a new object. */
+  /** The whole branch tree, for callers to store. Every operation replaces it with a new object. */
   get whole(): Tree {
     return this.tree
   }
@@ -117,7 +117,7 @@ export class Branches {
     return this.find((branch) => branch.id === id)
   }
 
-  /** Returns the first matching branch in creation order, starting with the main branch, or null. */
+  /** Searches in creation order, starting with the main branch. */
   find(isIt: (branch: Branch) => boolean): Branch | null {
     return this.all.find(isIt) ?? null
   }
@@ -179,8 +179,8 @@ export class Branches {
   }
 
   /**
-   * Sets the story that all branches share. If `title` is null, the change is merged into the latest edit, and both are
-   * undone together.
+   * Sets the story that all branches share. `title` is the undo label. If it is null, the change joins the previous
+   * undo step.
    */
   tell(story: OwnStory | null, title: string | null): void {
     if (title !== null) this.did(title, this.all)

@@ -47,7 +47,7 @@ export interface ComparisonPicture {
     readonly atUs: number
     readonly here: FeedLine | null
     readonly there: FeedLine | null
-    /** The change that caused the divergence: "Because “Crash n1” is done only here". */
+    /** The text that names the cause of the divergence, such as "Because “Crash n1” is done only here". */
     readonly because: string
   } | null
   readonly consequences: readonly Consequence[]
@@ -66,7 +66,7 @@ export class Comparison {
   readonly against: ComparisonTarget
   private readonly recordings: Recordings
   private other: Recording
-  /** The document that was current when the other run was computed. */
+  /** The current run's document at the time the comparison run (`other`) was computed. */
   private beside: RunDocument
   private found = EMPTY_SCAN
 
@@ -146,7 +146,6 @@ export class Comparison {
   }
 }
 
-/** Creates the requested comparison, or returns an error message. */
 export function createComparison(
   against: ComparisonTarget,
   branches: Branches,

@@ -24,8 +24,8 @@ export function customStoryCard(
 }
 
 /**
- * Returns the story's first caption or its question, whichever comes first in the run. Neither can give away the
- * ending.
+ * Returns the story's first caption or its question, whichever comes first in the run, because that text does not
+ * reveal the ending.
  */
 function opening({ question, steps: [first] }: OwnStory): string {
   const isAskedFirst = question !== null && (first === undefined || question.at.us <= first.at.us)

@@ -1,6 +1,6 @@
-// A session's entry point for causal explanations. It builds the account ("What happened"), answers "Why?", and
-// converts the account into lesson or story steps. The module is loaded on first use, and reuses one builder for all
-// runs with the same initial state.
+// A session's entry point for causal explanations. It builds the "What happened" summary (an `Account`), answers
+// "Why?", and converts the summary into lesson or story steps. The module is loaded on first use, and reuses one
+// builder for all runs with the same initial state.
 
 import type { OwnStory } from '../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../document/storyLimits.ts'
@@ -31,12 +31,12 @@ export class Explainer {
   }
 
   account(recording: Recording, playhead: Playhead): Account {
-    // The user must be able to seek to every line of the account, even a line past the current end of the run.
+    // The user must be able to seek to every line of "What happened", even a line past the current end of the run.
     recording.allowSeeksUntil(lookAheadOf(playhead).us)
     return this.builderFor(recording).build(playhead, lookAheadOf(playhead))
   }
 
-  /** Builds the account without revealing anything after `limit`. */
+  /** Builds the "What happened" summary without revealing any event after `limit`. */
   accountUntil(recording: Recording, playhead: Playhead, limit = playhead): Account {
     return this.builderFor(recording).build(playhead, limit)
   }
@@ -69,16 +69,16 @@ export class Explainer {
       if (ids.includes(action.id)) return [action, ...action.consequences]
       const news = action.consequences.filter(({ topic }) => topic !== 'verdict')
       if (action.kind === 'tell' || news.length === 0 || isTold(action.row)) return []
-      // Among the scenario's own actions, only persistent faults get a step. Setup actions, such as aligning timers, do
-      // not.
+      // A scripted action gets its own story step only if it is a persistent fault. Setup actions, such as aligning
+      // timers, do not.
       return PERSISTENT.has(action.kind) ? [action, ...news] : news
     })
     return { steps: listSteps(lines).map(({ text, ...place }) => ({ ...place, say: text })), untilUs }
   }
 
   /**
-   * Converts the account up to the playhead into a story; null if there were no actions. Lines beyond the step limit go
-   * into the story's notes.
+   * Converts the "What happened" summary, up to the playhead, into a story. Returns null if there were no actions.
+   * Lines beyond the step limit go into the story's notes.
    */
   story(recording: Recording, playhead: Playhead): OwnStory | null {
     const { actions } = this.accountUntil(recording, playhead)

@@ -8,7 +8,6 @@ import type { Playhead } from '../run/timeline/seek.ts'
 
 interface LinkPosition {
   readonly playhead: Playhead
-  /** True if the playhead is past the story's question. */
   readonly isPastQuestion: boolean
   /** A description of the problem with the link, or null if there is none. */
   readonly reason: string | null

@@ -26,7 +26,7 @@ export function skipIfUnanswered(prediction: PredictionChoice): PredictionChoice
   return prediction === UNANSWERED ? SKIPPED : prediction
 }
 
-/** Returns the prediction state for the page, or null if the run has no question. */
+/** Returns null if the run has no prediction question. */
 export function predictionState(
   { chosen, skipped }: PredictionChoice,
   { telling }: Recording,

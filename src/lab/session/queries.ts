@@ -64,7 +64,6 @@ export class SessionQueries {
   protected readonly sims: readonly Sim[]
   protected readonly branches: Branches
   protected readonly recordings: Recordings
-  /** The current run. */
   protected recording: Recording
   protected playhead: Playhead = { row: -1, us: 0 }
   protected prediction = UNANSWERED
@@ -118,7 +117,7 @@ export class SessionQueries {
 
   async probe(question: OwnQuestion): Promise<ProbeResult | null> {
     const { probeResultOf } = await import('./story/script.ts')
-    // The probe may record more of the run, so invalidate the cached state.
+    // Evaluating the question may extend the recording, so invalidate the cached state.
     this.shown = null
     return probeResultOf(this.recording, question)
   }
@@ -328,7 +327,6 @@ export class SessionQueries {
     return withStory(run, story && withoutNotes(story), { choice: null })
   }
 
-  /** Exports the whole run as a file. */
   async export(format: Format): Promise<ExportedFile> {
     const recorded = this.recording.recorded(this.moment())
     const { exportRun } = await import('../explain/export/exportRun.ts')

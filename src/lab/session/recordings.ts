@@ -44,8 +44,8 @@ export class Recordings {
   }
 
   /**
-   * Returns the run of a document for comparison. If the document describes the current run, returns a separate copy of
-   * that run.
+   * Returns the recording of `document` to use as the comparison run. If `document` describes the current run, returns
+   * a separate copy of its recording.
    */
   beside(document: RunDocument): Recording {
     const known = this.known(document)

@@ -253,7 +253,7 @@ export class Session extends SessionQueries {
     this.retell()
   }
 
-  /** Replaces the story with one generated from the account ("What happened") up to the playhead. */
+  /** Replaces the story with one generated from the "What happened" summary, up to the playhead. */
   async saveAccountAsStory(): Promise<void> {
     const story = (await this.explainer()).story(this.recording, this.playhead)
     if (story === null)
@@ -333,7 +333,7 @@ export class Session extends SessionQueries {
     this.retell()
   }
 
-  /** Resolves the story against the current run again, and updates the scenario card. */
+  /** Recomputes where the story's steps fall in the current run, and updates the scenario card. */
   private retell(): void {
     const { recording, branches, recordings } = this
     const { story, isHanded } = branches
@@ -358,7 +358,7 @@ export class Session extends SessionQueries {
   private arrive(reading: LinkReadResult, original: string): void {
     const arrival = resolveLinkPosition(this.recording, reading, this.playhead)
     this.playhead = arrival.playhead
-    // The branches are already merged, so this call only looks them up.
+    // The link's branches have already been merged into the session, so `mergeLinkedBranches` only looks them up here.
     if (reading.family !== undefined) this.compare(mergeLinkedBranches(this.branches, reading.family).against)
     this.shown = null
     const { handout } = reading.document
@@ -371,8 +371,8 @@ export class Session extends SessionQueries {
   /** Restores the playhead, prediction and comparison of a stored session. */
   private goOn(kept: StoredSession, reading: LinkReadResult, original: string): void {
     const { playhead, seenUs, prediction, against } = kept
-    // The link may predate the latest intervention. Check the link's fingerprint only if the link describes the
-    // restored run.
+    // The link may be older than the stored session's latest intervention, so check the link's fingerprint only if both
+    // describe the same run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
     const reason = isOfThis ? resolveLinkPosition(this.recording, reading, playhead).reason : reading.problem
     this.prediction = prediction ?? UNANSWERED

@@ -28,18 +28,18 @@ export interface ScenarioCard {
   readonly contrast: string | null
   /** The display names of the original run and of its variant, such as "Sync" and "Async". */
   readonly sides?: readonly string[]
-  /** The rule switches that the scenario or its variant flips. */
+  /** The protocol rules that the scenario or its variant turns on or off. */
   readonly switches?: readonly string[]
   /**
-   * Set to a rule switch if the scenario is only a short demonstration of what breaks without that rule, rather than a
-   * full lesson.
+   * Set if the scenario is a short demonstration of what breaks without one protocol rule, rather than a full lesson.
+   * Identifies the switch that disables the rule.
    */
   readonly showsRule?: string
   /** For a system design scenario: suggested extensions, faults and questions. */
   readonly design: Design | null
   /**
-   * The variant as a comparison target for the default run. Null if the variant changes more than the initial
-   * configuration.
+   * The scenario's variant, in a form that can be compared side by side with the default run. Null if the variant
+   * changes more than the initial configuration.
    */
   readonly beside: ComparisonTarget | null
   /** The open scenario's cluster as editable text. Null in the gallery and for systems without a cluster editor. */
@@ -89,7 +89,7 @@ export interface LabState {
   readonly here: StoryMoment
   /** True if the current story was written by the user rather than supplied by the scenario. */
   readonly isOwnStory: boolean
-  /** True if no script is running, because the scenario has none or the user has left it. */
+  /** True if no lesson script is running, because the scenario has none or the user has exited it. */
   readonly isSandbox: boolean
   /**
    * True if the run was shared with a candidate or an audience. Events after the story's question stay hidden until the
@@ -150,7 +150,7 @@ export interface LineProblem {
   readonly suggestion?: string
 }
 
-/** Optional details about an edit to the system's text. */
+/** Optional details about an edit to the text of a cluster or design. */
 export interface LineEdit {
   /** The undo label, such as "Add n4". */
   readonly title?: string

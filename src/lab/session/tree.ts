@@ -16,7 +16,6 @@ const MAX_STORED_BRANCHES = 200
 export interface Branch {
   readonly id: string
   readonly name: string
-  /** True if the user chose the branch's name. */
   readonly isNamed: boolean
   /** Id of the parent branch. Null for the main branch. */
   readonly parent: string | null
@@ -28,8 +27,8 @@ export interface Branch {
 }
 
 /**
- * The kind of edit: 'run' acts at the playhead, and 'list' changes the intervention list, possibly at an earlier time.
- * Consecutive list edits all go into the same new branch.
+ * The kind of edit: a 'run' edit takes effect at the playhead, and a 'list' edit changes the intervention list,
+ * possibly at an earlier time. Consecutive list edits all go into the same new branch.
  */
 export type BranchEditKind = 'run' | 'list'
 
@@ -46,7 +45,7 @@ export interface Version {
   readonly story?: OwnStory | null
   /** Title of the edit, such as "Crash n1". */
   readonly title: string
-  /** Null if the edit changed no run, such as renaming a branch. */
+  /** The kind of edit, or null if it changed no run (for example, renaming a branch). */
   readonly of: BranchEditKind | null
   /** Undo returns to `before`, and redo returns to `after`. Both are null if the edit does not change the position. */
   readonly before: BranchPosition | null
@@ -76,7 +75,6 @@ export interface Tree {
   readonly isHanded?: boolean
 }
 
-/** Creates a tree that has only a main branch. */
 export function createTree(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
   const main = { id: MAIN, name: MAIN, isNamed: false, parent: null, madeUs: 0, document }
   const version = { branches: [main], story, title: '', of: null, before: null, after: null }
@@ -88,7 +86,6 @@ export function withBranchReplaced(branches: readonly Branch[], branch: Branch):
   return branches.map((one) => (one.id === branch.id ? branch : one))
 }
 
-/** Removes a branch and attaches its children to its parent. */
 export function withoutBranch(branches: readonly Branch[], { id, parent }: Branch): readonly Branch[] {
   return branches.filter((one) => one.id !== id).map((one) => (one.parent === id ? { ...one, parent } : one))
 }

@@ -13,7 +13,6 @@ export function branchActions(workspace: Workspace): readonly Action[] {
   return [...branches.map((branch) => showAction(workspace, branch)), editAction(workspace)]
 }
 
-/** Actions for the palette: show, rename and remove for each branch. */
 export function everyBranchAction(workspace: Workspace): readonly Action[] {
   const { branches } = workspace.lab.getState()
   if (branches.length < 2) return []

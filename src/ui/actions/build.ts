@@ -48,7 +48,10 @@ export async function editDesign(workspace: Workspace): Promise<void> {
   else goTo(ownLink(sim.id, line.text))
 }
 
-/** Returns a link that opens a candidate's design as an ordinary challenge, with grading and the interview guide. */
+/**
+ * Returns a link that opens an interview candidate's design as an ordinary challenge, with grading and the interview
+ * guide.
+ */
 export function reviewLink({ lab, view }: Workspace): string {
   const { scenario, line } = lab.getState()
   const { draft } = view.get()

@@ -20,7 +20,10 @@ const TITLES: readonly (readonly [ShapeName, (pivot: string) => string])[] = [
   ['majorities-ring', () => 'Ring: each node reaches a different majority'],
 ]
 
-/** Lists the distinct partition shapes. The pivot is the selected node, or the leader if no node is selected. */
+/**
+ * Lists the distinct ways to partition the cluster. They are built around the selected node, or around the leader if no
+ * node is selected.
+ */
 export function cutShapes(state: LabState, selected: string | null = null): readonly CutShape[] {
   const nodes = servers(state.frame).filter(({ isOutside }) => !isOutside)
   const ids = nodes.map(({ id }) => id)

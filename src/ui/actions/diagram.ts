@@ -3,7 +3,6 @@
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** The image formats for export, with their MIME types. */
 export const IMAGE_MIME_TYPES = { svg: 'image/svg+xml', png: 'image/png' } as const
 export type PictureFormat = keyof typeof IMAGE_MIME_TYPES
 

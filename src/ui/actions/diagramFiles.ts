@@ -17,7 +17,6 @@ import { IMAGE_MIME_TYPES } from './diagram.ts'
 import { download } from './files.ts'
 import { toAbsoluteLink } from './links.ts'
 
-/** The scale factor from diagram coordinates to PNG pixels. */
 const PNG_SCALE = 2
 
 export async function saveDiagram(workspace: Workspace, format: PictureFormat): Promise<void> {

@@ -35,7 +35,6 @@ function form(workspace: Workspace, form: FaultForm): () => void {
   }
 }
 
-/** Lists the actions for a selected or clicked node, link or message. */
 export function actionsOn(
   workspace: Workspace,
   target: Selection,

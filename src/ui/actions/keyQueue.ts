@@ -19,7 +19,7 @@ export interface KeyQueueHost {
   readonly run: (action: Action) => void
 }
 
-/** Seeks need not wait, because the lab executes them in order anyway. */
+/** Commands that move the playhead need not wait for pending calls, because the lab executes calls in order anyway. */
 function canRunImmediately({ id, why }: Action): boolean {
   return id.startsWith('move.') && why === null
 }

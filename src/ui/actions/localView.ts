@@ -43,7 +43,6 @@ export function seeAsNodeAction(
   })
 }
 
-/** Lists the local view action of every node, for the palette. */
 export function allLocalViewActions(workspace: Workspace): readonly Action[] {
   return workspace.lab.getState().frame.cluster.nodes.map(({ id }) => seeAsNodeAction(workspace, id))
 }

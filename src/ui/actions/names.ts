@@ -10,7 +10,6 @@ export function nodeOf(frame: Frame, id: string): NodePicture | null {
   return frame.cluster.nodes.find((node) => node.id === id) ?? null
 }
 
-/** Nodes that are not clients, in the order of the topology. */
 export function servers(frame: Frame): readonly NodePicture[] {
   return frame.cluster.nodes.filter((node) => node.glyph !== 'client')
 }

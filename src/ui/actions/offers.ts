@@ -19,7 +19,7 @@ export function offersKeyOf(workspace: Workspace): string {
   return [row, fingerprint, node, client].join(' ')
 }
 
-/** Caches the latest request, because several components need the same actions. */
+/** Caches the most recently fetched actions, because several components need the same ones. */
 const offersCache = new WeakMap<Workspace, { readonly of: string; readonly offers: Promise<Offers> }>()
 
 export function fetchOffers(workspace: Workspace): Promise<Offers> {

@@ -41,11 +41,13 @@ export function playingActions(workspace: Workspace): readonly Action[] {
 export function startOver({ lab, player, view }: Workspace): void {
   const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line } = lab.getState()
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
-  // Call `asNew` only after the playhead has been rewound. Otherwise the later events would be marked as viewed again.
+  // Call `asNew` only after the playhead has been rewound. Otherwise the run would immediately be marked as watched up
+  // to the old position.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
   if (isHanded || isOwnStory || line?.isOwn) {
-    // Preserve a user-defined cluster, and the faults that a user-written story describes.
+    // Do not reopen the built-in scenario, which would discard a user-defined cluster or the faults of a user-written
+    // story.
     if (isHanded) void lab.branch('main')
     else if (!isOwnStory) void lab.setInterventions([])
     void lab.rehearse()

@@ -77,7 +77,7 @@ export function hasRegions(map: MapPicture | undefined): boolean {
   return map?.nodes.some(({ region }) => region !== null) === true
 }
 
-/** Returns "db-1 in eu", or just the name if the system has no regions. */
+/** Formats a node's name with its region, such as "db-1 in eu". Returns just the name if the system has no regions. */
 export function nameWithRegion(id: string, map: MapPicture | undefined): string {
   const region = map?.nodes.find((node) => node.id === id)?.region ?? null
   return hasRegions(map) ? `${id} ${describeRegion(region)}` : id

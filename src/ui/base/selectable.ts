@@ -9,7 +9,10 @@ export interface StageLink {
   readonly kind: 'link'
   readonly a: string
   readonly b: string
-  /** The servers at each end of a line that represents several links. `a` and `b` may then be component names. */
+  /**
+   * Set if one drawn line represents several links. Lists the servers at each end; `a` and `b` may then be component
+   * names.
+   */
   readonly ends?: readonly [readonly string[], readonly string[]]
 }
 
@@ -20,7 +23,7 @@ export function listLinks({ a, b, ends: [from, to] = [[a], [b]] }: StageLink) {
   return { forth, back, both: [...forth, ...back] }
 }
 
-/** Where a menu should open, in CSS pixels of the window. */
+/** The position at which a menu opens, in CSS pixels relative to the window. */
 export interface MenuPlace {
   readonly x: number
   readonly y: number

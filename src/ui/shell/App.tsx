@@ -136,8 +136,8 @@ function useSetAsideNotice({ view }: Workspace): void {
   useEffect(() => {
     const before = known.current
     known.current = { scenario, aside }
-    // A different scenario means a different session. That session's branches were evicted earlier, not just now, so
-    // show no notice.
+    // Show no eviction notice when the scenario changes. A different scenario has its own session, and that session's
+    // branches were evicted earlier.
     if (before.scenario !== scenario) return
     const one = aside.find(({ id }) => before.aside.every((other) => other.id !== id))
     const where = 'Find it in the branch menu, under “Rename, remove or compare…”'

@@ -25,7 +25,8 @@ export function LabPage() {
   const isHanded = useLabPart((state) => state.isHanded)
   const speaker = useStore(presentationStore)
   const talk = isHanded ? null : speaker.talk
-  // An author needs the sandbox's tools and timeline to create the story's run.
+  // While writing a story, the author stays in sandbox mode, because creating the story's run needs the sandbox's tools
+  // and timeline.
   const isWriting = useIsWriting()
   const isLesson = useLabPart(isStory) && !isDesign && !isWriting && !isEditingCluster
   const Mode = isLesson ? LessonMode : isDesign && !isWriting ? DesignMode : SandboxMode

@@ -27,7 +27,6 @@ const Knows = lazyView(async () => (await import('../features/panels/NodeKnowled
 interface Props {
   readonly mode: 'lesson' | 'sandbox' | 'design' | 'speaker' | 'audience'
   readonly header: ReactNode
-  /** The content of the scene slot. */
   readonly children: ReactNode
   readonly side?: ReactNode
   /**

@@ -23,7 +23,6 @@ const MARKS: readonly Mark[] = [
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 
-/** Serializes the settings for a link. Returns null for the default settings. */
 export function formatDiagramSettings(diagram: DiagramSettings): string | null {
   return serializeSettings(diagram) === serializeSettings(DEFAULT_DIAGRAM_SETTINGS)
     ? null
@@ -49,7 +48,7 @@ function serializeSettings({
   ].join(',')
 }
 
-/** Parses the settings, or returns the first unrecognized token. */
+/** Parses the diagram settings in a link. Returns the first unrecognized token if there is one. */
 export function parseDiagramSettings(
   text: string,
   { frame }: LabState,

@@ -12,7 +12,10 @@ export function countStepsReached(state: LabState): number {
   return listSteps(state).filter(({ row }) => row <= state.frame.row).length
 }
 
-/** Custom stories, and stories shared with a candidate or an audience, have no variant: they end at their last step. */
+/**
+ * Whether the story has a variant run. Custom stories, and stories shared with an interview candidate or an audience,
+ * have none: they end at their last step.
+ */
 export function hasVariant({ scenario, isOwnStory, isHanded }: LabState): boolean {
   return scenario.contrast !== null && !isOwnStory && !isHanded
 }
@@ -30,7 +33,6 @@ export function findLessonPosition(state: LabState, summedUp: View['summedUp']):
   }
 }
 
-/** Returns the caption of the last step reached, or the scenario's question before the first step. */
 export function findCaption(state: LabState): string {
   return listSteps(state)[countStepsReached(state) - 1]?.say ?? state.scenario.question
 }

@@ -94,7 +94,7 @@ export function createPlayer(
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
     if (!isQuestionOpen(state) || (target !== null && !isAhead(state, target))) return false
-    // An interview candidate must skip the question explicitly, so stepping twice does not skip it.
+    // Stepping twice normally skips the question, but an interview candidate must skip it explicitly.
     const isStep = target !== null && 'by' in target && !state.isHanded
     if (isStep && heldAt === state.run) {
       void lab.predict('skip')
@@ -212,7 +212,7 @@ function isCrossed({ frame }: LabState, us: number): boolean {
   return us < frame.rowAtUs || frame.nextUs === null || us >= frame.nextUs
 }
 
-/** Whether moving to `target` would reveal events after the open question. */
+/** Whether moving to `target` would reveal events after the unanswered prediction question. */
 function isAhead({ run, frame }: LabState, target: Target): boolean {
   const asked = run.predict
   if ('by' in target) return target.step === 1

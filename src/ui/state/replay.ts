@@ -14,7 +14,7 @@ let pendingOrigin: string | null = null
 
 interface SaferCheck {
   readonly running: { readonly share: number; readonly cancel: () => void } | null
-  /** The links of the replay whose safer-setting check finished most recently. */
+  /** The links of the replay that most recently finished its search for a safer setting. */
   readonly finished: ReplayLinks | null
 }
 

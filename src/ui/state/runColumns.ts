@@ -1,5 +1,5 @@
-// The page's cache of runs in columnar form. An entry lives as long as its scenario is open, so reopening a view needs
-// no refetch.
+// Caches each run's columnar trace data on the main thread. An entry lives as long as its scenario is open, so
+// reopening a view needs no refetch.
 
 import type { Lab } from '../../lab/remote/lab.ts'
 import { RunColumns } from '../../lab/run/diagram/columns.ts'

@@ -15,7 +15,6 @@ export function isOver({ press, beat, run, frame, task }: LabState): boolean {
   return task === null && press === null && (beat >= run.beats.length || frame.row >= run.rows - 1)
 }
 
-/** Whether the story's takeaway is on screen. */
 export function isTakeawayShown(state: LabState, { summedUp }: Pick<View, 'summedUp'>): boolean {
   return summedUp === state.frame.fingerprint && isOver(state) && state.compare === null
 }

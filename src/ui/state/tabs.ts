@@ -53,7 +53,6 @@ export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): rea
   return (Object.keys(TAB_TITLES) as InspectTab[]).filter((tab) => isOffered[tab] ?? true)
 }
 
-/** Returns the open tab, or null while the drawer is closed. */
 export function findOpenTab(
   { isInspecting, inspectTab }: Pick<View, 'isInspecting' | 'inspectTab'>,
   state: Pick<LabState, 'frame' | 'seen'>,

@@ -10,7 +10,6 @@ import type { DrillResult } from '../../lab/tools/grade/drillAccount.ts'
 import type { StageItem } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
 
-/** Any node, link or message on the stage can be selected. */
 export type Selection = StageItem
 
 export type InspectTab =
@@ -55,12 +54,12 @@ export type OpenDialog =
  * A causal chain that the user requested. The chain stays visible while the playhead moves between the chain's events.
  */
 export interface RequestedChain {
-  /** The subject of the chain, such as "n2 voted for: n1". Null if the subject is an event. */
+  /** The state that the chain explains, such as "n2 voted for: n1". Null if the chain explains an event. */
   readonly title: string | null
   readonly lines: readonly FeedLine[]
-  /** The playhead row when the chain was requested. */
+  /** The playhead row at which the causal chain was requested. */
   readonly fromRow: number
-  /** Identifies the run's interventions when the chain was requested. */
+  /** Identifies the interventions that the run had when the causal chain was requested. */
   readonly past: string
 }
 
@@ -72,7 +71,6 @@ export interface WatchedDrill extends DrillResult {
   readonly design: { readonly link: string; readonly kept: StoredSession | null }
 }
 
-/** Display settings for the message diagram of the whole run. */
 export interface DiagramSettings {
   /** The horizontal axis: simulated time, or one column per event. */
   readonly mode: 'time' | 'event'
@@ -82,7 +80,6 @@ export interface DiagramSettings {
   readonly hiddenNodes: readonly string[]
   /** If true, consecutive local events share a column. */
   readonly isCollapsed: boolean
-  /** If true, the event list is shown beside the diagram. */
   readonly hasList: boolean
 }
 
@@ -98,14 +95,14 @@ export interface View {
   readonly menu: { readonly target: Selection; readonly x: number; readonly y: number } | null
   /** A status message from the page itself, such as "Link copied". */
   readonly notice: string
-  /** Incremented when the user starts over, so that the rest of the run counts as unseen again. */
+  /** Incremented when the user restarts the run. This resets the record of how far the user has watched. */
   readonly begun: number
   /**
    * The fingerprint of the frame at which the user advanced past a story's last step. The takeaway is shown at that
    * frame.
    */
   readonly summedUp: string | null
-  /** True while the sandbox shows the comparison with a replay under another setting. */
+  /** True while the sandbox compares the run with a replay of it under a different setting. */
   readonly isComparing: boolean
   /** If true, two compared runs are overlaid in one picture. */
   readonly isFolded: boolean
@@ -140,7 +137,7 @@ export const DEFAULT_DIAGRAM_SETTINGS: DiagramSettings = {
   hasList: false,
 }
 
-/** A custom cluster can be edited, except by a candidate or audience. */
+/** A custom cluster is editable unless the run was shared with an interview candidate or an audience. */
 export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
   return sim.kit !== null && line?.isOwn === true && !isHanded
 }
@@ -177,7 +174,6 @@ export function isDesigning({ designView }: Pick<View, 'designView'>, state: Lab
 export const MIN_LANE_SPAN_US = 25_000
 export const MAX_LANE_SPAN_US = 12_800_000
 
-/** The view state of a newly opened run. */
 export const OPENING_VIEW = {
   selection: null,
   dialog: null,

@@ -127,7 +127,8 @@ const VIEW_PARTS: readonly ViewPart[] = [
       oneOf('bars', text, Object.fromEntries(BARS.map(([bars]) => [bars, { ...inTab('placement'), bars }]))),
   },
   {
-    // This part is omitted for a custom story, whose link must open the story rather than the cluster editor.
+    // Links to a user-written story omit this parameter, because they must open the story rather than the cluster
+    // editor.
     name: 'board',
     write: (view, state) =>
       view.isEditingCluster && canEditCluster(state) && !state.isOwnStory ? 'open' : null,

@@ -25,9 +25,7 @@ export interface Workspace {
   readonly startSpare: () => SpareLab
   /** Starts one worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
-  /**
-   * The page's main workspace, which is used to open files. This field is set only in a replay, which has its own lab.
-   */
+  /** Set only in a replay, which has its own lab. Refers to the page's main workspace, which is used to open files. */
   readonly parent?: Workspace
 }
 

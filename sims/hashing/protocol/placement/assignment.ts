@@ -25,7 +25,6 @@ export function assignAllPartitions(order: readonly number[], members: readonly 
   return owners
 }
 
-/** Reassigns only the partitions whose owner has left. */
 export function reassignOrphans(
   before: PartitionAssignment,
   members: readonly Member[],

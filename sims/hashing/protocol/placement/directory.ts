@@ -24,7 +24,6 @@ export const directory: Scheme = {
     placeParts(members, deal ?? initialPartitionAssignment(members, options)),
 }
 
-/** Returns the assignment with one partition manually moved to `owner`. */
 export function withPartitionOwner(
   deal: PartitionAssignment,
   part: number,

@@ -26,7 +26,10 @@ export const maglev: Scheme = {
   },
 }
 
-/** Builds the lookup table (pseudocode 1 in the paper). A node with a higher weight gets more turns. */
+/**
+ * Builds the lookup table (Pseudocode 1 in the Maglev paper). Nodes take turns claiming slots, and a node with a higher
+ * weight gets more turns.
+ */
 export function maglevTable(members: readonly Member[], { tableSize, salt }: PlacementOptions): Int32Array {
   const skips = members.map(({ id }) => 1 + (murmur3(id, salt ^ 0x5bd1e995) % (tableSize - 1)))
   const next = members.map(({ id }) => murmur3(id, salt ^ 0x2545f491) % tableSize)

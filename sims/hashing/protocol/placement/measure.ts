@@ -14,14 +14,12 @@ export function hashedKeys(texts: readonly string[], salt: number): Keys {
   return { texts, hashes: Uint32Array.from(texts, (text) => murmur3(text, salt)) }
 }
 
-/** Index of the owner of each key. */
 export function ownersOf(placement: Placement, { texts, hashes }: Keys): Uint16Array {
   const owners = new Uint16Array(hashes.length)
   for (let i = 0; i < hashes.length; i++) owners[i] = placement.owner(hashes[i]!, texts[i]!)
   return owners
 }
 
-/** How many keys each member owns. */
 export function countsOf(owners: Uint16Array, members: number): readonly number[] {
   const counts = new Array<number>(members).fill(0)
   for (const owner of owners) counts[owner]!++

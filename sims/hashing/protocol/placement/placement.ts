@@ -2,7 +2,6 @@
 // key. Each scheme has its own file and follows one paper. The shared interface allows schemes to be compared on the
 // same keys.
 
-/** A node that keys can be placed on. */
 export interface Member {
   readonly id: string
   /** The node's relative capacity. A node of weight 2 should hold twice as much as one of weight 1. */
@@ -105,7 +104,6 @@ export interface Scheme {
   ): Placement
 }
 
-/** An empty member list indicates a bug in the caller. */
 export function assertMembers(members: readonly Member[]): void {
   if (members.length === 0) throw new Error('assertion failed: keys are placed on at least one node')
 }

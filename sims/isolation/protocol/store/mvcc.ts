@@ -54,7 +54,10 @@ interface Waiter {
 /** A committed serializable transaction, retained while it overlaps an active one. */
 export interface Committed extends Pick<Transaction, 'xid' | 'reads' | 'writes'> {
   readonly snapshot: Snapshot
-  /** Whether this transaction missed a write by another transaction that committed earlier than this one. */
+  /**
+   * Whether this transaction has an outgoing read-write conflict: it did not see a write by a concurrent transaction
+   * that committed first.
+   */
   readonly hasConflictOut: boolean
 }
 
@@ -78,7 +81,7 @@ export interface Store {
   active: Transaction[]
   /** Waiters are served in FIFO order. */
   waiters: Waiter[]
-  /** In commit order. */
+  /** Recently committed serializable transactions, in commit order. */
   readonly committed: Committed[]
   effects: Effect[]
 }

@@ -19,8 +19,8 @@ export function isInDangerousStructure(store: Store, transaction: Transaction): 
   if (out === undefined) return false
   if (outs.some(({ hasConflictOut }) => hasConflictOut)) return true
   const active = store.active.filter((other) => other !== transaction && !other.isCommitting)
-  // The read-only optimization (§4.1): a read-only `in` transaction can cause an anomaly only if its snapshot includes
-  // `out`.
+  // The read-only optimization (§4.1): in the structure in → pivot → out, a read-only `in` transaction can cause an
+  // anomaly only if `out` committed before `in` took its snapshot.
   const later = concurrent
     .slice(concurrent.indexOf(out))
     .filter(({ writes, snapshot }) => writes.length > 0 || sees(snapshot, out.xid))

@@ -86,8 +86,8 @@ function modify(store: Store, transaction: Transaction, statement: Statement, ru
   let index = row?.versions.findIndex((version) => isVisible(version, snapshot!, xid)) ?? -1
   if (row === undefined || index < 0) return []
   for (; isSuperseded(store, row.versions[index]!, xid); index++) {
-    // The first updater wins, so this transaction aborts. Under read committed, the transaction continues with the
-    // newer version instead.
+    // Another transaction has updated this row, and the first updater wins, so abort. Under read committed, continue
+    // with the newer version instead.
     if (level !== 'read-committed' && !rules.noWriteConflictCheck) return 'writeConflict'
     if (row.versions[index]!.isDeleted) return []
   }

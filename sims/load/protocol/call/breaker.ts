@@ -10,7 +10,6 @@ export interface Breaker {
   outcomes: number[]
   at: number
   failures: number
-  /** The time until which the breaker stays open. */
   untilUs: number
   /** The number of probes allowed since the breaker became half-open. */
   probes: number

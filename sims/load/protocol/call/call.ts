@@ -176,7 +176,7 @@ function failFastReason(
   return isLet ? '' : 'open'
 }
 
-/** Handles the messages that concern calls, and ignores all others. */
+/** Handles replies and status messages from the servers that this node calls, and ignores all other messages. */
 export function onCallMessage<Memory extends CallerMemory>(
   memory: Memory,
   from: NodeId,
@@ -198,7 +198,7 @@ function onAnswer<Memory extends CallerMemory>(
   done: OnCallsDone<Memory>,
 ): void {
   const one = findAttempt(memory.tries, m.c)
-  // Call numbers start over after a crash, so the epoch must match too.
+  // Call numbers are reused after a crash, so the reply's epoch must also match this node's boot time.
   if (one === null || callEpoch(m) !== memory.tries.bootUs) return ctx.note('tooLate', m.n)
   if (m.why === 'moved') return onMoved(memory, one, from, ctx)
   const found = foundVersionOf(m)

@@ -10,8 +10,8 @@ import { MAX_OPEN } from './attempts.ts'
 export interface Driver {
   readonly leaders: number[]
   /**
-   * The leader's term. It is set to -1 once the leader is suspect, so that a leadership claim from any server is
-   * accepted.
+   * The leader's term. It is reset to -1 once the leader is suspected to have failed, so that a leadership claim from
+   * any server is accepted.
    */
   readonly terms: number[]
   /**
@@ -86,8 +86,8 @@ export function connectionOf({ connections }: Driver, c: number): number {
 }
 
 /**
- * Closes a call's connection so that it is not reused. A failed write may still take effect, but if the connection were
- * reused for a later write, the protocol would discard the earlier one.
+ * Closes a call's connection so that it is not reused. A failed write may still take effect, but a later write on the
+ * same connection would make the protocol discard it.
  */
 export function closeConnection({ connections }: Driver, c: number): void {
   if (c % MAX_OPEN < connections.length) connections[c % MAX_OPEN] = -1

@@ -138,8 +138,8 @@ function miss(memory: CacheMemory, at: number, key: number, why: MissReason, ctx
 }
 
 /**
- * Counts a miss. Real misses count toward the configured miss rate, but only up to a cap. Otherwise a cold start would
- * be followed by a long run of hits.
+ * Counts a cache miss. To simulate a configured hit rate, the cache forces extra misses, and real misses reduce the
+ * number to force. That credit is capped, or a cold start would be followed by a long run of hits.
  */
 function countMiss(memory: CacheMemory): void {
   memory.misses++
@@ -206,7 +206,7 @@ function onCallsDone(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const fill = memory.fills[keyField(key)]
   if (fill?.leader !== at) return
   delete memory.fills[keyField(key)]
-  // A read that arrived after a write must not get the value from before that write.
+  // A read that arrives after a write must not return the value that the write replaced.
   const isOld = found !== null && found.version < floorOf(memory.entries, key) && checksVersions(ctx)
   for (const one of fill.waiting) {
     if (why === '' && isOld) lookUp(memory, one, ctx)
@@ -229,7 +229,7 @@ function cacheResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCt
   fill(memory, key, entry, ctx)
 }
 
-// Updating the cache from origin replies, whether or not a request is still waiting for the reply.
+// Cache updates from the origin's replies. These apply even if no request is still waiting for the reply.
 
 function onOriginReply(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   const found = foundVersionOf(m)
@@ -293,8 +293,8 @@ function invalidate(
 }
 
 /**
- * A failed write may still have been applied, so the cached value is dropped. A failed flush (`isOwn`) is scheduled
- * again.
+ * Updates the cache after a write to the origin. A failed write may still have been applied, so the cached value is
+ * dropped. If the write was the cache's own write-back flush (`isOwn`), it is rescheduled instead.
  */
 function afterWrite(
   memory: CacheMemory,

@@ -28,7 +28,10 @@ const VALID_SHARE = 0.8
 export function withLeaderElection<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
-  /** Handles a change of term. If the server consumes a queue, it starts or stops taking jobs accordingly. */
+  /**
+   * Handles the server acquiring or losing the lease (`term` is 0 on a loss). If the server consumes a queue, it starts
+   * or stops taking jobs accordingly.
+   */
   const update = (state: NodeState<Versions, Memory>, term: number, ctx: LoadCtx): void => {
     const lease = state.memory.lease!
     if (term === lease.term) return

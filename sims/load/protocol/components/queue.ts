@@ -44,7 +44,7 @@ export interface QueueMemory {
   turn: number
   /** The number of jobs that are synced to disk and so survive a crash. */
   safe: number
-  /** Delivery counts per consumer, in the same form as call counters. */
+  /** Delivery counts per consumer. They reuse the `Call` type that counts a component's outgoing calls. */
   calls: Call[]
   receipts: Receipts
   readonly bootUs: number
@@ -124,7 +124,7 @@ function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ct
   taker.askedUs = ctx.now()
 }
 
-/** Returns false if the job was lost from disk, even if a newer job has reused the lost job's id. */
+/** Whether the job is still on disk. A newer job that reuses a lost job's id does not count as that job. */
 function isOnDisk({ jobs }: QueueDisk, m: JobDone | Extend, ctx: QueueCtx): boolean {
   const stored = jobs[jobIndexOf(queuesOf(ctx), m.job)]
   return stored !== undefined && jobEpoch(stored) === jobEpoch(m)
@@ -155,7 +155,6 @@ function requeueExpiredJobs({ disk, memory }: State, ctx: QueueCtx): void {
   }
 }
 
-/** Delivers visible jobs as long as a consumer has room for them. */
 function deliverJobs(state: State, ctx: QueueCtx): void {
   const { cells, takers } = state.memory
   for (let cell = nextVisible(cells); cell !== null; cell = nextVisible(cells)) {

@@ -38,7 +38,7 @@ export interface Waiting<M = Ask | Check> {
 }
 
 export interface ServiceMemory extends CallerMemory {
-  /** Absent for a server that is always on. */
+  /** The server's power state. Absent for a server that is always on. */
   power?: 'off' | 'starting' | 'on' | 'stopping'
   /** Absent unless the component elects a leader. */
   lease?: Lease
@@ -138,7 +138,7 @@ export function defineService<Memory extends ServiceMemory>(
 export const service = defineService('service', SERVICE, () => ({}))
 export const balancer = defineService('balancer', SERVICE, () => ({}))
 
-// Admission.
+// Admission control.
 
 function onAsk<Memory extends ServiceMemory>(
   memory: Memory,
@@ -158,7 +158,10 @@ function onAsk<Memory extends ServiceMemory>(
   ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
 }
 
-/** Applies the server's local rate limiter. Admits the request if the limit is counted in a shared store instead. */
+/**
+ * Applies the server's local rate limiter. If the limit is enforced through a shared counter instead, the request
+ * passes this check.
+ */
 function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
   const plan = boxPlan(ctx)
   if (plan.limit === 0) return 0
@@ -179,7 +182,6 @@ function enterDelayed<Memory extends ServiceMemory>(
   if (delayed.length > 0) ctx.setTimer('delay', delayed[0]!.atUs - ctx.now())
 }
 
-/** Queues the request, or rejects it if the queue is full. */
 function enter<Memory extends ServiceMemory>(
   memory: Memory,
   waiting: Waiting<Ask>,

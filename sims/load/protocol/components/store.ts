@@ -46,8 +46,8 @@ export function keyField(key: number): string {
 }
 
 /**
- * Handles a request to a shared rate limit counter, which a store can hold. Counts the request against the limit
- * specified in the request. Returns false for any other kind of request.
+ * If the request is for a shared rate limit counter in this store, counts it against the limit that it specifies and
+ * returns true. Otherwise returns false.
  */
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
   const counted = job.about === null ? null : sharedLimitRequestOf(job.about)
@@ -149,8 +149,8 @@ function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: Load
 }
 
 /**
- * Records that the job was applied, together with its write, by setting one bit in a 32-bit field. Returns false if the
- * job is a duplicate and must be skipped.
+ * Marks the job as applied, by setting one bit in a 32-bit field that is stored with the job's write. Returns false if
+ * the job is a duplicate and must be skipped.
  */
 function recordJob(memory: StoreMemory, { n, about }: Job, job: number, ctx: LoadCtx): boolean {
   const name = markField(job, jobEpoch(about))

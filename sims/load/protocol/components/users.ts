@@ -156,7 +156,6 @@ function startRequest(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions
   advanceJob(memory, at, ctx, completeRequest)
 }
 
-/** Records the final outcome of a request. */
 function completeRequest(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   const { n, why, atUs } = memory.jobs.list[at]!
   const waitedUs = ctx.now() - atUs

@@ -130,7 +130,8 @@ function show(cells: Cells, cell: Cell): void {
 }
 
 /**
- * Inserts the job into the in-flight queue by expiry. Most jobs have the same timeout, so the search starts at the end.
+ * Inserts the job into the in-flight queue, which is sorted by expiry time. Most jobs have the same timeout, so the
+ * search starts at the end.
  */
 function hide(cells: Cells, cell: Cell): Cell {
   const { taken } = cells

@@ -15,7 +15,10 @@ export interface Stored extends Stamped {
   readonly lineage?: number
 }
 
-/** Adds a lineage tag to the nth job of a request, if tagging is enabled for the queue. */
+/**
+ * If tagging is enabled for the queue, gives the nth job of a request a `lineage` tag, which identifies the job even if
+ * the request is retried.
+ */
 export function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): Stored {
   if (!tagsJobs) return job
   const lineage = (mix((job.about?.tags?.lineage ?? 0) ^ hashOf(box)) + nth) >>> 0

@@ -63,7 +63,6 @@ export function leave(group: Group, id: NodeId, nowUs: number, longestUs: number
   if (group.members.length < before && group.untilUs === 0) group.untilUs = nowUs + longestUs
 }
 
-/** Members that have been silent for the session timeout. */
 export function listExpiredMembers({ members }: Group, nowUs: number, sessionUs: number): readonly NodeId[] {
   return members.filter(({ heardUs }) => nowUs - heardUs >= sessionUs).map(({ id }) => id)
 }

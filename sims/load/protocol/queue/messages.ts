@@ -9,7 +9,7 @@ import type { Stored } from './disk.ts'
 export interface Take {
   readonly type: 'Take'
   /**
-   * Identifies the polling round by the time at which the consumer last reset its polls. A poll from a later round
+   * The polling round, identified by the time at which the consumer last reset its polls. A poll from a later round
    * cancels all polls from earlier rounds.
    */
   readonly round: number

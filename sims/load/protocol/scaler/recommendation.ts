@@ -1,7 +1,7 @@
 // Computes the desired server count by the exact rules of the Kubernetes autoscaler: a recommendation from utilization,
 // then the stabilization window, then a limit on the scale-up rate.
 
-/** The measurements of the servers that should be on. */
+/** Measurements from the servers that the autoscaler expects to be running. */
 export interface Measured {
   /** The utilization of each ready server, from 0 to 1. */
   readonly busy: readonly number[]

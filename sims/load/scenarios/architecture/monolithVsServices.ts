@@ -50,7 +50,7 @@ function fault(story: Story, node: string, verb: string) {
   return serves(story, node) ? story.intervention(`${node} ${verb}`) : null
 }
 
-/** True if the p99 latency is caused by a stall. */
+/** True if p99 latency is more than three times p50, which in this lesson indicates a process stall. */
 function hasSlowTail(story: Story): boolean {
   const { p50Us, p99Us } = traffic(story)
   return p50Us !== null && p99Us !== null && p99Us > 3 * p50Us

@@ -1,5 +1,6 @@
-// Lesson: write, read, crash the cache, read again, first with write-through and then with write-back. The variant runs
-// both rounds with cache-aside, where api calls the database itself.
+// Lesson: cache write policies. The sequence is write, read, crash the cache, read again. It runs first with
+// write-through and then with write-back. The variant runs both rounds with cache-aside, where the API calls the
+// database itself.
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { count, crash, duration, MS, restart, tell, withFields } from '../../../../src/kit/index.ts'
@@ -47,8 +48,8 @@ function response(story: Story, round: Round, step: 'write' | 'read' | 'reread')
 }
 
 /**
- * Returns the round's write if it was acknowledged under this policy. Only write-back acknowledges a write before the
- * database has it.
+ * Returns the write from the given round of the lesson, if it was acknowledged under this cache policy. Only write-back
+ * acknowledges a write before the database has it.
  */
 function acknowledged(story: Story, round: Round, policy: CachePlan['policy']) {
   const write = response(story, round, 'write')

@@ -1,4 +1,5 @@
-// Interview prompts about serving requests. Each opens with the starting design of its challenge.
+// System design interview prompts about serving requests. Each prompt starts from the initial design of the
+// corresponding challenge.
 
 import type { Prompt } from './prompt.ts'
 

@@ -5,12 +5,10 @@ import type { QueueDisk } from '../../protocol/queue/disk.ts'
 import type { Story } from '../../system.ts'
 import { nodeAt } from '../measure.ts'
 
-/** The queue's disk at the end of the run. */
 export function queueDisk(story: Story): QueueDisk {
   return nodeAt(story, 'jobs', story.at(story.endUs), 'queue').disk
 }
 
-/** The total number of job deliveries to workers. */
 export function countDeliveries(story: Story): number {
   return queueDisk(story).taken.length
 }

@@ -1,4 +1,4 @@
-// Rate limiting.
+// The lessons on rate limiting.
 
 import type { Scenario } from '../../system.ts'
 import { edgeOfWindow } from './edgeOfWindow.ts'

@@ -12,7 +12,6 @@ const END = 45
 const FULL = LONGER + 12
 
 interface Queue {
-  /** The fraction of requests that were rejected. */
   readonly refused: number
   readonly meanUs: number
 }

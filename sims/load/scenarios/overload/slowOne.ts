@@ -22,7 +22,6 @@ const END = 14
 
 const failed = (story: Story) => 1 - (requestStatsOf(story, SLOW + 2, END)?.share ?? 1)
 
-/** The fraction of all requests that the slow server received. */
 function slowServerShare(story: Story): number | null {
   const [api3, lb] = ['api3', 'lb'].map((id) => serverStatsOf(story, id, SLOW + 2, END))
   return api3 == null || lb == null || lb.came === 0 ? null : api3.came / lb.came

@@ -1,4 +1,4 @@
-// Retries, budgets, breakers, pools and deadlines.
+// The lessons on retries, retry budgets, circuit breakers, connection pools and deadlines.
 
 import type { Scenario } from '../../system.ts'
 import { backoffNotEnough } from './backoff.ts'

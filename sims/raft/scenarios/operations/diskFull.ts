@@ -22,7 +22,7 @@ const LOG_LIMITS: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
 
 const n3Full = (story: Story) => firstNoteAt(story, 'n3', 'diskFull')
 
-/** The note at which the entry that did not fit on n3's disk is committed, or null. */
+/** Finds the commit of the entry that did not fit on n3's disk, or returns null if there is none. */
 function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   const full = n3Full(story)
   if (full === null || !followsQuorumRules(story)) return null
@@ -33,7 +33,10 @@ function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   )
 }
 
-/** The note at which n2's disk also fills up, if nothing is then committed until the scheduled snapshot. */
+/**
+ * Returns the note that n2's disk is also full, provided that nothing is committed from then until the scheduled
+ * snapshot.
+ */
 function bothFull(story: Story): StoryNote<'diskFull'> | null {
   return momentIf(
     firstNoteAt(story, 'n2', 'diskFull'),

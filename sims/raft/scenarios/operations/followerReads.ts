@@ -16,7 +16,7 @@ const READERS = ['c1', 'c2', 'c3', 'c4']
 const beforeBurst = <Note extends StoryNote>(note: Note | null) =>
   momentIf(note, ({ atUs }) => atUs < BURST_MS * MS)
 
-/** The note at which n3 requests a read index while n3's own value of x is stale. */
+/** Finds the note that records n3 requesting a read index while its own value of x is stale. */
 function staleFollowerRequestsIndex(story: Story): StoryNote<'asksReadIndex'> | null {
   return momentIf(
     beforeBurst(firstNoteAt(story, 'n3', 'asksReadIndex')),

@@ -20,7 +20,10 @@ import { findWriteAck, firstNoteAt, momentIf, n1LeadsAt } from '../moments.ts'
 const OPENS_MS = 290
 const CRASH_MS = 850
 
-/** The first commit of the next leader elected after `fromUs`, with the time elapsed since `fromUs`. */
+/**
+ * Finds the first leader elected after `fromUs`, and returns its first commit and the time from `fromUs` to that
+ * commit.
+ */
 function pauseFrom(story: Story, fromUs: number): TimedMoment | null {
   const elected = story.first('elected', undefined, fromUs)
   const commit =

@@ -1,6 +1,6 @@
-// A write is on two of three disks, and one of those disks is lost. If the server that lost its disk voted again under
-// its old id, a majority could elect a leader that lacks the write. That server therefore stays out of elections, and a
-// server with a new id replaces it.
+// A write is stored on two of three servers, and one of them loses its disk. If that server voted again under its old
+// id, a majority could elect a leader that lacks the write. It therefore stays out of elections, and is replaced by a
+// server with a new id.
 
 import {
   crash,
@@ -45,7 +45,10 @@ const onTwoDisks = (story: Story) =>
 const electedMeanwhile = (story: Story) =>
   story.first('elected', ({ atUs }) => atUs < BACK_MS * MS, EMPTY_MS * MS)
 
-/** The note at which n2 ignores n3's vote request, provided that no leader is elected before n1 restarts. */
+/**
+ * Finds the note that records n2 ignoring n3's vote request. Returns null if there is none, or if a leader is elected
+ * before n1 restarts.
+ */
 function n2IgnoresElection(story: Story): StoryNote<'barred'> | null {
   const candidate = firstNoteAt(story, 'n3', 'candidate', EMPTY_MS)
   if (candidate === null || electedMeanwhile(story) !== null) return null

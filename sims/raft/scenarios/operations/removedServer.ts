@@ -34,7 +34,10 @@ function removal(story: Story): StoryNote | null {
   )
 }
 
-/** The moment at which the partition heals, if the removed n4 is then in a higher term than the leader n1. */
+/**
+ * Returns the moment at which the partition heals, provided that the removed server n4 then has a higher term than the
+ * leader n1.
+ */
 function n4ReturnsWithHigherTerm(story: Story): NarratedMoment | null {
   const row = onLeader(story, 'heal', 'n1')
   if (row === null || removal(story) === null) return null

@@ -1,6 +1,7 @@
-// Helpers for the schedules of trap scenarios; times are in ms. Messages take 10 ms and syncs 1 ms, so the timing is
-// the same with every seed: n1 is elected at 161 and sends heartbeats at 211, 261 and so on. Measured from the client's
-// request, a write is stored after 21 ms, committed after 32 ms and acknowledged after 42 ms.
+// Helpers for the fault schedules of scenarios that expose an implementation bug (traps). Times are in ms. Messages
+// take 10 ms and syncs 1 ms, so the timing is the same with every seed: n1 is elected at 161 and sends heartbeats at
+// 211, 261 and so on. Measured from the client's request, a write is stored after 21 ms, committed after 32 ms and
+// acknowledged after 42 ms.
 
 import { oneWay } from '../../../../src/kit/chaos/partitions.ts'
 import {

@@ -39,11 +39,13 @@ export interface Trap {
   readonly durationMs: number
   /** Captions for the events that happen with or without the bug. */
   readonly before: readonly TrapCaption[]
-  /** The captions that follow in the correct run. */
+  /** The captions shown after `before` in the run without the bug. */
   readonly right: readonly TrapCaption[]
-  /** The captions that follow in the run with the bug. */
+  /** The captions shown after `before` in the run with the bug. */
   readonly wrong: readonly TrapCaption[]
-  /** The claim about the correct run. The events captioned in `right` are the evidence for this claim. */
+  /**
+   * A statement of what happens in the run without the bug. The events captioned in `right` are the evidence for it.
+   */
   readonly outcome: string
   /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
@@ -72,8 +74,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 
 const OPENS_US = 240 * MS
 /**
- * n1's vote requests arrive at 150 ms. No other election timeout can have expired by then. Leader stickiness makes
- * servers ignore candidates for a period after startup, and that period has just ended.
+ * Times out n1 so that its vote requests arrive at 150 ms. No other server can have timed out by then, and the period
+ * after startup in which servers ignore candidates (leader stickiness) has just ended.
  */
 const N1_CAMPAIGNS = at(139, timeout('n1'))
 
@@ -182,7 +184,10 @@ function chain(
   }))
 }
 
-/** Returns the moment of the last caption, or null unless the events of all captions happen in order. */
+/**
+ * Finds each caption's event in order, and returns the moment of the last one. Returns null if any event is missing or
+ * out of order.
+ */
 function lastOf(sentences: readonly TrapCaption[], story: Story): NarratedMoment | null {
   let moment: NarratedMoment | null = { row: story.at(OPENS_US) }
   for (const { find } of sentences) moment = moment && find(story, moment.row)

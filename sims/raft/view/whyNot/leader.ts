@@ -133,7 +133,7 @@ function follower(scene: Scene, up: UpServer): Answer {
   }
 }
 
-/** Facts on whether the follower still receives messages from its leader. */
+/** Lists facts that show whether the follower still receives messages from its leader. */
 function leaderContactFacts({ view, leader }: Scene, { id, memory }: UpServer): readonly Fact[] {
   const heard = memory.leader
   if (heard === null) return []
@@ -236,7 +236,7 @@ function unanswered(scene: Scene, { id, unsyncedWrites }: UpServer, voter: Serve
   return `${id} asks again ${timeUntilTimerText(view, id, 'retry') ?? 'later'}`
 }
 
-// No leader.
+// Questions about why there is no leader.
 
 export function noLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
   if (scene.leader !== null) return []

@@ -132,7 +132,7 @@ function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfe
   }
 }
 
-/** Questions for admin requests that the leader is not working on. */
+/** Builds the "why not" questions for pending admin requests that the leader is not processing. */
 function clientSideQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { view, leader } = scene
   const served = [leader?.memory.change?.client, leader?.memory.transfer?.operator?.client]

@@ -100,15 +100,21 @@ export function unresponsiveReason(scene: Scene, id: NodeId): string | null {
   )
 }
 
-/** The voters in one half of a configuration that satisfy a condition. `holds` is true if they are a majority. */
+/**
+ * The voters in one voter set (a joint configuration has two) that satisfy a condition. `holds` is true if they are a
+ * majority of that set.
+ */
 export interface Tally extends Half {
   readonly ids: readonly NodeId[]
   readonly holds: boolean
-  /** "2 of 5 servers", "1 of 3 old voters" */
+  /** The count as text, such as "2 of 5 servers" or "1 of 3 old voters". */
   readonly of: string
 }
 
-/** Tallies the voters that satisfy `has`, for each half of this server's configuration. */
+/**
+ * Counts the voters that satisfy `has`. Returns one tally, or two (old and new voters) if the server has a joint
+ * configuration.
+ */
 export function talliesOf(
   { view, servers }: Scene,
   { configuration }: Server,
@@ -127,7 +133,7 @@ export function limitingTally(tallies: readonly Tally[]): Tally {
   return tallies.find(({ holds }) => !holds) ?? tallies[0]!
 }
 
-/** "3 are needed" */
+/** Formats the quorum size, such as "3 are needed". */
 export function neededText({ needed }: Half): string {
   return `${needed} ${needed === 1 ? 'is' : 'are'} needed`
 }

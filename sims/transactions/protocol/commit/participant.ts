@@ -64,7 +64,7 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
   }
 }
 
-/** Resumes a waiting task after a lock was released, if the task now holds all its locks. */
+/** Called after a lock is released. */
 export function resumeIfLocksHeld(state: State, task: Task, ctx: SiteCtx): void {
   const { tx, ops, phase } = task
   if (phase === 'waits' && firstMissingLock(state.memory.locks, tx, keysOf(ops)) === undefined)
@@ -101,7 +101,7 @@ export function onCancel(state: State, from: NodeId, { tx }: Cancel, ctx: SiteCt
   drop(state, task, ctx)
 }
 
-// Phase one.
+// Phase one: voting.
 
 export function onPrepare(state: State, from: NodeId, m: Prepare, ctx: SiteCtx): void {
   const { memory } = state

@@ -23,7 +23,7 @@ import type { SiteCtx, State, Task, Transaction } from '../state.ts'
 /** A waiting transaction, the site where it waits, and when the wait began. */
 type Wait = Pick<Probe, 'last' | 'lastAt' | 'lastUs'>
 
-// Site side.
+// Deadlock detection at a participant.
 
 /** Sends a probe for each blocker when a task starts waiting at this site. */
 export function sendProbes(state: State, task: Task, ctx: SiteCtx): void {
@@ -66,8 +66,8 @@ function forwardProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void 
 }
 
 /**
- * Returns whichever of the two waits began later. Site clocks may differ, but each wait has a single timestamp, so all
- * probes agree.
+ * Returns whichever of two lock waits began later. Site clocks may differ, but each wait is timestamped only once, so
+ * all deadlock probes make the same choice.
  */
 function laterOf({ last, lastAt, lastUs }: Wait, other: Wait): Wait {
   const isLater = other.lastUs > lastUs || (other.lastUs === lastUs && other.last > last)
@@ -83,7 +83,7 @@ export function onGiveWay(state: State, from: NodeId, { tx }: GiveWay, ctx: Site
   drop(state, task, ctx)
 }
 
-// Coordinator side.
+// Probe handling on the coordinator.
 
 export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   if (m.asks === 'site') return forwardProbe(state, from, m, ctx)
@@ -102,8 +102,8 @@ function sitesAtWork({ parts, worked }: Transaction, ctx: SiteCtx): readonly Nod
 }
 
 /**
- * Handles a probe that has returned to its initiator. If the initiator is still in the wait that started the probe,
- * there is a deadlock.
+ * Handles a deadlock detection probe that has returned to its initiator. If the initiator is still in the wait that
+ * started the probe, there is a deadlock.
  */
 function onProbeReturned(state: State, from: NodeId, m: Probe, { worked }: Transaction, ctx: SiteCtx): void {
   if (worked[m.at] !== undefined) return ctx.note('probeEnds', from, m.initiator, m.tx)

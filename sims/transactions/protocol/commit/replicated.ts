@@ -146,7 +146,10 @@ function actOn(state: State, proposal: Proposal, isTaken: boolean, ctx: SiteCtx)
   tellInquirer(state, proposal, purpose === 'isMine' && isTaken ? 'commit' : ABORT, ctx)
 }
 
-/** Reads the cell through the Raft log: a no-op compare-and-set succeeds only if the cell holds `value`. */
+/**
+ * Reads a transaction's decision through the Raft log, using a no-op compare-and-set that succeeds only if the stored
+ * decision equals `value`.
+ */
 function readCell(
   state: State,
   proposal: Proposal,
@@ -164,9 +167,9 @@ function tellInquirer(state: State, proposal: Proposal, outcome: Outcome, ctx: S
 }
 
 /**
- * Applies the cluster's decision. If another attempt at the same request committed instead, the client is still told
- * that the request committed. The reply carries this attempt's reads, which are valid because they were made under
- * locks.
+ * Applies the commit decision that the Raft cluster stored. If another attempt at the same request committed instead,
+ * the client is still told that the request committed. The reply carries this attempt's reads, which are valid because
+ * they were made under locks.
  */
 function onDecided(state: State, tx: string, outcome: Outcome, forClient: Outcome, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]

@@ -34,11 +34,11 @@ export function onPreCommit(state: State, from: NodeId, { tx }: PreCommit, ctx: 
   post(state, from, { type: 'PreAck', tx }, ctx)
 }
 
-// Termination.
+// The termination protocol, which participants run when the coordinator stops responding.
 
 /**
- * Runs one round of termination after the coordinator has timed out. The first round collects the peers' states, and
- * later rounds decide.
+ * Runs one round of the termination protocol after a participant times out waiting for the coordinator. The first round
+ * collects the peers' states, and later rounds decide the outcome.
  */
 export function onCoordinatorTimeout(state: State, task: Task, ctx: SiteCtx): void {
   task.dueUs = setDeadline(state, 'tasks', task.tx, ctx.now() + roundUs(ctx), ctx)
@@ -81,8 +81,9 @@ export function onStateAsk(state: State, from: NodeId, { tx }: StateAsk, ctx: Si
 }
 
 /**
- * The state to report to a peer that is running termination. A participant that has not voted aborts now. Returns null
- * after a restart, because the participant may have missed messages and must not influence the outcome.
+ * Returns the state to report to a peer that is running the termination protocol. A participant that has not voted
+ * aborts now. Returns null after a restart, because the participant may have missed messages and must not influence the
+ * outcome.
  */
 function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): TerminationState | null {
   const { tasks, decided } = state.memory

@@ -31,8 +31,8 @@ import { writersOf } from '../phases/transaction.ts'
 import type { Lead, SiteCtx } from '../state.ts'
 
 /**
- * The voters and acceptors of a transaction. undefined under other protocols, and for a read-only transaction when the
- * read-only optimization is on.
+ * Returns the voters and acceptors of a Paxos Commit transaction. Returns undefined under other protocols, and for a
+ * read-only transaction when the read-only optimization is on.
  */
 export function acceptorGroupFor(parts: readonly Part[], ctx: SiteCtx): AcceptorGroup | undefined {
   if (!isPaxosCommit(ctx) || (ctx.settings.readOnly && writersOf(parts).length === 0)) return undefined

@@ -1,5 +1,5 @@
-// Handles early votes. A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as
-// accepted.
+// Handles votes that a Paxos Commit coordinator sees early. The coordinator is also an acceptor, so it receives each
+// vote before the acceptors report that vote as accepted.
 
 import type { AcceptedVote, AcceptorGroup } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'
@@ -17,8 +17,8 @@ export function openTransaction({ memory }: State, tx: string): OpenTransaction 
 }
 
 /**
- * Records a vote that the coordinator received in its acceptor role. If the last site has voted without a Prepare, all
- * the work is done, so the other sites can be asked to prepare.
+ * Records a vote that the coordinator received in its acceptor role. The last participant votes without waiting for a
+ * Prepare. Its vote shows that all the work is done, so the others can be asked to prepare.
  */
 export function onEarlyVote(state: State, tx: string, { site, vote }: AcceptedVote, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)

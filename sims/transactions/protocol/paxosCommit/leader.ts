@@ -24,7 +24,7 @@ import { onClaim } from './acceptor.ts'
 import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
 import { type OpenTransaction, openTransaction } from './earlyVotes.ts'
 
-// Ballot 0, which the participants lead.
+// Ballot 0, in which each participant proposes its own vote.
 
 /**
  * Handles a "no" vote, which bypasses the acceptors. If the participant has writes, its vote is logged and final, so
@@ -83,7 +83,7 @@ export function learnCommitFromAck(
   return true
 }
 
-// Higher ballots, which coordinators lead.
+// Recovery: a coordinator takes over as leader with a higher ballot.
 
 /**
  * Handles an inquiry from a participant in doubt. Replies with the outcome if it is known. Otherwise this node takes
@@ -180,8 +180,8 @@ function propose(state: State, transaction: OpenTransaction, ctx: SiteCtx): void
 }
 
 /**
- * Handles preemption by a higher ballot. A leader that took over from the original coordinator steps down; participants
- * will inquire again if the new leader crashes.
+ * Handles preemption by a higher ballot. Any leader other than the original coordinator steps down. If the leader with
+ * the higher ballot then crashes, the participants will inquire again.
  */
 export function onOutbid(state: State, from: NodeId, { tx, ballot }: Outbid, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
@@ -198,7 +198,7 @@ function isOwn({ council }: OpenTransaction, ctx: SiteCtx): boolean {
   return council.acceptors[0] === ctx.id
 }
 
-// The outcome.
+// Learning the outcome.
 
 /** Adopts an outcome determined by another leader. That leader also notifies the participants. */
 export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, ctx: SiteCtx): void {

@@ -23,7 +23,7 @@ export interface Payment {
   asks: number
   /** The call timed out, so it may or may not have taken effect. */
   isUnknown: boolean
-  /** The provider has moved the money, but the site's rows are not updated yet. */
+  /** True if the provider has moved the money, but the site's rows are not updated yet. */
   isSettled: boolean
 }
 

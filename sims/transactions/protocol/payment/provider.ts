@@ -29,7 +29,7 @@ export interface ProviderMemory {
   charges: Record<string, ProviderRecord>
   /** Maps each card to the totals of its ledger entries. */
   cards: Record<string, Card>
-  /** For the observer: the idempotency key whose charge the latest event changed, or empty if no charge changed. */
+  /** For the observer: the idempotency key of the charge that changed in the latest event, or empty if none did. */
   touched: string
 }
 

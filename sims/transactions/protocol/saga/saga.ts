@@ -155,8 +155,8 @@ function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
 }
 
 /**
- * Handles a timeout by retrying. A step whose retries are used up is compensated along with the earlier steps, since it
- * may have run. A compensation is retried until it succeeds.
+ * Handles a timeout by retrying. A step that runs out of retries may still have run, so it is compensated along with
+ * the earlier steps. Compensations, and steps after the pivot, are retried until they succeed.
  */
 export function onSagaDue(state: State, saga: Saga, ctx: SiteCtx): void {
   const { stepRetries } = ctx.settings

@@ -27,7 +27,7 @@ function readIn(state: State, ops: readonly Op[]): readonly ReadValue[] {
   return read.map(({ key }) => ({ key, value: valueIn(state, key) }))
 }
 
-// Steps.
+// Execution of saga steps.
 
 export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx): void {
   const { memory } = state
@@ -104,8 +104,8 @@ export function bookPayment(state: State, pendingStep: PendingStep, ctx: SiteCtx
 }
 
 /**
- * Handles a step that needs a row on which another saga holds a semantic lock. An orchestrator retries the step later;
- * under choreography, the step is rejected.
+ * Handles a step that needs a row that another saga has reserved with a semantic lock. Under orchestration the step is
+ * retried later. Under choreography it is rejected.
  */
 function onSemanticLockConflict(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { from, message } = pendingStep
@@ -125,8 +125,7 @@ function failsAtRandom(ops: readonly Op[], ctx: SiteCtx): boolean {
   const { stepFails } = ctx.settings
   const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)
   if (stepFails === 0 || isRetriable) return false
-  // In version 1 of the random number streams, the first values drawn by two sites are correlated, so every second
-  // value is discarded.
+  // Version 1 of the random streams gives two sites correlated first values, so discard one value before each draw.
   if (ctx.dice === 1) ctx.random('step fails')
   return ctx.random('step fails') < stepFails
 }
@@ -143,7 +142,7 @@ export function conclude(
   pendingStep.phase = 'writes'
   pendingStep.dueUs = -1
   touch(state, pendingStep.id)
-  // An orchestrated read-only step needs no record, because it can safely be repeated.
+  // Under orchestration, a read-only step needs no log record, because it can safely be repeated.
   if (effects.length > 0 || kind !== 'done' || message.type === 'Event') {
     state.memory.steps[stepName(message.tx, message.step)] = kind
     log(state, recordOf(pendingStep, kind, effects, ctx), ctx)
@@ -192,7 +191,7 @@ export function refuse(state: State, pendingStep: PendingStep, why: string, ctx:
   answerFor(state, from, message, why, [], ctx)
 }
 
-// Compensations.
+// Compensation of saga steps.
 
 export function onUndo(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx): void {
   const { memory } = state

@@ -1,6 +1,6 @@
 // A site's deadlines. Thousands may be pending, so they are stored in one sorted list and the next deadline is found
-// without a scan. Deletion is lazy: a postponed or orphaned deadline stays in the list until it expires or the list is
-// compacted.
+// without a scan. Deletion is lazy: a deadline that was postponed or is no longer needed stays in the list until it
+// expires or the list is compacted.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
 import type { Memory } from '../state.ts'
@@ -22,7 +22,7 @@ export interface Deadlines {
   most: number
 }
 
-/** Lists shorter than this are never compacted. */
+/** Stale deadlines are not purged until the list has at least this many entries. */
 const MIN_COMPACTION_LENGTH = 64
 
 export function freshDeadlines(): Deadlines {

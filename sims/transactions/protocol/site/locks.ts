@@ -27,7 +27,6 @@ function isFree({ holders }: RowLocks, mode: Mode): boolean {
   return holder === undefined || (mode === 'shared' && holder.mode === 'shared')
 }
 
-/** Whether a lock request would be granted immediately. */
 export function canAcquire(table: LockTable, key: string, mode: Mode): boolean {
   const row = table[key]
   return row === undefined || (row.queue.length === 0 && isFree(row, mode))
@@ -92,8 +91,8 @@ function grantNext(row: RowLocks, nowUs: number): readonly string[] {
 }
 
 /**
- * Returns the first of these rows that the transaction has not locked yet. Each row's holders are searched backward,
- * because the latest grants are at the end.
+ * Returns the first of these keys that the transaction has not locked yet. Each key's lock holders are searched from
+ * the end, where the most recent ones are.
  */
 export function firstMissingLock(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
   return keys.find((key) => table[key]?.holders.findLast((lock) => lock.tx === tx) === undefined)

@@ -48,7 +48,6 @@ function effectOn(key: string, value: number, holder: string): Effect {
   return holder === '' ? { key, value } : { key, value, holder }
 }
 
-/** The frozen row that results from an effect. */
 export function rowOf({ value, holder }: Effect, by: string): Row {
   return Object.freeze(holder === undefined ? { value, by } : { value, by, holder })
 }
@@ -62,7 +61,6 @@ export function firstReservedRow({ memory }: State, ops: readonly Op[], tx: stri
   return ops.find(isHeld)?.key ?? null
 }
 
-/** The first row that would fall below its minimum, or null. */
 export function firstRowBelowMinimum(ops: readonly Op[], effects: readonly Effect[]): string | null {
   const isOver = ({ key, value }: Effect) =>
     ops.some((op) => op.key === key && mayFallShort(op) && op.least !== null && value < op.least)

@@ -20,7 +20,7 @@ export interface OptionSpec {
   readonly value: Json | null
   readonly min: number
   readonly max: number
-  /** The description in docs/designs.md. */
+  /** The option's description, as shown in docs/designs.md. */
   readonly help: string
 }
 
@@ -188,7 +188,7 @@ export function optionsFor(kind: string, by: string | null): readonly OptionSpec
     if (about === 'asks') return kind !== 'users'
     if (kind === 'users' || about === 'users') return kind === about
     if (about === 'cache') return kind === about
-    // Balancers and caches have no workers, so their capacity is a rate limit.
+    // Balancers and caches have no workers, so worker options do not apply. Their capacity is set with a rate limit.
     return (kind !== 'balancer' && kind !== 'cache') || !WORK.has(key)
   })
 }

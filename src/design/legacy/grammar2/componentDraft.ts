@@ -1,4 +1,4 @@
-// A component under construction.
+// The intermediate form of a component while its text is being parsed.
 
 import type { Notice } from '../../../kit/topology/grammar.ts'
 import type { OptionValue } from '../../design.ts'

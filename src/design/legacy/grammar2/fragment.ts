@@ -11,7 +11,7 @@ const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}'
 const MAX_DEPTH = 8
 /** Placeholder for each character inside brackets or quotes in masked text. */
 export const HIDDEN = '░'
-/** A pattern for one bracketed part of a masked text. */
+/** A regex that matches one bracketed section after masking has replaced its contents with `HIDDEN`. */
 export const BRACKETS = `[([{]${HIDDEN}*[)\\]}]`
 
 export function slice({ text, from }: Fragment, start: number, end: number = text.length): Fragment {

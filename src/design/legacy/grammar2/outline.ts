@@ -78,8 +78,8 @@ function dashesToArrows(line: string): string {
 }
 
 /**
- * True if the text before a colon only labels the chain. False for "orders: service -> db", where the word after the
- * colon is the kind of "orders".
+ * Whether the text before a colon is just a label for the call chain. False for "orders: service -> db", where "orders"
+ * is a component and "service" is its kind.
  */
 function isPathName(name: string, next: string): boolean {
   const kind = parseKind(next.trim())

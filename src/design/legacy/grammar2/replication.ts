@@ -128,7 +128,8 @@ export function resolveDatabase(parts: ComponentDraft, subject: Subject): void {
   if (modeOf(options) === 'none') resolveShards(parts, replicas > 0)
   else resolveGroup(parts, replicas, copies, primary !== undefined)
   checkOptions(parts)
-  // "db (async)" is ambiguous: the user may mean that the caller does not wait, so add a notice.
+  // "db (async)" is parsed as async replication. The user may have meant that callers do not wait for db, so add a
+  // notice.
   if (settings.length === 1 && /^async(?:hronous)?$/i.test(settings[0]!.source.text) && sites.length === 0)
     notices.push(
       note(

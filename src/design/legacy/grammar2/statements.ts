@@ -80,7 +80,10 @@ function parseBlock(block: Fragment, context: Context): Ends {
   )
 }
 
-/** Parses a branch of a tree. The branch starts at the components where the last full statement ended. */
+/**
+ * Parses a line that continues a tree-shaped design. Its callers are the components at which the last complete
+ * statement ended.
+ */
 function parseBranch(statement: Fragment, markLength: number, trunk: Ends, context: Context): Ends {
   const mark = slice(statement, 0, markLength)
   if (trunk.exits.length === 0) throw missingComponent(undefined, mark, statement)
@@ -374,8 +377,8 @@ function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: D
   )
     return
   if (mentions.some(({ key }) => key.startsWith(`${keyOf(toName(stem))}-`))) return
-  // If a component named without the number already exists, suggest a numbered name. Suggesting a count would merge the
-  // two components.
+  // For "api 2", suggest the name "api2" if a component "api" already exists. Suggesting a server count instead would
+  // merge the two components.
   const isSecond = mentions.some((other) => [other.key, keyOf(other.name)].includes(keyOf(toName(stem))))
   const fixed = isSecond
     ? item.text.replace(/^.+?\s+(\d+)/, `${toName(stem)}$1`)

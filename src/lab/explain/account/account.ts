@@ -32,7 +32,10 @@ export interface AccountedRun {
   readonly timeline: Pick<Timeline, 'spec' | 'marks'>
   /** The ids of the interventions that the user did not add. */
   readonly plannedIds: ReadonlySet<string>
-  /** Set if the caller reports the run's failure and the configuration behind it. The account then omits both. */
+  /**
+   * Set if the caller itself reports the run's failure and the configuration that caused it. The "What happened"
+   * account then omits both.
+   */
   readonly isCounterexample?: boolean
 }
 
@@ -82,7 +85,7 @@ export class AccountBuilder {
     this.outages.dropAfter(staleUs)
   }
 
-  /** Builds the account at the playhead, including the upcoming lines up to `limit`. */
+  /** Builds the "What happened" account at the playhead, including lines for future events up to `limit`. */
   build(playhead: Playhead, limit: Playhead): Account {
     const lastUs = this.blame.advanceTo(playhead.us, Math.min(limit.us, MAX_RUN_TIME_US), MAX_ROWS_AHEAD)
     const lastRow = limit.row
@@ -115,7 +118,10 @@ export class AccountBuilder {
     return createAccount(actions, actions.length === 0 ? [] : this.listOtherHarms(tally))
   }
 
-  /** Lists the harms that an action caused, or those under another key of `Blame.effects`. */
+  /**
+   * Lists the failures attributed to `source`, which is an action or a special key of `Blame.effects` (`NO_FAULT` or
+   * `UNTRACED`).
+   */
   private listHarms(source: Action | string, tally: HarmTally): readonly Consequence[] {
     const [id, action] = typeof source === 'string' ? [source, null] : [source.id, source]
     const harms = tally.list(this.blame.effects.get(id) ?? new Map())
@@ -127,7 +133,8 @@ export class AccountBuilder {
 
   private listOtherHarms(tally: HarmTally): readonly Consequence[] {
     if (this.run.isCounterexample) return []
-    // Without a fault, the outcome may regard a long wait as normal, as it does for a lock.
+    // If no fault was injected, omit slow requests, because a long wait can be normal, for example when waiting for a
+    // lock.
     const hasFault = this.actions.some(({ isRequest }) => !isRequest)
     return [NO_FAULT, UNTRACED]
       .flatMap((key) => this.listHarms(key, tally).map((line) => describeOtherHarm(line, key === NO_FAULT)))

@@ -65,7 +65,7 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   const shapeOf = (each: Command) => JSON.stringify({ ...each, node: '' })
   const nodes = all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : []))
   const target = nameNodes(nodes, context)
-  // "the leader, n1" needs a closing comma if the sentence continues.
+  // A name with a role, such as "the leader, n1", needs a closing comma if the sentence continues.
   const inner = nodes.length === 1 && target !== command.node ? `${target},` : target
   if (command.kind === 'crash' && command.loseDisk === true)
     return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its disk' : 'their disks'}`
@@ -94,7 +94,8 @@ function describeCommand(command: Command, context: ActionContext): string {
   if (healed?.kind === 'hold') return 'released the held messages'
   if (healed?.kind === 'degrade') return `restored ${healed.node} to normal`
   const text = toPast(command, context.names).replace(/(\S+)→(\S+)/, 'from $1 to $2')
-  // Quote the title of a choice, which can be a whole clause, and drop any trailing warning in parentheses.
+  // Put quotes around a setting's chosen value, because its label can be a whole clause. Drop any trailing warning in
+  // parentheses.
   const isChoice = command.kind === 'set' && typeof command.value === 'string'
   return isChoice ? text.replace(/” to (.*?)(?: \([^)]*\))?$/, '” to “$1”') : text
 }

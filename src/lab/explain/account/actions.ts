@@ -15,11 +15,11 @@ export interface Action {
   readonly atUs: number
   readonly interventions: readonly Intervention[]
   readonly isPlanned: boolean
-  /** True for a client request. Requests are part of the workload, so they are never blamed for a harm. */
+  /** True for a client request. Requests are part of the workload, so they are never blamed for a failure. */
   readonly isRequest: boolean
   /**
-   * True if the action starts a sandbox's workload. Such an action counts as a request and is not listed in the
-   * account.
+   * True if the action starts a sandbox's workload. Such an action counts as a request and is not listed under "What
+   * happened".
    */
   readonly isSetup: boolean
   /** True if the action targets a client, which may shift the timing of that client's later requests. */
@@ -107,7 +107,6 @@ export function isEndedBy({ interventions }: Action, { ends }: Action): boolean 
   return interventions.some(({ id }) => ends.includes(id))
 }
 
-/** True if the action starts a fault with random effects, such as message loss. */
 export function isRandomFault({ interventions }: Action): boolean {
   return interventions.some((each) => ['loss', 'latency', 'reorder', 'duplicate'].includes(each.do.kind))
 }

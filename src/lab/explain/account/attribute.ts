@@ -21,7 +21,8 @@ export function explainEvent(run: CausalRun, blame: Blame, row: number): readonl
   if (found === null) return chain
   const { action, index } = found
   const linked = [...chain.slice(0, index), ...linkTo(run, chain.slice(index), action)]
-  // A repair has consequences only because of the fault that it ends, so extend the chain to that fault.
+  // A repair, such as a heal or a restart, has an effect only because of the fault that it ends, so extend the causal
+  // chain back to that fault.
   const ended = action.ends.flatMap((id) => run.rowOfIntervention(id) ?? [])
   const times = new Set(ended.map((each) => run.trace.atUs(each)))
   return times.size === 1 && isRepair(action) ? [...linked, ended[0]!] : linked

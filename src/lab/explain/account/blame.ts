@@ -24,20 +24,28 @@ const BASELINE_US = 30 * SECOND_US
 /** Request failures during this startup period are excluded from the baseline. Wrong replies are not excluded. */
 const STARTUP_US = 1_500_000
 /**
- * Findings caused by random faults, such as message loss, count toward a topic's base rate once there are at least this
- * many of them.
+ * Findings caused by random faults, such as message loss, are included in the baseline rate only if there are at least
+ * this many of them.
  */
 const MIN_RANDOM_EVENTS = 3
 
-/** A harm that no recent action explains is traced to older ones, if the first of them is at most this old. */
+/**
+ * If no recent action explains a failure, older actions are tested too, provided that the oldest occurred at most this
+ * long before the failure.
+ */
 export const MAX_RERUN_US = 120 * SECOND_US
 
-/** The keys of `Blame.effects` for harms that happen without any fault, and for those whose cause was not found. */
+/**
+ * The keys in `Blame.effects` for failures that occur without any fault, and for failures whose cause was not found.
+ */
 export const NO_FAULT = ' no fault'
 export const UNTRACED = ' untraced'
 
 interface Suspects {
-  /** `recent` holds the suspects from `startUs` on, and `older` holds the suspects from before `startUs`. */
+  /**
+   * The actions that may have caused a finding: `recent` holds those at or after `startUs`, and `older` holds those
+   * before it.
+   */
   readonly recent: readonly Action[]
   readonly older: readonly Action[]
   readonly startUs: number
@@ -52,8 +60,8 @@ export class Blame {
   private subject: Subject
   private suspects: readonly Action[] = []
   /**
-   * Harms are audited more often around the time of these actions. Client requests are included if the system can
-   * identify the request behind a lost write.
+   * The actions around which the run is checked more often for client-visible failures. Client requests are included if
+   * the system can identify the request behind a lost write.
    */
   private watched: readonly Action[] = []
   private replay: Replay | null = null
@@ -77,14 +85,14 @@ export class Blame {
 
   /**
    * Switches to a run with the same initial state but possibly different interventions. Returns the time after which
-   * verdicts may have changed.
+   * the attribution of findings may have changed.
    */
   setSubject(subject: Subject): number {
     const { spec } = this.subject
     const changeUs =
       spec === subject.spec ? null : firstChangeUs(spec.interventions, subject.spec.interventions)
-    // Reruns keep the client requests and run up to `TOLERANCE_US` past each finding. A change therefore also
-    // invalidates the verdicts in the `TOLERANCE_US` before the change.
+    // Reruns keep the client requests, and continue for up to `TOLERANCE_US` after each finding. Changing an
+    // intervention therefore also invalidates the results from up to `TOLERANCE_US` before it.
     const staleUs = changeUs === null ? Number.POSITIVE_INFINITY : changeUs - TOLERANCE_US - 1
     const before = this.watched
     this.subject = subject
@@ -122,7 +130,7 @@ export class Blame {
       untilUs = Math.min(aheadUs, untilUs + SECOND_US)
       replay.advanceTo(untilUs, keepRecent)
     }
-    // All topics are analyzed in lockstep, because they share the same reruns.
+    // Advance all topics (kinds of finding) together, one tick at a time, because they share the same reruns.
     while (this.judgedUs < untilUs) {
       this.judgedUs = Math.min(untilUs, this.judgedUs + TICK_US)
       for (const [topic, series] of this.log.topics) this.judge(topic, series, this.judgedUs)
@@ -130,13 +138,16 @@ export class Blame {
     return untilUs
   }
 
-  /** Returns the cause of a topic's finding at `index`; null if it has no cause or has not been analyzed yet. */
+  /**
+   * Returns the action that caused finding number `index` of `topic`. Null if the finding has no cause or has not been
+   * analyzed yet.
+   */
   causeOf(topic: string, index: number): Action | null {
     const id = this.causes.get(topic)?.[index]
     return this.suspects.find((action) => action.id === id) ?? null
   }
 
-  /** Finds the cause of an event that is not a finding, such as an arbitrary note. */
+  /** Finds the action that caused an event that is not tracked as a `Finding`, such as an arbitrary note. */
   findCause(about: Pick<Question, 'topic' | 'seenUs' | 'detail' | 'countSince'>, row: number): Action | null {
     const { recent, older, startUs } = this.suspectsAt(row, about.seenUs)
     const question = { ...about, startUs, isStuck: false, baseRate: () => 0, wasHarmful: () => false }
@@ -148,7 +159,8 @@ export class Blame {
   }
 
   private rewind(before: readonly Action[], changeUs: number, staleUs: number): void {
-    // The replay must resume at an audit time that the old run and the new run have in common.
+    // Step back to a time at which both the old run and the new run are due for a periodic audit, and resume the replay
+    // there.
     let fromUs = Math.min(secondBefore(changeUs), Math.max(0, this.replay?.untilUs ?? this.replayFromUs))
     while (!isAuditDue(before, fromUs) || !isAuditDue(this.watched, fromUs)) fromUs -= SECOND_US
     this.replay = null
@@ -200,13 +212,19 @@ export class Blame {
     return cause !== null && isRepair(cause) ? (this.findFaultBehind(cause, finding) ?? cause) : cause
   }
 
-  /** Looks for a harm's cause among the actions before the window, such as a healed fault that left damage behind. */
+  /**
+   * Looks for the cause of a failure among the actions too old to be regular suspects, such as a healed fault that left
+   * damage behind.
+   */
   private findPastCause(finding: Finding, question: Question): Action | null {
     const past = finding.tone === 'harm' ? this.listPastSuspects(finding) : null
     return past && this.oracle.findCause({ ...question, startUs: 0 }, past)
   }
 
-  /** Returns the suspects before the window of a finding; null if rerunning without them would cost too much. */
+  /**
+   * Returns the suspect actions that are too old to count as recent for this finding; null if rerunning without them
+   * would cost too much.
+   */
   private listPastSuspects({ row, seenUs }: Finding): readonly Action[] | null {
     const { startUs } = this.suspectsAt(row, seenUs)
     const past = this.suspects.filter(({ atUs }) => atUs < startUs)
@@ -215,10 +233,14 @@ export class Blame {
     return isAffordable && !this.system.isSampled ? past : null
   }
 
-  /** Returns the fault whose damage a repair merely revealed; null if the repair itself is the cause. */
+  /**
+   * Handles a problem that appeared after a repair, such as a restart. Returns the earlier fault that caused the
+   * problem, or null if the repair itself is the cause.
+   */
   private findFaultBehind(repair: Action, finding: Finding): Action | null {
     if (isSafetyHarm(finding)) return this.findWipe(repair, finding)
-    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair.
+    // A request that a fault delayed may not fail until the fault ends. In that case, blame the fault rather than the
+    // action that healed it.
     return (
       (this.wasHeldUp(repair, finding) && this.suspects.findLast((each) => isEndedBy(each, repair))) || null
     )
@@ -228,11 +250,16 @@ export class Blame {
     const { wait, row, seenUs } = finding
     if (requestHarmOf(finding) !== 'slow')
       return (wait?.startRow ?? row) < this.log.occurrences.get(repair.id)!.row
-    // A request that is late only with the repair was not held up. Under load, however, a delay is counted at the reply.
+    // If an individual request is slow only in the run with the repair, the fault did not delay it. Under load,
+    // however, a delay is recorded only when the reply arrives, so attribute it to the fault if it comes within one
+    // client timeout of the repair.
     return wait === undefined && seenUs - repair.atUs <= clientTimeoutUs(this.spec.settings)
   }
 
-  /** Returns the latest wipe before a repair without which the harm disappears, although its node still crashes. */
+  /**
+   * Finds the disk wipe that caused a failure seen after `repair`. Returns the latest earlier wipe for which a rerun
+   * with a plain crash instead avoids the failure, or null.
+   */
   private findWipe(repair: Action, finding: Finding): Action | null {
     const { topic, seenUs } = finding
     const untilUs = seenUs + this.oracle.aheadUs
@@ -313,7 +340,10 @@ export function detailOf({ counted, topic }: Finding): Detail {
   return counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events'
 }
 
-/** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */
+/**
+ * The run's outcome is checked for new failures every second around an action and while a fault is active, and
+ * otherwise once per `SUSPECT_WINDOW_US`.
+ */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) =>
     secondBefore(atUs) <= us && us <= untilUs + 2 * SUSPECT_WINDOW_US

@@ -1,5 +1,6 @@
-// Finds the minimal sets of actions, disabled rules and settings whose removal prevents a harm. `Blame` names one
-// action per harm. This module adds the other faults that would have caused it too, and the configuration it needed.
+// Finds the minimal sets of actions, disabled rules and settings whose removal prevents a failure. `Blame` attributes
+// each failure to one action. This module adds the other faults that would also have caused the failure, and the
+// configuration that made it possible.
 
 import type { Settings } from '../../../engine/process.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
@@ -17,13 +18,18 @@ import { SECOND_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { Edit } from './reruns.ts'
 
-/** With more faults than this around a harm, only one cause is named. Each costs a rerun. */
+/**
+ * If more than this many other faults were injected around the time of a failure, only one cause is reported, because
+ * testing each fault costs a rerun.
+ */
 const MAX_OTHER_FAULTS = 3
-/** Other faults are tested only if they are within this time of the blamed one. */
+/** Other faults are tested as causes only if they occur within this interval of the fault that was blamed first. */
 const MAX_APART_US = 20 * SECOND_US
-/** A rerun may have the same harm this much later. */
+/** A failure in a rerun still counts as the same failure if it occurs up to this much later. */
 const SLACK_US = 500_000
-/** Smaller counts are compared exactly, and larger ones within three standard deviations. */
+/**
+ * Counts below this threshold are compared exactly. Larger counts are allowed a tolerance of three standard deviations.
+ */
 const MIN_NOISY_COUNT = 10
 
 interface Subject {
@@ -32,13 +38,19 @@ interface Subject {
   readonly actions: readonly Action[]
 }
 
-/** A part of the configuration that a harm needed. `left` is the harm's count in the rerun without it. */
+/**
+ * The disabled rules or changed settings that a failure depends on. `left` is the number of times the failure still
+ * occurs in a rerun with them restored.
+ */
 interface Needed {
   readonly ids: readonly string[]
   readonly left: number
 }
 
-/** Adds a line's causes, and explains those that are not obvious. `action` is null for a harm that needs no fault. */
+/**
+ * Adds the causes of a reported failure to its line, and explains those that are not obvious. `action` is null if the
+ * failure occurs even without a fault.
+ */
 export function addCauses(
   subject: Subject,
   action: Action | null,
@@ -51,7 +63,8 @@ export function addCauses(
   const rules = canRerun ? findRules(subject, findings) : null
   const settings = canRerun && rules === null ? findSettings(subject, findings) : null
   const explanation = [
-    // A system's own explanation assumes that every rule is in force.
+    // The system's own explanation assumes that no protocol rule is disabled. If disabled rules are to blame, describe
+    // them instead.
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(sim, settings),
     redundant.length > 0 && describeRedundant(redundant),
@@ -66,7 +79,10 @@ export function addCauses(
   return { ...line, causes, ...(explanation && { explanation }) }
 }
 
-/** Returns a minimal set of actions whose removal prevents the findings. It is `action` alone if that suffices. */
+/**
+ * Returns a minimal set of actions without which the findings would not have occurred. If removing `action` is enough,
+ * returns only `action`.
+ */
 function findFaults({ blame, actions }: Subject, action: Action, all: readonly Finding[]): readonly Action[] {
   const findings = all.filter(({ seenUs }) => seenUs - action.atUs <= MAX_APART_US)
   const last = findings.at(-1)
@@ -81,7 +97,7 @@ function findFaults({ blame, actions }: Subject, action: Action, all: readonly F
     const log = blame.oracle.reruns.runEdited({ removed }, detailOf(last), untilUs)
     return countLike(log, findings, action.atUs, untilUs)
   }
-  // Harms of the same kind that belong to other lines may remain.
+  // Failures of the same kind that are reported separately may still occur in the rerun, so allow for them.
   const own = findings.reduce((sum, { count }) => sum + count, 0)
   const unrelated = countLike(blame.log, findings, action.atUs, last.seenUs) - own
   if (isAtMost(countWithout([action]), unrelated)) return [action]
@@ -103,15 +119,15 @@ function findRules(subject: Subject, findings: readonly Finding[]): Needed | nul
 }
 
 /**
- * Tests only the settings whose defaults restore a guarantee. Any other setting shifts the timing, and could avoid the
- * harm by luck.
+ * Finds the changed settings that made the anomaly possible. A setting is tested only if its default restores a
+ * guarantee. Resetting any other setting just shifts the timing, and could avoid the anomaly by chance.
  */
 function findSettings(subject: Subject, findings: readonly Finding[]): Needed | null {
   if (!isSafetyHarm(findings[0]!)) return null
   const { sim } = subject.system
   const actual = subject.blame.spec.settings
   const changed = sim.settings.filter((spec) => actual[spec.key] !== spec.default).map(({ key }) => key)
-  // If the system names the waived guarantee that allowed the harm, no other is tested.
+  // If the finding's explanation already says which guarantee the settings give up, test only that guarantee.
   const named = sim.invariants.filter(({ unless }) => {
     const reason = unless?.(actual)
     return reason && findings[0]!.explanation?.toLowerCase().includes(reason.toLowerCase())
@@ -132,7 +148,10 @@ function defaultsOf({ settings }: Sim, keys: readonly string[]): Settings {
   )
 }
 
-/** Returns the harm's count in the edited rerun if it is clearly lower than in the actual run; otherwise null. */
+/**
+ * Reruns with `edit` applied and counts the findings of the same kind. Returns that count if it is clearly lower than
+ * in the actual run; otherwise null.
+ */
 function countIfPrevented({ blame }: Subject, findings: readonly Finding[], edit: Edit): number | null {
   const last = findings.at(-1)!
   const untilUs = last.seenUs + blame.oracle.aheadUs

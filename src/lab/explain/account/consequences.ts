@@ -6,14 +6,20 @@ import { type Finding, requestHarmOf, type Series } from './findings.ts'
 import { describeFate } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
 
-/** Only harms can take an action beyond this number of lines. */
+/**
+ * The maximum number of consequences listed for an action. The limit can be exceeded to list failures that affected
+ * clients.
+ */
 const MAX_CONSEQUENCES = 5
-/** Room is always left for this many lines about the system's response. */
+/** The number of lines in an action's summary that are reserved for how the system responded. */
 const MIN_RESPONSES = 2
-/** The maximum number of findings from which a line's subjects are collected. */
+/** The maximum number of findings that are scanned for the node names to list in one line. */
 const MAX_SUBJECTS = 50
 
-/** Lines are listed up to `lastRow`, but their counts include only events up to `playheadRow`. */
+/**
+ * How much of the run the "What happened" panel covers. Lines are listed up to `lastRow`, but their counts include only
+ * events up to `playheadRow`.
+ */
 export interface Horizon {
   readonly playheadRow: number
   readonly lastRow: number
@@ -22,11 +28,11 @@ export interface Horizon {
 
 export interface Ranked {
   readonly line: Consequence
-  /** Lower is more important. A line of rank 0 is never dropped. */
+  /** The line's priority, where lower is more important. A line of rank 0 is never dropped. */
   readonly rank: number
 }
 
-/** Lists an action's findings other than harms, and the outcome of a write that the action interrupted. */
+/** Lists an action's harmless consequences, and the outcome of any write that the action interrupted. */
 export function listEvents(effects: ReadonlyMap<string, Series>, horizon: Horizon): readonly Ranked[] {
   const visible = [...effects.values()].filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
@@ -34,7 +40,7 @@ export function listEvents(effects: ReadonlyMap<string, Series>, horizon: Horizo
   return [...events.flatMap((series) => describeTopic(series, horizon)), ...describeFate(requests, horizon)]
 }
 
-/** Returns every harm and the most important other lines, in time order. */
+/** Selects the consequences to show, in time order: all harmful ones, plus the most important of the rest. */
 export function selectLines(
   harms: readonly Consequence[],
   ranked: readonly Ranked[],

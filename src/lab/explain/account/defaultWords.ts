@@ -1,5 +1,5 @@
-// The fallback account text for a system that does not define its own. It reports the system's landmark events, using
-// their note templates.
+// The default "What happened" text for a system that does not define its own. It reports the system's notable events,
+// using their note templates.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Scalar } from '../../../kit/engineTypes.ts'

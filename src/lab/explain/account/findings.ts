@@ -10,8 +10,8 @@ export interface Finding extends EventRef, AccountEvent {
   readonly topic: string
   readonly tone: Consequence['tone']
   /**
-   * The time at which the finding was detected. Conditions are detected by a periodic check, which may run later than
-   * the latest event.
+   * The time at which the finding was detected. An ongoing condition is detected by a periodic check, so this time may
+   * be later than the latest event.
    */
   readonly seenUs: number
   readonly count: number
@@ -31,7 +31,7 @@ export interface Finding extends EventRef, AccountEvent {
   readonly explanation?: string | undefined
   /** For a finding about a request, the reason why the request had no reply. */
   readonly mechanism?: string
-  /** The request that was harmed, if the system can identify it. */
+  /** The affected request, if the system can identify it. */
   readonly harmed?: Request | undefined
   /** True for a request that ended without success but may have taken effect. */
   readonly isUnknown?: boolean
@@ -51,7 +51,7 @@ export interface Wait {
   fate?: EventRef & { readonly text: string }
 }
 
-/** The reason why a request had no reply at one moment. */
+/** The reason why a request was still waiting for a reply at time `seenUs`. */
 export interface Delay {
   readonly seenUs: number
   readonly text: string
@@ -61,8 +61,8 @@ export interface Delay {
 export type RequestHarm = 'errors' | 'slow' | 'stalls'
 
 /**
- * Extracts the kind of availability harm from a finding's topic, or returns null for other topics. The kinds have the
- * same names as in the run's outcome. A topic may end in a client id, as in "errors c1".
+ * Returns the kind of request failure ('errors', 'slow' or 'stalls') in a finding's topic, or null for other topics.
+ * The run's outcome uses the same names. A topic may end in a client id, as in "errors c1".
  */
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
   const [kind] = topic.split(' ')
@@ -75,7 +75,7 @@ export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {
   return topic.startsWith(`${VIOLATION} `)
 }
 
-/** True for a violated guarantee, and for a harm to data rather than to availability. */
+/** True for a guarantee violation or a data anomaly, such as a lost write. False for availability problems. */
 export function isSafetyHarm(finding: Finding): boolean {
   return isViolation(finding) || (finding.counted !== undefined && requestHarmOf(finding) === null)
 }
@@ -132,7 +132,7 @@ export interface Success extends EventRef {
   readonly latencyUs: number
 }
 
-/** A drop in the outcome's count of a harm, as when a lost write reappears. */
+/** A decrease in a failure count, for example when a write that seemed lost reappears. */
 interface Retraction extends EventRef {
   readonly topic: string
   readonly seenUs: number
@@ -142,11 +142,14 @@ interface Retraction extends EventRef {
 export interface Occurrence extends EventRef {
   /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
-  /** For an order, the reason why the node did not start executing the order immediately; otherwise null. */
+  /**
+   * If the intervention is an instruction to a node (an `Order`), the reason why the node did not start on it
+   * immediately. Otherwise null.
+   */
   readonly obstacle: 'down' | 'paused' | 'unsupported' | 'busy' | null
 }
 
-/** An operation that may have been started by an explicit order rather than by the client's automatic workload. */
+/** An operation that may have been started by an explicit command rather than by the client's automatic workload. */
 export interface OrderedOperation extends EventRef {
   readonly operation: Operation
   /** The start row of the operation that this one was queued behind; null if the client was idle. */

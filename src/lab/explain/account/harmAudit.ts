@@ -72,8 +72,8 @@ export class HarmAudit {
   }
 
   /**
-   * Logs the `added` new incidents of a harm. An incident whose event is unknown gets the time of the latest known
-   * incident, or else the time of the audit.
+   * Logs the new incidents of one kind of failure; `added` is their count. An incident that cannot be traced to an
+   * event gets the time of the latest incident that can, or else the time of this audit.
    */
   private report(harm: Harm, added: number, nowUs: number): void {
     const { topic, counted, first, events = [], explanation } = harm
@@ -90,7 +90,7 @@ export class HarmAudit {
       const harmed = this.system.words.findHarmed?.(each.row, this.world)
       const isNamed = topic === 'lostWrites' && (added === 1 || harmed !== undefined)
       const text = isNamed ? this.nameLostWrite(harmed ?? this.findOnlyLostWrite()) : ''
-      // Some outcomes explain only the first incident.
+      // Prefer this incident's own explanation, because the overall explanation may describe only the first incident.
       const own = known.find(({ row }) => row === each.row)?.explanation
       const explained = own ?? (each.row === first?.row || harm.count === added ? explanation : null)
       this.log.add({

@@ -1,5 +1,5 @@
-// Turns harms into lines whose counts add up to the outcome's. A request that was late and then failed counts only as
-// failed, and a harm that the outcome has stopped counting is reported as temporary.
+// Summarizes client-visible failures as lines whose counts add up to the totals in the run's outcome. A request that
+// was late and then failed counts only as failed. A failure that the outcome no longer counts is reported as temporary.
 
 import { pluralize } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
@@ -17,11 +17,11 @@ import type { Consequence } from './picture.ts'
 
 export interface HarmLine {
   readonly line: Consequence
-  /** The findings that the line stands for, in time order. */
+  /** The findings that this line summarizes, in time order. */
   readonly findings: readonly Finding[]
 }
 
-/** Counts the harms of a run up to the playhead. */
+/** Counts a run's client-visible failures up to the playhead. */
 export class HarmTally {
   private readonly horizon: Horizon
   private readonly failed = new Set<Wait>()
@@ -79,7 +79,7 @@ export class HarmTally {
   }
 }
 
-/** Adds to a line that is listed under no action why it has none. */
+/** Appends a note to a failure line that explains why it is not attributed to any action. */
 export function describeOtherHarm(line: Consequence, isWithoutFault: boolean): Consequence {
   const reason = isWithoutFault ? 'also happens without any fault' : 'not caused by a recent action'
   return { ...line, text: `${line.text} (${reason})` }
@@ -103,7 +103,10 @@ function describeErrors(total: number, unknown: number): string {
   return `${subject} ended with an unknown outcome`
 }
 
-/** Returns how many of each finding's harms the outcome no longer counts at `row`. The latest are retracted first. */
+/**
+ * Returns, for each finding, how many of its occurrences have been retracted by `row` because the outcome no longer
+ * counts them. The latest occurrences are retracted first.
+ */
 function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, number> {
   const retracted = new Map<Finding, number>()
   for (const retraction of log.retractions.items.filter((each) => each.row <= row)) {

@@ -10,8 +10,8 @@ import type { Delay, Series, Wait } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
 /**
- * The rank of the line that says how an interrupted request ended. That line is less important than the system's own
- * events, but more important than the follow-up lines about repeated events.
+ * The display priority of the line that says how an interrupted request ended. It ranks below the system's own events,
+ * and above the follow-up lines about repeated events.
  */
 const FATE_RANK = 4.5
 
@@ -43,8 +43,8 @@ function lower(word: string): string {
 }
 
 /**
- * Returns a line that says how a harmed request ended after a fault interrupted it. If there are several such requests,
- * the line is about the request that ended first.
+ * Returns a line that says how a failed or delayed request ended after a fault interrupted it. If there are several
+ * such requests, describes the one that ended first.
  */
 export function describeFate(
   requests: readonly Series[],

@@ -23,17 +23,17 @@ export interface Question {
   /** Actions before this time are too old to remove from a rerun. Their faults are healed at this time instead. */
   readonly startUs: number
   /**
-   * True if a request was harmed while the system could not make progress. The cause is then the action that blocked
-   * the system.
+   * True if a request failed or was delayed while the system could not make progress. The cause is then the action that
+   * blocked the system.
    */
   readonly isStuck: boolean
-  /** If set, the rerun checks whether this specific request is still harmed, instead of comparing rates. */
+  /** If set, the rerun checks whether this specific request is still affected, instead of comparing rates. */
   readonly harmed?: Request | undefined
   /** Returns how often the finding occurred in the actual run from `fromUs` until `seenUs`. */
   readonly countSince: (fromUs: number) => number
   /** Returns the background rate of the finding before the action, per µs. */
   readonly baseRate: (action: Action) => number
-  /** Returns true if clients were already being harmed before the action. */
+  /** Returns true if clients were already seeing failures before the action. */
   readonly wasHarmful: (action: Action) => boolean
 }
 
@@ -45,7 +45,8 @@ export class Oracle {
 
   constructor(system: System) {
     this.reruns = new Reruns(system)
-    // In a system under load, reruns are costly, and one short rerun has enough requests to estimate a rate.
+    // Systems that sample their requests run under heavy load. Their reruns are costly, and one short rerun has enough
+    // requests to estimate a rate.
     this.aheadUs = system.isSampled ? SECOND_US : TOLERANCE_US
     this.salts = system.isSampled ? [] : SALTS
   }
@@ -56,8 +57,8 @@ export class Oracle {
   }
 
   /**
-   * Returns the action that caused the finding, or null. `suspects` must be in time order. Removing a suspect from a
-   * rerun also removes the actions after that suspect.
+   * Returns the action that caused the finding, or null. `suspects` must be in time order. A rerun without a suspect
+   * also omits later actions, except client requests and repairs of earlier faults.
    */
   findCause(question: Question, suspects: readonly Action[]): Action | null {
     let excused: readonly Action[] = []
@@ -66,8 +67,8 @@ export class Oracle {
       if (excused.includes(suspect)) continue
       if (!isRepair(suspect) && this.isBlocking(question, suspect, excused)) return suspect
       if (this.happensWithout(question, suspect, excused)) continue
-      // Do not blame a repair for a finding that still occurs when both the repair and the fault that it ended are
-      // removed.
+      // A repair is not the cause if the finding still occurs in a rerun without both the repair and the fault that it
+      // ended.
       const repaired = isRepair(suspect) ? suspects.filter((each) => isEndedBy(each, suspect)) : []
       if (repaired.length > 0 && this.happensWithout(question, suspect, [...excused, ...repaired])) {
         excused = [...excused, ...repaired]
@@ -80,7 +81,10 @@ export class Oracle {
     return null
   }
 
-  /** Returns the findings of a rerun that omits this action and the later actions. */
+  /**
+   * Returns the findings of a rerun without `suspect` and without later actions, except client requests and repairs of
+   * earlier faults.
+   */
   logWithout(suspect: Action, untilUs: number): FindingLog {
     return this.reruns.run({ suspect, excused: [], startUs: 0, salt: null, detail: 'events' }, untilUs)
   }
@@ -133,8 +137,9 @@ export class Oracle {
   ): boolean {
     const { seenUs } = question
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
-    // Random events can occur at any time, so count them over the whole period since the suspect action. The effects of
-    // an earlier, non-random fault occur at a specific time, so count those effects only from `recentUs` on.
+    // Choose the window in which to count findings in the rerun. Random failures can occur at any time, so use the
+    // whole period since the suspect action. An earlier, non-random fault has its effect at a specific time, so in that
+    // case count only from `recentUs` on.
     const faults = this.faultsBefore(suspect)
     const isRandom = faults.length === 0 || faults.some(isRandomFault)
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs

@@ -4,9 +4,12 @@ import type { CommandKind } from '../../../engine/intervention.ts'
 
 export interface Account {
   readonly actions: readonly ActionAccount[]
-  /** The harms that are listed under no action, in time order. Absent if there are none, or if there is no action. */
+  /**
+   * Client-visible failures that are not attributed to any action, in time order. Absent if there are none, or if the
+   * run has no actions.
+   */
   readonly otherHarms?: readonly Consequence[]
-  /** For a failed drill, the moment that shows why it failed. */
+  /** For a challenge drill that the design failed, the moment that shows the cause. */
   readonly miss?: Consequence
 }
 
@@ -33,7 +36,7 @@ export interface ActionAccount extends AccountLine {
 }
 
 export interface Consequence extends AccountLine {
-  /** A `safe` line explains why nothing was harmed. A `stuck` line says what the system is waiting for. */
+  /** A `safe` line explains why the action caused no failure. A `stuck` line says what the system is waiting for. */
   readonly tone: 'event' | 'harm' | 'safe' | 'stuck'
   /** The line's topic: either a kind of harm from the outcome, or a system-specific topic. */
   readonly topic?: string
@@ -44,26 +47,29 @@ export interface Consequence extends AccountLine {
   readonly isState?: boolean
   /** If the line summarizes several events, this is the last of those events up to the playhead. */
   readonly until?: { readonly row: number; readonly atUs: number }
-  /** Why a harm was possible: "Async replication does not protect against this." */
+  /** Why the failure was possible, such as "Async replication does not protect against this." */
   readonly explanation?: string
   /** The reason why the first late or failed request had no reply, taken from the system's “Why not?” answer. */
   readonly mechanism?: string
-  /** The number of the outcome's harms that this line accounts for. No harm is counted in two lines. */
+  /** The number of client-visible failures that this line covers. No failure is counted in more than one line. */
   readonly count?: number
   readonly causes?: Causes
 }
 
-/** What has to be removed from a run to prevent a harm, as shown by reruns. */
+/** The causes of a failure. Reruns showed that removing them prevents it. */
 interface Causes {
-  /** Action ids. Several are listed if each would cause the harm alone, and none if it happens without any fault. */
+  /**
+   * The ids of the actions that caused the failure. Several are listed if each would cause it alone, and none if it
+   * happens without any fault.
+   */
   readonly actions: readonly string[]
-  /** Ids of disabled rules. Restoring them prevents the harm although the actions stay. */
+  /** Ids of disabled rules. Re-enabling them prevents the failure even if no action is removed. */
   readonly rules?: readonly string[]
-  /** Keys of settings. Their defaults prevent the harm although the actions stay. */
+  /** The keys of the settings that, if reset to their defaults, would prevent the failure under the same actions. */
   readonly settings?: readonly string[]
 }
 
-/** Returns the account without the lines after `row`. */
+/** Returns the "What happened" data without the lines that come after `row`. */
 export function withoutFuture({ actions, otherHarms = [] }: Account, row: number): Account {
   const isPast = (line: AccountLine) => line.row <= row
   return createAccount(

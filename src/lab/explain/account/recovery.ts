@@ -1,4 +1,4 @@
-// Finds the outages of a run, in which no request succeeds, and the action under which the end of each is listed.
+// Finds a run's outages (periods in which no request succeeds), and decides under which action each recovery is listed.
 
 import type { EventRef } from '../../../kit/outcome/findings.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
@@ -10,11 +10,14 @@ import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
-/** A gap between two successes is an outage if it lasts this long and a request is harmed in it. */
+/**
+ * A gap between two successful requests counts as an outage if it lasts at least this long and some request is
+ * adversely affected during it.
+ */
 const MIN_OUTAGE_US = 500_000
-/** From this length on, the account says how long the current outage has lasted. */
+/** Once an ongoing outage has lasted this long, "What happened" reports its duration. */
 const LONG_OUTAGE_US = 5 * SECOND_US
-/** At most this many of the latest actions in an outage are tested for having ended it. */
+/** To find the action that ended an outage, only this many of the outage's latest actions are tested. */
 const MAX_TESTED = 3
 
 export function describeRecovery({ row, atUs }: EventRef): Consequence {
@@ -22,14 +25,20 @@ export function describeRecovery({ row, atUs }: EventRef): Consequence {
 }
 
 export class Outages {
-  /** By the time at which an outage ended: the id of the action that ended it, or null if the system recovered alone. */
+  /**
+   * Maps each outage's end time to the id of the action that ended the outage, or to null if the system recovered on
+   * its own.
+   */
   private readonly enders = new Map<number, string | null>()
 
   dropAfter(us: number): void {
     for (const endUs of this.enders.keys()) if (endUs + SECOND_US > us) this.enders.delete(endUs)
   }
 
-  /** Returns by action id the first recovery that it led to, and the length of a current outage that it caused. */
+  /**
+   * Maps each action id to lines that report the first recovery after the action, and the duration of any ongoing
+   * outage that the action caused.
+   */
   list(
     blame: Blame,
     actions: readonly Action[],
@@ -78,7 +87,10 @@ export class Outages {
   }
 }
 
-/** True for a fault under which requests succeed on and off, so that one success is no recovery. */
+/**
+ * True for a fault that lets requests succeed intermittently, so a single success does not show that the system has
+ * recovered.
+ */
 function isDegradation(action: Action): boolean {
   return (
     isRandomFault(action) ||
@@ -91,7 +103,10 @@ function describeOutage({ row, atUs }: EventRef, durationUs: number): Consequenc
   return { text, tone: 'stuck', topic: 'outage', isState: true, row, atUs }
 }
 
-/** Returns the first harm to a request after `fromUs` that an action caused; null if there is none until `untilUs`. */
+/**
+ * Returns the first finding in which an action adversely affected a request, together with that action. Searches from
+ * `fromUs` to `untilUs`, and returns null if there is none.
+ */
 function findFirstHarm(
   blame: Blame,
   fromUs: number,

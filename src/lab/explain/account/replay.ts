@@ -17,9 +17,12 @@ import { HarmAudit } from './harmAudit.ts'
 import { RequestWatch, type System } from './requestWatch.ts'
 
 export const SECOND_US = 1_000_000
-/** Conditions are checked this often, and after every intervention. */
+/**
+ * The interval at which the system is checked for conditions that block or allow progress. The check also runs after
+ * every intervention.
+ */
 export const TICK_US = 250_000
-/** A request that has waited this long may yet fail, so it is too early to say that nothing was harmed. */
+/** A request that has been pending this long may still fail, so it is too early to report that there was no impact. */
 const LONG_WAIT_US = 500_000
 /** The note codes that a client records when it cannot execute a command immediately. */
 const ORDER_NOTES: Readonly<Record<string, Occurrence['obstacle']>> = {
@@ -33,7 +36,7 @@ export interface ReplayPlan {
   readonly start: Snapshot | null
   /** The time after which findings are logged. It must be a whole second. With 0, logging starts at the first event. */
   readonly fromUs: number
-  /** Selects the whole seconds at which the outcome is audited. Null disables audits, which are costly. */
+  /** Called at each whole second to decide whether to audit the outcome. Null disables audits, which are costly. */
   readonly isAuditDue: ((us: number) => boolean) | null
   /** Logs every note under the topic `noteTopic(code)`. */
   readonly logsEveryNote?: boolean

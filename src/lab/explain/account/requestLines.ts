@@ -8,12 +8,12 @@ import { type FindingLog, isSameRequest, type OrderedOperation } from './finding
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
 
-/** Shorter waits in the client's queue are not reported. */
+/** A request's wait in the client's queue is reported only if it lasts longer than this. */
 const QUEUED_US = 300_000
 
 /**
- * Returns the consequence lines, by action id, for each request and for each command that its target node never
- * executed.
+ * Returns the lines that describe the outcome of each request, and of each command that its target node never executed.
+ * The lines are keyed by action id.
  */
 export function listRequestLines(
   actions: readonly Action[],

@@ -23,8 +23,8 @@ interface Pending {
   readonly operation: Operation
   isLate: boolean
   /**
-   * The server that the client last tried. Tracked only for operations in `FindingLog.ordered`, which may have been
-   * started by an explicit order.
+   * The server that the client last tried. Tracked only for operations that may have been requested explicitly rather
+   * than by the automatic workload (see `FindingLog.ordered`).
    */
   contact: string | undefined
 }
@@ -33,7 +33,9 @@ export interface System {
   readonly sim: Sim
   readonly words: AccountWords
   readonly whyNot: WhyNot
-  /** True if the system's history holds only a sample of the requests. Harms are then not counted from the history. */
+  /**
+   * True if the system's history holds only a sample of the requests. Failures are then not counted from the history.
+   */
   readonly isSampled: boolean
 }
 
@@ -80,7 +82,10 @@ export class RequestWatch {
     this.isStalled = this.silenceUs() >= STALL_MARGIN_US
   }
 
-  /** Call when a fault begins. */
+  /**
+   * Records the time at which a fault interrupted each pending request that is not yet late. Call it when a fault
+   * begins.
+   */
   interrupt(): void {
     const { interruptedUs } = this.log
     for (const { operation, isLate } of this.pending)
@@ -155,8 +160,8 @@ export class RequestWatch {
   }
 
   /**
-   * If the client has switched to another server, logs a line whose text is that server's id. `listRequestLines` merges
-   * these lines into the reply line.
+   * If the client has switched to another server, logs a line containing only that server's id. `listRequestLines`
+   * later merges these lines into the line that describes the reply.
    */
   private followRetry(pending: Pending, lines: Consequence[]): void {
     const contact = this.contactOf(pending.operation)
@@ -182,7 +187,7 @@ export class RequestWatch {
     this.report('stalls', this.pending[0]!.operation)
   }
 
-  /** Returns how long a request has been pending while no client received a reply. */
+  /** Returns how long there has been a pending request without any client receiving a reply. */
   private silenceUs(): number {
     return Math.min(this.longestWaitUs(), this.world.nowUs - this.answeredUs)
   }

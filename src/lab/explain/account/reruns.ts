@@ -23,7 +23,7 @@ export interface Subject {
 export interface Variant {
   /** The action to remove. All later actions are removed too, except client requests and repairs of earlier faults. */
   readonly suspect: Action
-  /** Earlier actions that are also removed. */
+  /** Actions before `suspect` that are also removed from the rerun. */
   readonly excused: readonly Action[]
   /** The earliest start of the rerun. Older actions are not removed; their faults are healed at this time instead. */
   readonly startUs: number
@@ -32,11 +32,11 @@ export interface Variant {
   readonly detail: Detail
 }
 
-/** A rerun that differs from the actual run in exactly these ways. */
+/** The changes that a rerun makes to the actual run. Everything else stays the same. */
 export interface Edit {
-  /** Faults to remove, together with the repairs that end only them. */
+  /** Faults to remove. A repair is removed too if it ends only these faults. */
   readonly removed?: readonly Action[]
-  /** An action whose crashes keep their disks. */
+  /** An action whose crashes are replayed without disk loss. */
   readonly keepsDisks?: Action
   readonly restoredRules?: readonly string[]
   readonly settings?: Settings
@@ -52,7 +52,10 @@ export class Reruns {
    * first.
    */
   private readonly replays = new Map<string, Replay>()
-  /** Maps a cheaply computed variant name to its key in `replays`. Valid only for the current subject. */
+  /**
+   * Maps a rerun variant's name, which is cheap to compute, to its key in `replays`. Valid only for the current
+   * `subject`.
+   */
   private readonly keys = new Map<string, string>()
 
   constructor(system: System) {
@@ -144,8 +147,8 @@ function planRerun(
   const earlier = actions
     .slice(0, index)
     .filter((each) => each.untilUs >= suspect.atUs && !excused.includes(each))
-  // Retain the repairs of earlier faults. Otherwise a brief fault would become permanent and be blamed for the
-  // suspect's effects.
+  // Keep the actions that repair earlier faults. Otherwise a brief fault would become permanent in the rerun, and be
+  // blamed for the effects of the action under test.
   const stays = (action: Action) =>
     action.isRequest ||
     (action !== suspect && isRepair(action) && earlier.some((each) => isEndedBy(each, action)))

@@ -1,5 +1,5 @@
-// Snapshots from which replays can start. A timeline's checkpoints become sparse in a long run, so the replay of the
-// actual run also saves snapshots of the last few seconds, where the user usually acts.
+// Snapshots from which reruns can start. A timeline's checkpoints become sparse in a long run, so extra snapshots are
+// saved for the last few seconds of the actual run, where the user usually acts.
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import type { World } from '../../../engine/world.ts'

@@ -21,7 +21,8 @@ function formatColumn(time: string): string {
 function formatLine(line: Consequence, formatTime: (us: number) => string): readonly string[] {
   const { text, atUs, until, causes, explanation, mechanism } = line
   const end = until === undefined ? '' : ` (by ${formatTime(until.atUs)} ms)`
-  // The outcome already prints a system's own explanations, so only those that come from reruns are printed here.
+  // Print only explanations that were derived from reruns. Those that the system supplies are already printed with the
+  // outcome.
   const isFromReruns = causes && (causes.actions.length > 1 || causes.rules || causes.settings)
   const details = [isFromReruns && explanation, mechanism]
   return [
@@ -31,8 +32,8 @@ function formatLine(line: Consequence, formatTime: (us: number) => string): read
 }
 
 /**
- * Converts lines to steps, merging lines at the same row. A step's caption is static, so a line that summarizes several
- * events is placed at the last of those events.
+ * Converts "What happened" lines to lesson steps, merging lines that refer to the same event. A step's caption cannot
+ * change, so a line that summarizes several events is attached to the last of them.
  */
 export function listSteps(lines: readonly (AccountLine & Partial<Consequence>)[]): readonly AccountLine[] {
   const steps = new Map<number, AccountLine>()

@@ -32,11 +32,9 @@ const MIN_LATENCY_CHANGE_US = 10_000
 
 export interface Verdict {
   readonly line: Consequence
-  /**
-   * True if the next action occurred before this action's waiting period (`SETTLE_US`, possibly extended) had passed.
-   */
+  /** True if the next action came before this action's effects had time to settle (`SETTLE_US` or longer). */
   readonly isEarly: boolean
-  /** The verdict depends on the run up to this time. */
+  /** The verdict is based on the events up to this time. */
   readonly knownUs: number
 }
 
@@ -83,8 +81,8 @@ export function findVerdict(
 }
 
 /**
- * True if calling the action safe would mislead: a guarantee has been violated, or data was harmed before the next
- * action, whatever the cause.
+ * True if it would be misleading to report the action as harmless: a guarantee has been violated, or a data anomaly
+ * such as a lost write occurred before the next action, whatever the cause.
  */
 export function isContradicted(
   log: FindingLog,
@@ -136,12 +134,18 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string {
   return hasTraffic ? `No request failed${because}` : (reason ?? 'No client was affected')
 }
 
-/** Returns the reason why the system is safe, or null if the same reason already held before the action. */
+/**
+ * Returns the explanation of why the system can still make progress, or null if the same explanation applied before the
+ * action.
+ */
 function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string | null {
   return safe === log.tickAt(atUs - 1)?.safe ? null : safe
 }
 
-/** If requests succeed now but would not without the action, returns the first success that shows it; otherwise null. */
+/**
+ * Checks whether the action restored service: requests succeed now, but would not without it. Returns the first
+ * successful request that shows the recovery, or null.
+ */
 function findRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): Success | null {
   const { seenUs } = tick
   const isHealthy = (each: FindingLog) => {
@@ -166,8 +170,8 @@ function findRestoredService({ log, oracle }: Blame, action: Action, tick: Tick)
 }
 
 /**
- * Returns the clients that had a request harmed shortly before the action, or no success since an earlier harm. The set
- * holds `undefined` for harms that name no client.
+ * Returns the clients that were already affected before the action: those with a very recent error, or with no success
+ * since an earlier problem. The set contains `undefined` if an earlier problem names no client.
  */
 function listUnserved(log: FindingLog, harms: readonly Finding[], { atUs }: Action): Set<string | undefined> {
   const isOngoing = (harm: Finding) =>

@@ -14,8 +14,8 @@ export interface JepsenOp {
   readonly f: string
   readonly value: readonly [key: string, value: Json]
   /**
-   * The operation's result, for operations that use `value` for their argument. Examples are the list after an append,
-   * and whether a cas matched.
+   * The operation's result, if `value` already holds its argument: for example, the list after an append, or whether a
+   * compare-and-set matched.
    */
   readonly answer?: Json
   readonly process: number
@@ -57,7 +57,7 @@ function beginningFor({ narrated: { sim }, document }: ExportSource): InitialDat
 const BEFORE = 'before'
 
 /**
- * Converts the unresolved operations from before the run into pending operations that precede the history and never
+ * Converts the initial data's unresolved writes into pending operations that start before the history and never
  * complete.
  */
 function priorOperations({ unsettled }: InitialData): readonly Operation[] {
@@ -154,7 +154,10 @@ class CheckerAnnotations {
   }
 }
 
-/** Assigns Jepsen process numbers to operations. With n clients, the first client uses 0, n, 2n and so on. */
+/**
+ * Assigns Jepsen process numbers to operations. With n clients, the first client uses process 0, and then n, 2n and so
+ * on if its earlier processes are still busy.
+ */
 class Processes {
   private readonly clients: readonly NodeId[]
   private readonly byOperation = new Map<number, number>()

@@ -11,7 +11,7 @@ export interface AffectedItems {
   /** Ids of the affected messages, without duplicates. */
   readonly messages: readonly number[]
   readonly unsent: readonly (OutboxEntry & { readonly from: number })[]
-  /** `row` is the first event after the timer was affected. */
+  /** The timers that the fault affected. `row` is the first event after a timer was affected. */
   readonly timers: readonly { readonly node: number; readonly name: string; readonly row: number }[]
   readonly writes: readonly { readonly node: number; readonly amount: number; readonly row: number }[]
 }

@@ -79,7 +79,6 @@ function countInvokedUpTo(operations: readonly Operation[], row: number): number
   return firstWhere(operations.length, (id) => operations[id]!.invokedRow > row)
 }
 
-/** True if the operation was invoked at or before `row` and did not complete before it. */
 function isOpenAt({ invokedRow, completedRow }: Operation, row: number): boolean {
   return invokedRow <= row && (completedRow === null || completedRow >= row)
 }

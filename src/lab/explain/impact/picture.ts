@@ -1,12 +1,12 @@
 // Display data for the list of everything that a fault affected.
 
-/** One affected item, and the event that shows the effect. */
+/** A message, timer or request that a fault affected, and the event that shows the effect. */
 export interface ImpactLine {
   readonly row: number
   readonly atUs: number
   /** The affected item, such as "n1→n2 AppendEntries term=3 …", "the heartbeat timer of n1" or "c1: x=7". */
   readonly text: string
-  /** The effect on the item: "n1 is down", "expired at 520 ms". */
+  /** How the item was affected, such as "n1 is down" or "expired at 520 ms". */
   readonly how: string
 }
 
@@ -16,7 +16,6 @@ export interface ImpactGroup {
   readonly count: number
   /** The first affected items, up to a limit. */
   readonly lines: readonly ImpactLine[]
-  /** The number of lines omitted from `lines`. */
   readonly rest: number
 }
 

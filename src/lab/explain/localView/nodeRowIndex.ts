@@ -31,7 +31,8 @@ export class NodeRowIndex {
   private see(row: number): void {
     const { trace, node } = this
     const kind = trace.kind(row)
-    // A global heal can restart this node even though the heal's row has no node, so check the row's notes instead.
+    // An intervention that heals all faults names no node but can restart this one, so look for a note from this node
+    // in the row.
     const isOwn = kind === 'intervention' ? this.isNoted(row) : trace.node(row) === node && kind !== 'lost'
     if (!isOwn) return
     this.rows.push(row)

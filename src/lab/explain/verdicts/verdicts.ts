@@ -23,7 +23,8 @@ const MAX_CHECKER_STEPS = 200_000
 const MAX_SHOWN_OPERATIONS = 6
 
 /**
- * A read that returns siblings is enough to violate these models. The other models are checked with such reads removed.
+ * The consistency models that any read returning siblings (conflicting versions) violates. The other models are checked
+ * with such reads removed.
  */
 const SINGLE_COPY: readonly Consistency[] = ['linearizable', 'sequential']
 

@@ -46,7 +46,8 @@ export function whyOf(
 }
 
 /**
- * Replaces the chain with the evidence, but retains the queried event and any faults in the chain. Sorted latest first.
+ * Combines the trace rows that make up an anomaly (`evidence`) with the queried event and the faults in its causal
+ * chain. The rest of the chain is dropped. The result is sorted latest first.
  */
 function mergeEvidence(
   { trace, commandOf }: CausalRun,

@@ -58,7 +58,6 @@ export interface Netsplit {
   link(): Promise<string>
   /** Exports the whole run as 'run', 'jsonl', 'edn', 'history' or 'shiviz'. `load` accepts the 'run' format. */
   export(format: Format): Promise<ExportedFile>
-  /** Lists the ids of all scenarios that can be loaded. */
   scenarios(): Promise<readonly string[]>
   readonly lab: Lab
 }

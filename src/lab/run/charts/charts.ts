@@ -16,7 +16,6 @@ import { clientCharts } from './clientCharts.ts'
 
 export interface ChartsPicture {
   readonly here: TimeCharts
-  /** The charts of the comparison run; null if there is none. */
   readonly there: TimeCharts | null
   readonly lastsUs: number
   readonly comeback: RecoveryGoal | null

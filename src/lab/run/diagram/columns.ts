@@ -1,5 +1,5 @@
-// The main thread's columnar copy of a run, assembled from the parts that the lab sends. A view sends `have` with each
-// request to the lab, and passes each reply to `add`.
+// The main thread's columnar copy of a run, assembled from the parts that the lab sends. With each request, a view
+// tells the lab which rows are already loaded (`have`), and it passes the reply to `add`.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import { appendColumns } from './growableColumns.ts'
@@ -62,10 +62,10 @@ export class RunColumns {
   /** The visible horizon: the number of rows and the time up to which the run may be shown. */
   knownRows = 0
   knownUs = 0
-  /** The first row and the first message that the latest part changed. */
+  /** The first row and the first message changed by the most recently added `DiagramPart`. */
   changedRow = 0
   changedMessage = 0
-  /** Incremented for each part, so that views can invalidate data derived from the columns. */
+  /** Incremented whenever new data arrives from the lab, so that views can invalidate data derived from the columns. */
   version = 0
   private edition = -1
 
@@ -73,7 +73,7 @@ export class RunColumns {
     return this.version === 0 ? null : { edition: this.edition, rows: this.rowCount }
   }
 
-  /** True once all rows that may be shown have been received. */
+  /** True once every trace row that the user is allowed to see has been received. */
   get isWhole(): boolean {
     return this.version > 0 && this.rowCount === this.knownRows
   }

@@ -1,5 +1,5 @@
-// Copies a run into columns, one part at a time. A message or operation that ends beyond the visible horizon is
-// reported as still in progress.
+// Converts a run to columnar data for the space-time diagram, in incremental chunks. A message or operation that ends
+// after the visible part of the run is reported as still in progress.
 
 import { ROW_KINDS, type Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'

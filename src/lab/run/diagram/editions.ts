@@ -5,7 +5,7 @@
 interface Edition {
   readonly id: number
   readonly parent: Edition | null
-  /** The number of leading rows that are identical in the parent edition. */
+  /** The number of leading rows that this version of the run shares with its parent. */
   readonly keptRows: number
 }
 
@@ -13,8 +13,8 @@ interface Edition {
 let nextEditionId = 0
 
 /**
- * The maximum number of editions retained per tree. If a view's edition has been evicted, the view must reload all its
- * rows.
+ * The maximum number of versions (editions) of the diagram data retained per tree. A view whose edition has been
+ * evicted must reload all its rows.
  */
 const MAX_EDITIONS = 300
 
@@ -31,7 +31,7 @@ export class Editions {
     return this.latest.id
   }
 
-  /** Starts a new edition after an edit that left the first `keptRows` rows unchanged. */
+  /** Starts a new version (edition) of the run after an edit that left the first `keptRows` rows unchanged. */
   edited(keptRows: number): void {
     this.latest = this.added(this.latest, keptRows)
   }

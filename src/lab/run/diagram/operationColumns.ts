@@ -48,8 +48,8 @@ function answersOf(told: readonly OperationReply[]) {
 }
 
 /**
- * Returns a function that gives an operation's reply. An operation that completes beyond the horizon is reported as
- * pending.
+ * Returns a function that looks up an operation's reply. An operation that completes after the visible part of the run
+ * is reported as pending.
  */
 function createReplyLookup({ narrated, end, rows }: VisibleRun): (operation: Operation) => OperationReply {
   const { sim } = narrated

@@ -63,7 +63,7 @@ export interface MessageColumns {
   readonly wayUs: Float32Array
 }
 
-/** Updates for messages that were still in flight when an earlier part was sent. */
+/** The final state of messages that were still in flight when an earlier chunk of the trace was sent to the page. */
 interface EndColumns {
   readonly id: Int32Array
   readonly endRow: Int32Array
@@ -100,7 +100,7 @@ export interface FaultStretch {
   readonly title: string
   readonly kind: string
   readonly node: string | null
-  /** The directed links that a cut blocks; null for other faults. */
+  /** The directed links that a network partition blocks; null for other faults. */
   readonly cut: readonly (readonly [from: string, to: string])[] | null
   readonly fromRow: number
   /** Null while the fault is active. */
@@ -108,8 +108,8 @@ export interface FaultStretch {
 }
 
 /**
- * The intervals of each node's role or status, and the faults. This data is small, so it is sent in full with the last
- * part.
+ * The faults, and the time intervals that each node spent in each role or status. This data is small, so it is sent in
+ * full with the diagram's last part.
  */
 export interface DiagramOverlays {
   readonly stretches: StretchColumns
@@ -118,7 +118,7 @@ export interface DiagramOverlays {
 
 export interface DiagramPart {
   readonly edition: number
-  /** The lanes: `rows.lane` is an index into these. */
+  /** The nodes, one per lane. `rows.lane` is an index into this list. */
   readonly nodes: readonly { readonly id: string; readonly isClient: boolean }[]
   /**
    * The indices at which this part's columns start. The receiver must discard any rows, messages and operations that it
@@ -128,8 +128,8 @@ export interface DiagramPart {
   readonly fromMessage: number
   readonly fromOperation: number
   /**
-   * The visible horizon: the number of rows and the time up to which the run may be shown. More parts follow until the
-   * page has all `knownRows` rows.
+   * How much of the run may be shown, as a row count and as a time. More parts follow until the page has all
+   * `knownRows` rows.
    */
   readonly knownRows: number
   readonly knownUs: number
@@ -141,6 +141,9 @@ export interface DiagramPart {
     Pick<OperationLabels, 'answer'>
   /** The logical clocks of these rows, if there are any. */
   readonly clocks?: readonly ClockPicture[]
-  /** Set only in the last part, and null in all others. */
+  /**
+   * The node states and faults to overlay. They are sent only with the last part of the diagram, and are null in all
+   * other parts.
+   */
   readonly circumstances: DiagramOverlays | null
 }

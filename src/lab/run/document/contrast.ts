@@ -15,7 +15,7 @@ import { mergeCaptionsByRow, type ResolvedStory } from '../timeline/runInfo.ts'
 
 type Beat = ResolvedStory['beats'][number]
 
-/** True if the document contains the variant's entire change. */
+/** True if the document already applies every change that the scenario's variant makes. */
 export function hasContrast(document: RunDocument, { contrast }: Scenario): boolean {
   if (contrast === undefined) return false
   const { settings = {}, rules = [], without = [], add = [] } = contrast.change
@@ -73,8 +73,8 @@ interface VariantRun {
 }
 
 /**
- * Builds a variant's narration. The narration opens where the variant diverges from the original run, states what was
- * changed, and shows each claim at the event that makes the claim true.
+ * Builds the narration of a lesson's variant. It starts where the variant diverges from the original run and states
+ * what was changed. Each claim about the variant is then shown at the event that makes it true.
  */
 export function narrateVariant(
   telling: ResolvedStory,
@@ -83,27 +83,28 @@ export function narrateVariant(
 ): ResolvedStory {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
-  // If the story's primary button injects the fault, the variant must open at the same row as the story, because that
-  // is where the button is offered.
+  // If the story's primary button injects the fault, the variant must start at the same row as the story, because the
+  // button is offered only there.
   const openingRow = scenario.press.does === 'next' ? lastSharedStep(telling, partsAt) : telling.openingRow
   const lastRow = telling.beats.at(-1)?.row ?? -1
   const end = Math.max(whole.violations[0]?.row ?? whole.at(whole.endUs), partsAt ?? -1, openingRow, lastRow)
-  // Start one row early, because the diverging event itself may make a claim true.
+  // Start one row before the runs diverge, because the first differing event may itself make a claim true.
   const from = Math.max(openingRow, (partsAt ?? 0) - 1)
-  // A claim may also become true after the first violation, or in a timer just before the runs visibly diverge.
+  // Row ranges in which to look for a claim becoming true, in order. It may become true only after the first violation,
+  // or in a timer event just before the runs visibly diverge.
   const ranges = [
     [from, end],
     [end, whole.at(whole.endUs)],
     [openingRow, from],
   ] as const
-  // Omit the claim that every guarantee holds. That claim is tested, but would mislead as a conclusion, because clients
-  // may still have been harmed.
+  // Omit the claim that every guarantee holds. It is tested, but would be a misleading conclusion, because clients may
+  // still have seen failures.
   const shown = (scenario.contrast?.claims ?? [])
     .filter(({ text, holds }) => text !== guaranteesHold.text && holds(whole))
     .map((claim) => ({ row: firstShown(claim, changed, ranges) ?? end, text: `${claim.text}.` }))
   const sentences = [
     { row: openingRow, text: `${scenario.contrast?.say}.` },
-    // The variant's description replaces any caption at the opening row.
+    // Drop any caption at the story's opening row, because the variant's description is shown there instead.
     ...telling.beats
       .filter(({ row }) => row > openingRow)
       .map(({ say, ...beat }) => ({ ...beat, text: say })),
@@ -117,8 +118,8 @@ export function narrateVariant(
 }
 
 /**
- * Returns the first row at which the variant differs from the original run. This row can come before the first
- * differing event if the variant has an earlier story step of its own, such as a step about a retry that is not sent.
+ * Returns the first row at which the variant differs from the original run. This is the first differing event or, if
+ * earlier, a story step that only the variant has (for example, one that points out that no retry is sent).
  */
 function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): Row | null {
   const rows = beats
@@ -128,8 +129,8 @@ function firstDifference({ beats }: Scenario, { whole, partsAt }: VariantRun): R
 }
 
 /**
- * Returns the row of the last step before the runs diverge. Opening any earlier would only repeat the first half of the
- * lesson.
+ * Returns the row of the last story step before the two runs diverge. If the variant started any earlier, it would only
+ * repeat the first half of the lesson.
  */
 function lastSharedStep({ beats, openingRow }: ResolvedStory, partsAt: number | null): Row {
   return Math.max(openingRow, beats.findLast(({ row }) => row < (partsAt ?? 0))?.row ?? -1)
@@ -156,9 +157,9 @@ function firstShown(
 }
 
 /**
- * Returns the first row at which `run` diverges from the original run of `spec`, or null if it does not. The original
- * is simulated only as far as needed. The comparison covers only interventions and rows that have notes. It skips the
- * interventions in `added`, and timers that send no message.
+ * Returns the first row at which `run` diverges from the unmodified run of `spec`, or null if it does not. The
+ * unmodified run is simulated only as far as needed. The comparison covers only interventions and rows that have notes.
+ * It skips the interventions in `added`, and timers that send no message.
  */
 export function findDivergenceRow(
   spec: WorldSpec,

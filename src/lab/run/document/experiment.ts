@@ -1,5 +1,5 @@
-// Adds steps to a lesson for the user's own faults. The story has no captions for such faults, so the steps come from
-// the "What happened" account.
+// Adds lesson steps for faults that the user injected. The lesson has no captions for such faults, so the text comes
+// from the "What happened" panel.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -10,7 +10,7 @@ import { isSandbox } from './sandboxMarker.ts'
 
 export type Experiment = NonNullable<RunInfo['experiment']>
 
-/** The minimum time that must pass after an action before the account can report the action as harmless. */
+/** How long after an action the "What happened" panel must wait before it can report the action as harmless. */
 const MIN_AFTERMATH_US = 2_000_000
 
 export interface OwnActions {
@@ -54,7 +54,9 @@ export function findOwnActions({
   return { ids, untilUs: Math.max(scenario.durationUs, lastUs + aftermathUs) }
 }
 
-/** Merges the account's steps with the story's. Steps on the same row are combined into one caption. */
+/**
+ * Merges the steps generated for the user's own faults with the story's steps. Steps on the same row share one caption.
+ */
 export function withBeats({ steps, untilUs }: Experiment, beats: RunInfo['beats']): Experiment {
   const merged = beats.map((beat) => {
     const step = steps.find(({ row }) => row === beat.row)

@@ -15,7 +15,6 @@ import { interventionCountProblem } from '../timeline/limits.ts'
 import { freshId } from './checks.ts'
 import { interventionListOf } from './interventionList.ts'
 
-/** A duplicate is scheduled this long after its original. */
 const COPY_LATER_US = 10_000
 
 export type InterventionEdit =
@@ -171,8 +170,8 @@ function retargetHeal(command: Command, names: ReadonlyMap<string, string>): Com
 }
 
 /**
- * Stores the list in the document. If necessary, `after` values are raised to preserve the list's order within a
- * microsecond.
+ * Stores the intervention list in the document. Interventions in the same microsecond are ordered by their `after`
+ * field, which is increased where necessary to match the list's order.
  */
 function storeList(document: RunDocument, place: Place, list: List): RunDocument {
   const plain = withList(document, place, list)
@@ -181,7 +180,7 @@ function storeList(document: RunDocument, place: Place, list: List): RunDocument
   return isInOrder ? plain : withList(document, place, withStrictOrder(list))
 }
 
-/** Raises `after` values so that each intervention comes strictly after the previous one in the same microsecond. */
+/** Makes interventions in the same microsecond run in list order, by giving them strictly increasing `after` values. */
 function withStrictOrder(list: List): List {
   let last: Pick<Intervention, 'atUs' | 'after'> | null = null
   return list.map((each) => {

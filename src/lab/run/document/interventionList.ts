@@ -1,4 +1,4 @@
-// The list of a run's interventions as the user sees and edits it.
+// Builds the list of a run's interventions that the user sees and edits.
 
 import {
   disabledPredicate,

@@ -21,9 +21,9 @@ export function applyRecipe(document: RunDocument, recipe: Recipe): RunDocument 
 }
 
 /**
- * Replaces the intervention list. An entry that matches one of the scenario's planned interventions changes that
- * intervention's timing. All other entries become user interventions. Planned interventions listed in `without` are
- * removed.
+ * Returns an edit that replaces the intervention list. An entry with the id of one of the scenario's own interventions
+ * reschedules that intervention. All other entries become user interventions. The scenario's interventions listed in
+ * `without` are removed.
  */
 export function listRecipe(
   { scenario }: Place,

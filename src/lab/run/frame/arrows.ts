@@ -17,8 +17,8 @@ const MAX_QUEUED_MESSAGES = 40
 const LINGER_US = 300_000
 const FADE_US = 150_000
 /**
- * An arrow is labelled with its age once its message is this old. Rejections are labelled sooner, because the sender
- * may have recovered since, and the arrow would then seem to contradict the sender's card.
+ * An arrow is labelled with its message's age once the message is this old. Rejections are labelled sooner, because the
+ * sender may have recovered since, and an undated rejection would contradict the state shown on its card.
  */
 const MIN_DATED_US = { refusal: 100_000, other: 500_000 }
 const SILENCE_US = 80_000
@@ -137,7 +137,7 @@ function withoutLeftovers(
   const causal = new Set(arrows.filter(({ id }) => causes.has(id)).map(({ caption }) => caption))
   return arrows.filter(({ id, from, to, caption, mark, fate, flaw }) => {
     if (fate === 'flying' || flaw !== null || causal.has(caption)) return true
-    // A client gives up because a timer fires, so an error reply that it received earlier is not in the causal chain.
+    // A client gives up when its timer fires, so an error reply that it received earlier is not in the causal chain.
     // Show that reply anyway.
     if (mark === 'refusal' && to === finishedClient) return true
     const isSuperseded =
@@ -147,8 +147,8 @@ function withoutLeftovers(
 }
 
 /**
- * True if an old message would be misleading at this story step. That is the case if the message's sender has since
- * crashed, or if the step is a timeout and the message was not dropped by a partition.
+ * True if drawing an old message would be misleading at this story step: either its sender has since crashed, or the
+ * step is a timeout and the message was not dropped by a partition.
  */
 function isOutdated(
   { trace }: Source,
@@ -162,8 +162,8 @@ function isOutdated(
 }
 
 /**
- * Returns the last row before the display window. Messages that ended at or before that row are hidden, and changes up
- * to that row are not highlighted.
+ * Returns the last trace row that is too old to show on the stage. Messages that ended at or before that row are
+ * hidden, and changes up to that row are not highlighted.
  */
 export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
   const row = rows - 1

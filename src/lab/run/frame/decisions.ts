@@ -39,7 +39,7 @@ export function withDecisions(
   })
 }
 
-/** A decision found in the trace. `node` and `note` are indices into the trace. */
+/** A note in the trace that records a node's decision. `node` and `note` are indices into the trace. */
 interface Found extends Omit<Decision, 'text'> {
   readonly node: number
   readonly note: number

@@ -22,7 +22,6 @@ export function inFlightPictures({ sim, trace }: NarrationContext, world: World)
   })
 }
 
-/** Returns the active message loss fault on a link, or null if there is none. */
 function lossOn(world: World, from: string, to: string): Command | null {
   const isHere = ({ command }: { readonly command: Command }) =>
     command.kind === 'loss' &&

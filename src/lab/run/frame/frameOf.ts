@@ -56,7 +56,10 @@ export interface FrameSource {
   readonly steps: Steps
   readonly recentPast: RecentPast
   readonly isSandbox: boolean
-  /** If not null, the frame is brief: it uses this outcome, and omits the parts that only the Inspect view shows. */
+  /**
+   * If not null, a reduced frame is built: it reuses this outcome, and omits the parts that only the Inspect view
+   * shows.
+   */
   readonly brief: MeasuredOutcome | null
   readonly row: number
   readonly world: World
@@ -137,17 +140,17 @@ function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePic
 }
 
 function findLastStepRow({ steps, isSandbox }: FrameSource): number {
-  // The reasons for nodes' decisions are shown only after the story's last step. Until then the captions explain the
-  // run, and a reason could give away the answer to the story's question. A sandbox has a single step, which is ignored
-  // here: that step comes after the first successful write, and a fault can delay that write for the whole run.
+  // The reasons for nodes' decisions are hidden until after the story's last step, because they could give away the
+  // answer to its question. Until then, the captions explain the run. Ignore a sandbox's single step: it follows the
+  // first successful write, which a fault can delay for the whole run.
   const isUntold = isSandbox && steps.beats.length <= 1
   const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
   return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
 }
 
 /**
- * Adds a badge to a node whose disk was recently wiped. The fault ends at the restart, but the empty disk explains what
- * happens afterwards.
+ * Adds a badge to a node whose disk was recently wiped. The badge outlasts the fault, which ends at the restart,
+ * because the empty disk explains the node's later behavior.
  */
 function withWipe(node: NodePicture, { chronicle, narrated, row, world }: FrameSource): NodePicture {
   const sinceRow = narrated.trace.rowAt(world.nowUs - WIPE_SHOWN_US)

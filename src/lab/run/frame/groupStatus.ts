@@ -24,7 +24,10 @@ interface Series {
   at(index: number): Totals
 }
 
-/** Returns the status of each user group, or null for a system whose history holds every request. */
+/**
+ * Returns the status of each user group, computed from gauges. Returns null for a system without request gauges, which
+ * records every request in its history instead.
+ */
 export function groupStatusesOf(
   { gauges, requestGauges }: Pick<Sim, 'gauges' | 'requestGauges'>,
   { nodes, nowUs }: Pick<World, 'nodes' | 'nowUs'>,
@@ -105,8 +108,8 @@ function findOutage(series: Series): ClientStatus['outage'] {
   const now = at(last)
   if (countPending(now) === 0 && growthWithin(series, GAVE_UP_US).failed === 0) return null
   const quiet = findRunStart(last, (index) => at(index).succeeded === now.succeeded && at(index).sent > 0)
-  // Exclude the requests that had already ended at sample `quiet`. They may have ended before the last success, in
-  // which case they are not part of the outage.
+  // Exclude the requests that had already ended by the first sample after the last success (`quiet`). They may have
+  // ended before that success, in which case they are not part of the outage.
   const ended = now.succeeded + (now.succeeded === 0 ? 0 : at(quiet).failed)
   if (now.sent === ended) return null
   const start = findRunStart(last, (index) => index >= quiet && at(index).sent > ended)
@@ -115,9 +118,9 @@ function findOutage(series: Series): ClientStatus['outage'] {
 }
 
 /**
- * Returns the start of the final range of indices, ending at `last`, for which `holds` is true. A node restart resets
- * the request totals, so `holds` is not monotonic. The search therefore steps backward in exponentially growing steps
- * before it bisects.
+ * Returns the first index of the unbroken range that ends at `last` and in which `holds` is true. A node restart resets
+ * the request totals, so `holds` is not monotonic. This is therefore a galloping search backward from `last` rather
+ * than a plain binary search.
  */
 function findRunStart(last: number, holds: (index: number) => boolean): number {
   let [start, step] = [last, 1]

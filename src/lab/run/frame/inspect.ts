@@ -6,7 +6,6 @@ import type { Json } from '../../../kit/engineTypes.ts'
 import type { InspectedNode } from '../frame.ts'
 import { statusOf } from './clusterOf.ts'
 
-/** The maximum number of list items that the inspector shows. */
 const MAX_ITEMS = 30
 
 export function inspectNodes(world: World): InspectedNode[] {

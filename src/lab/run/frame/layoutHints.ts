@@ -44,8 +44,8 @@ export function sandboxHintsOf(place: Place): LayoutHints {
 }
 
 /**
- * Returns the sides of the classic partition experiment, in which the first server (usually the leader) is cut off
- * together with one follower and one client.
+ * Returns the two sides of the typical partition, which cuts off the first server (usually the leader) with one
+ * follower and one client.
  */
 function usualPartition(servers: readonly string[], clients: readonly string[]): WallPicture['sides'] {
   return [

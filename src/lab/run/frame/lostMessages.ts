@@ -15,8 +15,8 @@ const SHOWN_US = 5_000_000
 /** This limit keeps the cost of a frame constant in a busy run. */
 const MAX_SCANNED_MESSAGES = 2_000
 /**
- * The start of the scanned range advances in increments of this size, both in time and in message count. Otherwise the
- * list of losses would change whenever a resent message dropped out of the range.
+ * The start of the scanned range advances in steps of this size (in time and in message count) rather than
+ * continuously. Otherwise the list of lost messages would change whenever a resent message left the range.
  */
 const STEP = { us: 1_000_000, messages: 500 }
 
@@ -69,10 +69,10 @@ function findLosses(narrated: NarrationContext, { rows, messages, nowUs }: World
 }
 
 /**
- * Groups the losses and ranks the groups. Each group is one message or the copies of one broadcast, and resends are
- * omitted. The first loss of each message type on each link ranks highest. Within a rank, the groups are interleaved
- * round robin by message type and fault. Ties go first to client messages, because the user notices when those messages
- * are lost, and then to the latest fault.
+ * Groups lost messages and sorts the groups by importance. A group is one message or all copies of one broadcast;
+ * resends are omitted. Groups that contain the first loss of a message type on a link come first. Next, groups are
+ * interleaved round robin by message type and fault. Remaining ties favor client messages, whose loss the user notices,
+ * and then the latest fault.
  */
 function rankLosses(losses: readonly Loss[], servers: ReadonlySet<string>): Loss[][] {
   const linkKindOf = (loss: Loss) => `${loss.from} ${loss.to} ${kindOf(loss)}`

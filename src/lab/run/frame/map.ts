@@ -24,7 +24,7 @@ export function mapOf({ topology, isOwn }: Scenario, drawn: readonly NodePicture
   return { nodes, distances }
 }
 
-/** Adds the median inter-region latency of the connections to the picture's `hopUs`. */
+/** Adds the median inter-region latency, taken over all connections, to the per-hop latency (`hopUs`). */
 export function withDistance(flow: FlowPicture, { topology }: Scenario): FlowPicture {
   const nodes = new Map(topology.map((node) => [node.id, node]))
   const distancesUs = flow.wires.map(({ from, to }) => farUs(nodes.get(from) ?? {}, nodes.get(to) ?? {}))

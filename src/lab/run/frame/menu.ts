@@ -101,8 +101,8 @@ function nodeMenu(
 }
 
 /**
- * Returns the system's actions for a node. Each action sends an order to that node or to another node, and is offered
- * only if the recipient is up.
+ * Returns the system-specific menu items for a node. Each item sends a command to that node or to another node, and is
+ * offered only if the recipient is up.
  */
 function tellItems({ actions }: Sim, world: World, node: NodeView): MenuItem[] {
   return actions.flatMap((action) => {

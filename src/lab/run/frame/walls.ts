@@ -5,8 +5,9 @@ import type { WallPicture } from '../../../kit/pictures/picture.ts'
 import { cutTitle } from '../words/titles.ts'
 
 /**
- * Returns the wall for a cut. `sides` is filled only if the cut covers every link between two groups of nodes;
- * otherwise both sides are empty. Client-to-client links are ignored, because clients never talk to each other.
+ * Builds the wall that is drawn for a network cut. `sides` is filled only if the cut covers every link between two
+ * groups of nodes; otherwise both sides are empty. Client-to-client links are ignored, because clients never talk to
+ * each other.
  */
 export function wallOf(
   fault: string,

@@ -58,7 +58,7 @@ export class Recording {
   private readonly events: EventChanges
   private recentPast: RecentPast | null = null
   private ownTelling: ResolvedStory | null = null
-  /** Interventions added by the author of a handout, as opposed to the current user. */
+  /** Interventions that came with a shared story (a handout), as opposed to those that the current user added. */
   private given: readonly Intervention[] = []
   private reachUs = 0
   /** A seek to a row may extend the recording up to this time, even beyond the run's intended duration. */
@@ -96,7 +96,7 @@ export class Recording {
     this.chronicle = from.chronicle.fork(trace, this.interventions, rows)
     this.origins = from.origins.fork(trace, rows)
     this.editions = from.editions.fork(rowsBefore(from.timeline.trace, changeUs))
-    // The story need not be resolved again if the change comes after the end of the scenario.
+    // A change after the end of the scenario cannot affect the story's steps, so they need not be recomputed.
     const isToldAgain =
       (changeUs !== null && changeUs <= place.scenario.durationUs) ||
       leavesScript(document) !== leavesScript(from.document)
@@ -155,7 +155,7 @@ export class Recording {
     return new Set([...this.place.scenario.interventions, ...this.given].map(({ id }) => id))
   }
 
-  /** Records one more slice of rows, if the run has not reached its intended duration. */
+  /** Records the next batch of events, unless the run has reached its intended duration. */
   recordOn(): void {
     if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_PER_SLICE)
   }
@@ -181,7 +181,6 @@ export class Recording {
     this.record(Math.max(us, timeline.endUs + MIN_EXTENSION_US))
   }
 
-  /** Discards everything recorded after `us`. */
   shortenTo(us: number): void {
     if (us >= this.timeline.endUs) return
     const { timeline, interventions } = this

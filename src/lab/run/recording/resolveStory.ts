@@ -1,4 +1,4 @@
-// Resolves a scenario's story against a recorded run.
+// Finds the events of a recorded run at which a scenario's story steps occur.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
@@ -43,8 +43,8 @@ function findDecidingRow(
     try {
       return answerAt(row) !== answer
     } catch {
-      // An answer function is written for the whole run, so it may throw when it reads an event that has not happened
-      // yet. Treat the answer as undecided.
+      // The function that computes the answer expects a complete run, so it may throw if it looks up an event that has
+      // not happened yet. Treat the answer as undecided.
       return true
     }
   })

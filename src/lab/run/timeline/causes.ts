@@ -21,7 +21,7 @@ export interface CausalRun {
 
 /** The maximum number of later events to scan for an event's effects. */
 const MAX_EFFECT_ROWS = 20_000
-/** The maximum number of messages to scan when looking for the recipient of an event's messages. */
+/** The maximum number of messages that `soleRecipientOf` scans. */
 const MAX_SENT = 200
 
 /** Returns the rows from an event back to its root cause. */
@@ -48,7 +48,6 @@ export function listEvidence({ trace, basisOf }: CausalRun, row: number): readon
   return [...listAt(row), ...reported]
 }
 
-/** Returns the first event that this event caused, or null. */
 export function effectOf({ trace }: CausalRun, row: number): number | null {
   const end = Math.min(trace.rows, row + MAX_EFFECT_ROWS)
   for (let later = row + 1; later < end; later++) if (trace.cause(later) === row) return later

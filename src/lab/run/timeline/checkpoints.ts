@@ -10,9 +10,7 @@
 //
 // If more than MAX_CHECKPOINTS remain, the gap is doubled until the checkpoints fit within that limit.
 
-/**
- * The minimum number of events between checkpoints. This spacing applies to the newest checkpoints of a small world.
- */
+/** The minimum number of events between checkpoints. The spacing grows with a checkpoint's age and size. */
 export const MIN_SPACING = 200
 const AGE_SHARE = 64
 const COST_SHARE = 2
@@ -21,7 +19,7 @@ export const MAX_CHECKPOINTS = 256
 export interface CheckpointInfo {
   /** Number of events before the checkpoint. */
   readonly rows: number
-  /** Approximate size, in list items. */
+  /** The checkpoint's approximate size, measured as a number of list items. */
   readonly size: number
 }
 

@@ -65,7 +65,7 @@ export class Chronicle {
     this.interventions = new Map(interventions.map((intervention) => [intervention.id, intervention]))
   }
 
-  /** Creates the chronicle of another run whose trace shares the first `rows` rows with this run's trace. */
+  /** Creates the index for another run whose trace shares its first `rows` rows with this run's trace. */
   fork(trace: Trace, interventions: readonly Intervention[], rows: number): Chronicle {
     const fork = new Chronicle(this.sim, trace, interventions)
     const mark = this.saved.findLast((each) => each.rows <= rows)
@@ -190,7 +190,7 @@ export class Chronicle {
   }
 }
 
-/** Merges the trace's landmarks, the violations and the story steps, sorted by row. */
+/** Merges the trace's key events (landmarks), the violations and the story steps, sorted by row. */
 export function allLandmarks(
   chronicle: Chronicle,
   violations: readonly Violation[],

@@ -19,7 +19,10 @@ export interface LeaderPeriod {
 interface ClusterState {
   readonly styles: Map<string, LanePicture['style']>
   readonly faults: Pick<ActiveFault, 'command'>[]
-  /** The voter groups of each server. To count as leader, a server needs a majority in every one of its groups. */
+  /**
+   * The voter sets in each server's configuration. To count as leader, a server needs a majority in every one of its
+   * sets.
+   */
   readonly groups: Map<string, readonly (readonly string[])[]>
 }
 
@@ -93,7 +96,6 @@ function hasMajority(leader: string, { styles, faults, groups }: ClusterState): 
   return groups.get(leader)!.every((group) => 2 * group.filter(isReached).length > group.length)
 }
 
-/** Returns the total time without a leader between `fromUs` and `untilUs`. */
 export function leaderlessUs(reigns: readonly LeaderPeriod[], fromUs: number, untilUs: number): number {
   return reigns.reduce((sum, { fromUs: beginUs, leader }, i) => {
     const endUs = Math.min(reigns[i + 1]?.fromUs ?? untilUs, untilUs)

@@ -60,7 +60,7 @@ export class Origins {
     return operation < 0 ? null : operation
   }
 
-  /** Returns the number of messages that operations have caused up to and including this event. */
+  /** Returns the number of messages sent as a result of client operations, up to and including this event. */
   causedBy(row: number): number {
     return row < 0 ? 0 : this.caused.get(row)
   }

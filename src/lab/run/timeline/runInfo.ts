@@ -1,6 +1,6 @@
 // Data that depends on the run but not on the playhead: landmarks, bands, fault spans, interventions and story steps.
-// Steps and the prediction question are resolved over the scenario's duration only, so playing further does not change
-// their positions.
+// Steps and the prediction question are located within the scenario's duration only, so playing past its end does not
+// move them.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
@@ -17,7 +17,7 @@ import { faultSpans } from './faultSpans.ts'
 import { runLimitText } from './limits.ts'
 import type { Timeline } from './timeline.ts'
 
-/** A story resolved against one run. */
+/** A story whose steps and question have been located in a specific run. */
 export interface ResolvedStory {
   readonly beats: RunInfo['beats']
   readonly predict: RunInfo['predict']
@@ -34,7 +34,7 @@ export interface ResolvedStory {
   readonly warmUp?: RunInfo['warmUp']
   /** True if the label of the scenario's primary button is still accurate for this run. */
   readonly isPressTrue: boolean
-  /** Set for a user-written story, whose question need not coincide with one of its steps. */
+  /** Set for a user-written story. Its question may be asked at a moment that is not one of its steps. */
   readonly isOwn?: true
 }
 
@@ -78,8 +78,8 @@ function isOwnExperiment({ added, disabled }: RunDocument, { press }: Scenario, 
 }
 
 /**
- * Returns the row at which the story opens. If the primary button's intervention occurs at that time, returns the row
- * before the intervention, so that pressing the button still has an effect.
+ * Returns the trace row at which the story opens. If the intervention that the primary button announces occurs at the
+ * same simulated time, returns the row before it, so that it does not happen until the button is pressed.
  */
 function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: Timeline): number {
   const opening = opensAt(story) ?? -1

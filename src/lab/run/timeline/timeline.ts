@@ -42,7 +42,6 @@ export interface Checkpoint extends CheckpointInfo {
   readonly snapshot: Snapshot
 }
 
-/** The shared prefix that a forked timeline starts with. */
 interface SharedPrefix {
   readonly trace: Trace
   readonly checkpoints: readonly Checkpoint[]
@@ -58,7 +57,6 @@ export class Timeline {
   readonly trace: Trace
   readonly samples: GaugeSamples
   private readonly gauges: Gauges | undefined
-  /** The time up to which the run is recorded. */
   endUs = 0
   /**
    * Intermediate fingerprints of the run. A shared link includes them so that a diverging replay can be detected. Entry
@@ -197,7 +195,10 @@ export class Timeline {
     this.extendTo(us)
   }
 
-  /** Resets the head world to the last checkpoint, which becomes the end of the recording. */
+  /**
+   * Restores `head`, the world that records new events, to the last checkpoint. That checkpoint becomes the end of the
+   * recording.
+   */
   private stand(): void {
     const last = this.checkpoints.at(-1)!
     if (last.rows > 0) this.head.restore(last.snapshot)

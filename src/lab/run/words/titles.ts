@@ -15,7 +15,7 @@ import type { InterventionActor } from './actor.ts'
 
 /** Resolves the ids in a command to display text. */
 export interface Names {
-  /** Formats a setting and its new value, such as "“PreVote” to on". */
+  /** Formats a setting change for use in a sentence, as the setting's name and its new value: "“PreVote” to on". */
   readonly setting: (key: string, value: number | boolean | string) => string
   readonly rule: (id: string) => string
   /** Returns the command of the intervention with this id, or null if there is none. */
@@ -75,7 +75,7 @@ function eventSentence(command: Command, doer: InterventionActor, names: Names):
   }
 }
 
-/** An imperative verb phrase in lower case. */
+/** Describes a command as an imperative verb phrase in lower case. */
 function phrase(given: Command, names: Names): string {
   const command = resolveHeal(given, names)
   switch (command.kind) {
@@ -144,7 +144,7 @@ function messagePhrase({ act, message }: Extract<Command, { kind: 'message' }>):
   return act === 'deliver' ? `${text} immediately` : text
 }
 
-/** The chip text for an active fault: "n1 crashed". */
+/** Formats the label of an active fault, such as "n1 crashed". */
 export function faultTitle(command: Command): string {
   switch (command.kind) {
     case 'crash':
@@ -191,8 +191,8 @@ const CUT_TITLES: readonly (readonly [RegExp, string])[] = [
 ]
 
 /**
- * Returns the display text for a cut. The cut's name is part of the run's fingerprint, so generated names are reworded
- * here rather than changed.
+ * Returns the display text for a network partition. The partition's name is part of the run's fingerprint (the hash of
+ * its events), so generated names are reworded for display rather than changed at the source.
  */
 export function cutTitle(name: string): string {
   const rule = CUT_TITLES.find(([pattern]) => pattern.test(name))

@@ -5,7 +5,7 @@ import type { Place } from '../../../document/document.ts'
 import type { Practice } from '../../../kit/story/practice.ts'
 import type { TaskControlsPicture } from './picture.ts'
 
-/** The shortlist holds several controls, because a single control would give the answer away. */
+/** The number of controls suggested for a practice task. Suggesting only one would give the answer away. */
 const SHORTLIST_LENGTH = 3
 
 export function listTaskControls(

@@ -12,7 +12,7 @@ export interface PartPicture {
 }
 
 export interface TaskControlsPicture {
-  /** The settings to show first; null if the task allows none. */
+  /** The settings to show first, or null if the task does not allow changing settings. */
   readonly settings: readonly string[] | null
   readonly rules: readonly string[] | null
   readonly hasFaults: boolean

@@ -1,5 +1,5 @@
-// Describes the actions of a sandbox run, so that a system can determine which of its settings are relevant to those
-// actions.
+// Describes the faults and requests in a sandbox run, so that a system can suggest the settings that are relevant to
+// them.
 
 import { interventionsOf, type Place, type RunDocument } from '../../../document/document.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
@@ -52,9 +52,8 @@ function findTargets(command: Command): readonly string[] | null {
 }
 
 /**
- * Returns the nodes on the smaller side of a partition. Such a node loses the most links, and keeps its links to the
- * other nodes on its side. If the sides are equal in size, as for a single cut link, the nodes of both sides are
- * returned.
+ * Returns the nodes on the smaller side of a partition: those that lose the most links but stay connected to each
+ * other. If the sides are equal in size, as for a single cut link, the nodes of both sides are returned.
  */
 function findSmallerSide(links: readonly (readonly [string, string])[]): string[] {
   const peers = new Map<string, Set<string>>()

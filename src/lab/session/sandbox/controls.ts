@@ -97,9 +97,11 @@ export interface Comparison {
 }
 
 /**
- * Lists pairs of options to compare, in order: each chosen option against the option that fixes it (`fixedBy`), the
- * user's changes against the defaults, and each control's chosen option against its first option (or its last option,
- * if the first is chosen). Apart from the user's changes, only controls that are relevant to `actions` are listed.
+ * Lists the pairs of options to compare, in this order:
+ * 1. Each selected option against the option that prevents its anomaly (`fixedBy`).
+ * 2. The user's changes against the defaults.
+ * 3. Each control's selected option against its first option, or against its last if the first is selected.
+ * Groups 1 and 3 include only the controls that are relevant to `actions`.
  */
 export function listComparisons(
   sandbox: Sandbox,
@@ -137,7 +139,7 @@ export function listComparisons(
   return [...fixes, restored, ...flipped.filter(({ sides }) => sides[1].name !== restored.sides[1].name)]
 }
 
-/** Sorts the controls by their relevance to the actions, and drops irrelevant controls. */
+/** Sorts the setting controls by their relevance to the sandbox actions taken, and drops irrelevant controls. */
 function rankControls(
   controls: readonly SettingControl[],
   actions: readonly SandboxAction[],

@@ -27,7 +27,7 @@ export type SandboxEdit =
   /** Drops the rest of a lesson's script and starts client traffic. */
   | { readonly kind: 'open' }
   | { readonly kind: 'trigger'; readonly id: string }
-  /** Replays the run with these settings from its start. */
+  /** Replays the run from the start with these settings. */
   | { readonly kind: 'settings'; readonly title: string; readonly settings: Settings }
   /**
    * Drops or delays a message. If the message has already arrived, the change is applied retroactively at its send

@@ -22,8 +22,8 @@ import { measureWindow } from './window.ts'
  */
 const SETTLE_US = 8_000_000
 /**
- * Each additional seed takes effect this long before the first fault, so that the fault hits different requests and
- * timers.
+ * When a run is repeated with other seeds, the seed changes this long before the first fault, so that the fault hits
+ * different requests and timers.
  */
 const RESEED_LEAD_US = 1_000_000
 
@@ -81,7 +81,10 @@ function describeReplay({ runs, sides, trials }: Replay, { keyFigures }: Compari
   }
 }
 
-/** Measures both runs with the user's own seed. The frames shown in the comparison also come from these two runs. */
+/**
+ * Replays the run under the current and the alternative settings, both with the user's seed. These two runs supply the
+ * comparison's measurements and its frames.
+ */
 function startReplay(
   sandbox: Sandbox,
   recording: Recording,
@@ -131,8 +134,8 @@ function measureNextSeed(sandbox: Sandbox, { runs, reseedUs, trials }: Replay, p
 }
 
 /**
- * Returns the time at which to change the seed. Start-up, which ends with the first successful request, keeps the
- * user's seed unless the first fault occurs during start-up.
+ * Returns the time at which to switch to a different seed. The user's seed is kept until the first request succeeds, or
+ * until the first fault if that comes earlier.
  */
 function findReseedUs(recordings: readonly Recording[], fromUs: number): number {
   const { place, document } = recordings[0]!

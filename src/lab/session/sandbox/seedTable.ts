@@ -18,12 +18,12 @@ type Row = TradeoffPicture['rows'][number]
 type Cells = Row['cells']
 
 /**
- * The first entry of `trials` is for the user's seed. The metrics in `keyIds` are shown even if both sides have the
- * same value.
+ * Builds the rows that compare two runs across seeds. `trials[0]` uses the user's seed. The metrics in `keyIds` are
+ * shown even if both runs have the same value.
  */
 export function buildRows(trials: readonly Trial[], keyIds: readonly string[]): Row[] {
   const [left, right] = trials[0]!
-  // Later violations usually have the same cause as the first.
+  // Show only each run's first violated guarantee, because later violations usually have the same cause.
   const guarantees = [...new Set([...left.broken.slice(0, 1), ...right.broken.slice(0, 1)])].map((title) =>
     judgeRow(
       title,
@@ -52,8 +52,8 @@ function compareGuarantee(trial: Trial, title: string): Cells {
 }
 
 /**
- * Compares one metric between the two sides. Returns null if a side lacks the metric, or if neither value has changed
- * since before the first fault.
+ * Compares one metric between the two configurations. Returns null if either lacks the metric, or if neither value has
+ * changed since before the first fault.
  */
 function compareFigure(trial: Trial, id: string): Cells | null {
   const [a, b] = trial.map(({ figures }) => figures.find((figure) => figure.id === id))
@@ -82,7 +82,8 @@ function judgeRow(title: string, bySeed: readonly (Cells | null)[]): Row {
 }
 
 /**
- * Describes when a side is marked as better or, while seeds are still being measured, the progress of the measurement.
+ * Returns the note for the comparison table: a progress message while seeds are still being measured, and then the rule
+ * for marking one configuration as better.
  */
 export function describeMarks(trialCount: number): string {
   return trialCount < SEED_COUNT

@@ -19,7 +19,7 @@ type ToolEvent =
 
 interface ToolContext {
   readonly tool: Tool
-  /** The side of the partition that is being drawn or picked. */
+  /** The nodes selected so far for one side of the new partition. */
   readonly side: readonly string[]
 }
 

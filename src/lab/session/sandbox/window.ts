@@ -1,4 +1,5 @@
-// Measures one run from its first fault onward, so that start-up and earlier traffic do not decide a comparison.
+// Measures one run from its first fault onward, so that start-up and earlier traffic do not skew a comparison between
+// runs.
 
 import type { World } from '../../../engine/world.ts'
 import { count, duration, type Metric, share } from '../../../kit/metrics/metric.ts'
@@ -14,7 +15,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 /** A metric measured over the time window. Lower is better for every metric. */
 interface WindowFigure extends Metric {
   readonly id: string
-  /** True if the metric is a maximum or a gauge, and has not changed since before the window. */
+  /** True if the metric is a maximum or a gauge, and its value dates from before the measurement window. */
   readonly isUnchanged?: boolean
 }
 
@@ -26,7 +27,6 @@ export interface WindowResult {
 
 const HARM_KINDS = ['lostWrites', 'duplicateWrites', 'staleReads', 'conflictingReads'] as const
 
-/** Measures from `fromUs` to the end of the timeline. */
 export function measureWindow(
   sim: Sim,
   rules: ComparisonRules,

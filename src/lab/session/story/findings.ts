@@ -1,5 +1,5 @@
-// Evaluates the probe of a user-written question. A probe reads the correct answer from the run: who the leader is, who
-// can write, whether data was lost, or the value of a field.
+// Computes the correct answer to a user-written question by querying the run. The query (a probe) can ask who the
+// leader is, who can write, whether data was lost, or what value a field has.
 
 import type { Place } from '../../../document/document.ts'
 import type { Probe } from '../../../document/ownStory.ts'
@@ -21,7 +21,10 @@ export type Finding = {
   | { readonly kind: 'unknown' }
 )
 
-/** Evaluates a probe. `world` must be at the probe's time, and `askedUs` is the time of the question. */
+/**
+ * Evaluates a probe, the query that determines a question's correct answer. `world` must be at the probe's time, and
+ * `askedUs` is the time of the question.
+ */
 export function evaluateProbe(probe: Probe, place: Place, world: World, askedUs: number): Finding {
   switch (probe.kind) {
     case 'leader':

@@ -1,6 +1,6 @@
-// Matches a question's options against a probe result, and suggests initial options. Only the text before a colon is
-// matched, so an option may add a reason after the colon: "c1: n1 and n2 are with it". If several options match or none
-// does, the author picks the correct one.
+// Finds the answer option that matches what happened in the run, and suggests initial options for a question. Only the
+// text before a colon is matched, so an option may add a reason after the colon: "c1: n1 and n2 are with it". If
+// several options match or none does, the author picks the correct one.
 
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import type { Finding } from './findings.ts'
@@ -10,7 +10,10 @@ type NodesFinding = Extract<Finding, { kind: 'nodes' }>
 const NOBODY = /^(nobody|no|none|neither)$/
 const EVERYBODY = /^(everybody|everyone|every|all|both)$/
 const OTHERWISE = /^(another|other|others|else)$/
-/** Words that negate or qualify a name. An option that contains one cannot be matched automatically. */
+/**
+ * Words that negate or qualify a name. An answer option that contains one cannot be matched to the run's result
+ * automatically.
+ */
 const NEGATIONS = /^(not|but|except|outside|than|cannot|t)$/
 const SYNONYMS: readonly (readonly string[])[] = [
   ['yes', 'true'],
@@ -54,7 +57,10 @@ function namesNodes(words: readonly string[], { nodes, among, isOne }: NodesFind
   return EVERYBODY.test(words[0] ?? '') && nodes.length === among.length
 }
 
-/** Suggests options that do not give the answer away. Empty if only the author can know which values are plausible. */
+/**
+ * Suggests multiple-choice options that do not give the answer away. Empty if only the author can know which values are
+ * plausible.
+ */
 export function suggestedOptions(finding: Finding): readonly string[] {
   if (finding.kind === 'value') return /^(yes|no)$/.test(finding.value) ? ['Yes', 'No'] : []
   if (finding.kind === 'unknown') return []

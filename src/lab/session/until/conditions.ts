@@ -40,7 +40,6 @@ export function conditionOf(sought: UntilContext, until: Until): Condition {
   return rowCondition(markTest(sought, until.kind))
 }
 
-/** Creates a condition that depends only on the row, not on node state. */
 export function rowCondition(isAt: (row: number) => boolean): Condition {
   return { isAt, begin: () => {}, needsWorld: false }
 }

@@ -7,7 +7,7 @@ import type { ComparisonValue, FieldUntil } from './until.ts'
 
 /** The valid first segments of a field path. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
-/** Maximum depth of the fields that are offered. For a list, only its length is offered. */
+/** The maximum nesting depth of the fields that the user can choose from. For a list, only its length can be chosen. */
 const MAX_FIELD_DEPTH = 3
 
 export function valueAtPath(value: unknown, path: Path): unknown {

@@ -7,7 +7,7 @@ import { isLeaderNote, type UntilContext } from './conditions.ts'
 import { pathText } from './path.ts'
 import { type Until, untilText, valueText } from './until.ts'
 
-/** "n3 leads term 4, at 812 ms, 1,204 events later" */
+/** Describes a search match, such as "n3 leads term 4, at 812 ms, 1,204 events later". */
 export function foundText(
   narrated: NarrationContext,
   sought: UntilContext,
@@ -50,7 +50,10 @@ function fieldText({ node, path, sign, value }: Extract<Until, { kind: 'field' }
   return sign === '=' ? `${field} is ${valueText(value)}` : `${field} is ${sign} ${valueText(value)}`
 }
 
-/** "“commit” did not occur within 12,345 events, up to 60,812 ms" */
+/**
+ * Formats the message for an unsuccessful search, such as "“commit” did not occur within 12,345 events, up to 60,812
+ * ms".
+ */
 export function notFoundText(until: Until, rows: number, us: number): string {
   const condition = `“${untilText(until)}”`
   return `${condition} did not occur within ${formatThousands(rows)} events, up to ${milliseconds(us)} ms`

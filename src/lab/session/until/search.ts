@@ -16,9 +16,9 @@ export interface Search {
   readonly step: 1 | -1
   /** The cursor returned by the previous slice, or null to start at the playhead. */
   readonly begun: SearchCursor | null
-  /** Abandons the search and discards the events recorded for it. */
+  /** If true, the search is abandoned and the events recorded for it are discarded. */
   readonly isGivenUp?: boolean
-  /** If true, the story's unanswered question also counts as a match. */
+  /** If true, the search also stops at the story's question, provided that it is still unanswered. */
   readonly asksFirst?: boolean
 }
 
@@ -137,7 +137,7 @@ function searchForward(task: SearchTask): SliceResult {
   return { kind: 'further', begun: { ...begun, at: reached }, us: timeline.trace.atUs(reached) }
 }
 
-/** Ends a forward search without a match, and discards the events recorded for it. */
+/** Ends a forward search that found no match, and discards the events that were recorded during the search. */
 function endWithoutMatch({ recording, untils, begun }: SearchTask, seen: number, us: number): SliceResult {
   recording.shortenTo(begun.endUs)
   return { kind: 'nothing', says: notFoundText(untils[0]!, seen - begun.from, us) }

@@ -35,7 +35,6 @@ export function untilText(until: Until): string {
   return sign === 'changes' ? what : `${what} ${valueText(value)}`
 }
 
-/** Formats a comparison value. Null is shown as "none". */
 export function valueText(value: ComparisonValue): string {
   return value === null ? 'none' : String(value)
 }

@@ -105,8 +105,8 @@ export class Odds {
   }
 
   /**
-   * Returns the client-visible failures whose count has grown since the branch point. Overdue requests are always
-   * included, because they are still pending at the end of this run.
+   * Returns the client-visible failures whose count has grown since the Monte Carlo runs diverged. Overdue requests are
+   * always included, because they are still pending at the end of this run.
    */
   private newHarms(world: World): string[] {
     const measured = measureOutcome(this.sim, world)

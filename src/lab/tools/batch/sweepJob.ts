@@ -66,7 +66,7 @@ export async function seedLink(
   return linkWithinLimits(sims, row < 0 ? run : withPlayheadAt(scenarioOf(sims, run), run, row))
 }
 
-/** Returns the `seedLink` to a trial's last event, without running the seed again. */
+/** Returns a link, like `seedLink`, that opens a trial at its last event. It does not rerun the trial. */
 export function trialEndLink(sims: readonly Sim[], job: SweepJob, trial: Trial): Promise<string | null> {
   const { seed, events, lastEventUs, fingerprint } = trial
   const at = { us: lastEventUs, row: events - 1 }

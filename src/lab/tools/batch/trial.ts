@@ -107,8 +107,8 @@ export function trialSpec(
 
 export interface TrialSetup {
   /**
-   * The given scenario, with the generated cluster text if there is any. A sweep of a whole system uses a chaos
-   * scenario instead.
+   * The scenario to run: the requested one, on the generated cluster if there is one. A sweep of a whole system uses a
+   * chaos scenario instead.
    */
   readonly scenario: Scenario
   /** All settings, including the defaults. */
@@ -134,7 +134,7 @@ export function drawTrial(
   const isRandomDesign = isAnyCluster && sim.randomDesigns !== undefined
   const plan = isDrawn || isRandomDesign ? drawPlan(seed, sim.faultPlans ?? []) : null
   const drawn = isDrawn ? drawChaosSettings(sim, plan, seed) : {}
-  // A sweep of a whole system ignores the settings of its first scenario.
+  // A whole-system sweep borrows the system's first scenario, but ignores that scenario's settings.
   const own = isScenario ? scenario : { ...scenario, settings: {} }
   const settings = startSettings(sim, own, { ...traffic, ...drawn, ...chosen })
   const ground = isDrawn ? drawTopology(sim, scenario, plan, seed) : scenario.topology
@@ -163,8 +163,8 @@ function withUnusedIds(
 }
 
 /**
- * Builds a scenario with a random cluster and random settings. The scenario's own settings take precedence, because
- * they allow for the latency between regions.
+ * Builds a scenario with a random cluster and random settings. Settings that the scenario defines override the random
+ * ones, because they account for the latency between regions.
  */
 function drawScenario(sim: Sim, own: Scenario, seed: string): Scenario {
   const { scenario } = placeOf({ sim, scenario: own }, { line: drawCluster(sim, seed) })
@@ -225,7 +225,7 @@ export function chaosFor(
     operations: sim.chaosOperations ?? null,
     settings,
   })
-  // A system's chaos commands use the node ids of its stories, so drop any command that names a node missing from this
-  // topology.
+  // A system's chaos commands hard-code the node ids used in its stories, so drop any command that names a node missing
+  // from this topology.
   return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
 }

@@ -36,7 +36,7 @@ const MIN_OUTAGE_MS = 1000
  */
 const BY_DESIGN = ['lostWrites', 'staleReads', 'conflictingReads']
 
-/** The run and the evidence that would result if this suspect were the actual fault. */
+/** A candidate fault (`suspect`), with the run and the evidence that it would produce. */
 interface Hypothesis extends Observation {
   readonly suspect: Suspect
   readonly run: Candidate
@@ -165,8 +165,8 @@ function rebut([first]: Group, truth: Hypothesis, window: Window): string | null
   const missing = expected.find((clue) => !seen.includes(clue))
   if (missing !== undefined)
     return `With this fault, ${node} ${CLUES[missing]}. The evidence does not show that.`
-  // A clue that the hypothesis does not predict counts against it only on the faulty node. On another node, such a clue
-  // could be a side effect of the real fault.
+  // A symptom that the hypothesis does not predict rules it out only if the symptom is on the node that is actually
+  // faulty. On any other node, it could be a side effect of the real fault.
   const unexplained = node === truth.suspect.node ? seen.find((clue) => !expected.includes(clue)) : undefined
   return unexplained === undefined ? null : `This fault does not explain why ${node} ${CLUES[unexplained]}.`
 }

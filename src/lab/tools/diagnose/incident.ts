@@ -41,9 +41,12 @@ export interface Solution {
   readonly fromMs: number
   /** The time at which the node recovered, or the end of the run if it never did. */
   readonly untilMs: number
-  /** The signs of the fault in the evidence. */
+  /** The symptoms of the fault that are visible in the evidence shown to the user. */
   readonly clues: readonly string[]
-  /** If the correct choice merges several faults, explains why the evidence cannot distinguish them. Otherwise null. */
+  /**
+   * If the correct answer covers several possible faults, explains why the evidence cannot distinguish them. Otherwise
+   * null.
+   */
   readonly ambiguity: string | null
   /** Maps the id of each wrong choice to the reason why the evidence rules it out. */
   readonly rebuttals: Readonly<Record<string, string>>

@@ -1,12 +1,12 @@
 // Adds a failed requirement to the "What happened" summary of a grading run. The summary does not check requirements
-// itself, so the result comes from the scorecard.
+// itself, so the failure is taken from the scorecard.
 
 import type { RequirementScore } from '../../../kit/challenge/score.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
 
 export interface DrillResult {
   readonly requirement: RequirementScore
-  /** The position at which "Watch it" opened the run. */
+  /** The point in the run at which the "Watch it" button opened it. */
   readonly moment: Pick<AccountLine, 'row' | 'atUs'>
 }
 
@@ -15,7 +15,8 @@ export function addDrillResult(account: Account, drill: DrillResult | null): Acc
   const { explanation } = drill.requirement
   return {
     ...account,
-    // "No request failed" would read as a pass where the requirement is about something else, such as job delay.
+    // Drop reassuring lines such as "No request failed". They would suggest a pass when the drill failed on something
+    // else, such as job delay.
     actions: account.actions.map((action) => ({
       ...action,
       consequences: action.consequences.filter(({ tone }) => tone !== 'safe'),

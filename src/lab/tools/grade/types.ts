@@ -38,7 +38,10 @@ export interface Scorecard {
 }
 
 export interface GradedRequirement extends RequirementScore {
-  /** The worst run, for "Watch it". Null if the requirement needs no run, such as the budget. */
+  /**
+   * The worst run, which the "Watch it" button opens. Null if the requirement, such as the budget, is checked without a
+   * run.
+   */
   readonly watch: Watch | null
 }
 

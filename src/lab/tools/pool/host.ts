@@ -146,8 +146,8 @@ function shrinkSlice({ shrinker, steps }: Shrinking): SearchProgress | null {
 }
 
 /**
- * Continues the check of safer settings until the check has consumed all of `results`, or has finished with one
- * candidate setting.
+ * Feeds `results` to the check of safer settings. Stops when all results are consumed, or when the check of one
+ * candidate setting ends.
  */
 async function checkSlice({ run, steps }: Checking, results: readonly AttemptResult[]): Promise<SaferReply> {
   let step = steps.next(results[0])

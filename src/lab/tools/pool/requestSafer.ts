@@ -1,7 +1,6 @@
-// The caller's side of the check that verifies a safer setting. The check runs a second failure search for each
-// candidate setting. The first worker drives the check, and all workers run the numbered attempts of those searches.
-// The check reads the attempts' results in order, so its outcome does not depend on the number of workers or on their
-// speed.
+// Verifies safer settings on the worker pool, by running a new failure search for each candidate. The first worker
+// coordinates, and all workers run the searches' numbered attempts. Results are read in attempt order, so the outcome
+// does not depend on the number of workers or on their speed.
 
 import type { Recheck } from '../search/safer.ts'
 import type { SaferRun, SearchProgress, SearchRequest } from '../search/types.ts'
@@ -34,18 +33,15 @@ interface Attempts {
   readonly recheck: Recheck
   /** Results by attempt number. An attempt that is still running maps to null. */
   readonly results: Map<number, AttemptResult | null>
-  /** The number of the attempt whose result the safer-setting check reads next. */
+  /** The number of the next attempt whose result is to be checked. */
   next: number
-  /**
-   * The lowest number of an attempt that is known to have found a failure. The safer-setting check never reads past
-   * this attempt.
-   */
+  /** The lowest attempt number known to have found a failure. The results of later attempts are ignored. */
   last: number
 }
 
 /**
- * Runs the attempts of the search that verifies the current candidate setting, slightly before the safer-setting check
- * needs their results.
+ * Runs the search attempts that verify a proposed safer setting on the worker pool. Each attempt starts slightly before
+ * its result is needed.
  */
 class RecheckPool {
   private readonly runners: readonly Runner[]
@@ -92,7 +88,8 @@ class RecheckPool {
     if (claimed.length === 0) return
     const slice = this.runSlice(runner, attempts, claimed).then(() => {
       this.busy.delete(runner)
-      // The first worker stays free to drive the safer-setting check.
+      // Do not give the first worker another batch, because it must stay free to coordinate the check of safer
+      // settings.
       if (runner !== this.runners[0]) this.startSlice(runner)
     })
     this.busy.set(runner, slice)

@@ -19,8 +19,8 @@ import { type AttemptResult, type Runner, requestTask, type Task, type TaskReply
 
 export interface SearchControl {
   /**
-   * Ends the search after the current slice. If a failure was already found, the partly shrunk counterexample is
-   * reported.
+   * Aborting stops the search after the current batch of work. If a failure was already found, the partly shrunk
+   * counterexample is reported.
    */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined
@@ -104,7 +104,7 @@ class AttemptLog {
   fallback: number | null = null
   private readonly budget: Budget
   private readonly early = new Map<number, AttemptResult>()
-  /** Attempts that a worker claimed but did not run before its slice ended, lowest number first. */
+  /** Attempts that a worker claimed but did not run before its time slice ended, sorted by attempt number. */
   private readonly returned: { readonly first: number; readonly count: number }[] = []
   private claimed = 0
   private counted = 0

@@ -25,7 +25,6 @@ export type SaferReply =
   | { readonly isDone: true; readonly safer: SaferRun | null }
   | { readonly isDone: false; readonly progress: SearchProgress; readonly needs: NeededAttempt | null }
 
-/** For each task: its arguments, and its reply. */
 export interface Tasks {
   readonly options: { readonly args: { readonly subject: SearchSubject }; readonly reply: SearchOptions }
   readonly budget: { readonly args: { readonly request: SearchRequest }; readonly reply: Budget }
@@ -52,8 +51,8 @@ export interface Tasks {
     readonly reply: SearchProgress | null
   }
   /**
-   * Reports an attempt's counterexample, even if shrinking has not finished. If `attempt` is null, reports that nothing
-   * was found.
+   * Builds the search result from an attempt's counterexample, even if shrinking has not finished. If `attempt` is
+   * null, the result says that no failure was found.
    */
   readonly result: {
     readonly args: {
@@ -65,8 +64,8 @@ export interface Tasks {
     readonly reply: SearchResult
   }
   /**
-   * Continues the check of safer settings for the failure that this worker reported last. `results` begins with the
-   * attempt that the previous reply asked for.
+   * Continues verifying safer settings for the last failure that this worker reported. `results` starts with the result
+   * of the attempt that the previous reply requested.
    */
   readonly safer: {
     readonly args: { readonly request: SearchRequest; readonly results: readonly AttemptResult[] }

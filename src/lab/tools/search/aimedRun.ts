@@ -242,8 +242,8 @@ export class AimedRun {
   }
 
   /**
-   * Heals the oldest active faults at the start of the new step, as many as needed to stay within the fault limits.
-   * Returns the updated list of steps.
+   * Heals as many of the oldest active faults as needed for `move` to stay within the fault limits. They are healed
+   * when `move` starts. Returns the updated list of moves.
    */
   private makeRoom(move: Move, maxActive: number): readonly Move[] {
     if (!hasDuration(move.command)) return this.moves

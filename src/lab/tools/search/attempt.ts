@@ -40,8 +40,8 @@ import { spaceOfAttempt } from './traffic.ts'
 const CHAOS_EVERY = { early: 24, late: 10 }
 const CHAOS_EVENTS = 50_000
 /**
- * The number of initial attempts that also check the fallback goal. The fallback goal is often easy to reach, and
- * confirming it in every attempt would use up the budget.
+ * Only this many initial attempts also check the secondary goal, which is reported if the main goal is never reached.
+ * It is often easy to reach, and confirming it in every attempt would use up the budget.
  */
 const FALLBACK_ATTEMPTS = 40
 /**
@@ -51,11 +51,14 @@ const FALLBACK_ATTEMPTS = 40
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
 /**
- * The partition shapes that may be injected before a near miss. Unless the responsible node is isolated, the rest of
- * the cluster often repairs the damage.
+ * The kinds of partition that may be injected before a near miss (a disabled rule taking effect without a violation).
+ * Unless the node at fault is isolated, the rest of the cluster often repairs the damage.
  */
 const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
-/** With the rules restored, the run must stay correct for this long after the time of the original failure. */
+/**
+ * When the run is repeated with the disabled rules re-enabled, it must stay correct until this long after the time at
+ * which it first failed.
+ */
 const RESTORED_MARGIN_US = 500_000
 
 interface FinishedRun {
@@ -173,8 +176,8 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
 }
 
 /**
- * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so a
- * counterexample may include disk loss only if the rules have no effect without it.
+ * True if disabling the rules still changes the run when each disk loss is replaced by a plain crash. Disk loss alone
+ * breaks most protocols, so a counterexample may include it only if it is needed to exercise the disabled rules.
  */
 function rulesMatterWithoutDiskLoss(run: FailingRun, meter: Meter): boolean {
   const moves = run.moves.map((move) =>

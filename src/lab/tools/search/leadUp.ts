@@ -1,5 +1,5 @@
-// Finds the events that led up to a failure. The account ("What happened") reports only events that it can attribute to
-// a recent action. It therefore misses the cause if the failure occurs long after the fault, or without any fault.
+// Finds the events that led up to a failure. The "What happened" summary reports only events that it can attribute to a
+// recent action, so it misses the cause if the failure occurs long after the fault, or without any fault.
 
 import type { FindingLog } from '../../explain/account/findings.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
@@ -8,8 +8,8 @@ import type { Failure } from './types.ts'
 const MAX_LINES = 2
 
 /**
- * Lists the last notable events between the last action and the failure, limited to topics that the account does not
- * cover.
+ * Lists the last notable events between the last action and the failure, skipping the kinds of event that the "What
+ * happened" summary already covers.
  */
 export function listLeadUp({ event }: Failure, { actions }: Account, log: FindingLog): AccountLine[] {
   const told = actions.flatMap(({ consequences }) => consequences)

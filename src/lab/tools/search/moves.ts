@@ -42,12 +42,15 @@ export interface DrawnMove {
   readonly victims: readonly NodeId[]
 }
 
-/** `request` is a plain read or write, and `operator` is any other menu action. Users cannot select `clientCrash`. */
+/**
+ * The kinds of step that the search can inject. `request` is a plain read or write, and `operator` is any other menu
+ * action. Users cannot select `clientCrash`.
+ */
 export type MoveKind = FaultKind | 'request' | 'operator' | 'clientCrash'
 
 interface MoveShape {
   readonly kind: MoveKind
-  /** Generates a random step of this type. Returns null if there is no suitable target. */
+  /** Generates a random fault or request of this type. Returns null if there is no suitable target. */
   readonly draw: (context: MoveContext) => DrawnMove | null
 }
 
@@ -166,8 +169,8 @@ function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveSh
 }
 
 /**
- * Defines a fault that affects all links. Every node then counts as faulty, so the fault limits exclude this fault from
- * a search of a user's fixed configuration.
+ * Defines a fault that affects all links. It makes every node count as faulty, which exceeds the fault limits that
+ * apply when searching a user's own configuration, so such searches never use it.
  */
 function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
   return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
@@ -230,8 +233,8 @@ export function isReadOrWrite(command: Command): command is Extract<Command, { k
 }
 
 /**
- * True if the client can take a new request. A queued write is not in the history yet, so a second write would be given
- * the same value as the queued write.
+ * True if the client is free to send a new request. A busy client would queue a write, and a queued write is not in the
+ * history yet, so the next write would be generated with the same value.
  */
 function isIdle({ history }: World, client: Node): boolean {
   const last = history.findLast((operation) => operation.client === client.id)

@@ -1,4 +1,5 @@
-// Reruns a candidate to check whether it fails, and how soon. Every event is charged to a budget.
+// Reruns a candidate (a setup plus a fault schedule) to check whether it fails, and how soon. Every simulated event
+// counts against the search's budget.
 
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
@@ -93,7 +94,10 @@ export class RunCrashed extends Error {
   }
 }
 
-/** Charges the world's events to the meter. A run that outgrows the memory limit simply ends there. */
+/**
+ * Calls `run`, and adds the number of simulated events to `meter`. Exceeding the memory limit ends the run without an
+ * error.
+ */
 export function runMetered(world: World, meter: Meter, candidate: () => Candidate, run: () => void): void {
   try {
     run()

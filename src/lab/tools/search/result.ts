@@ -120,7 +120,7 @@ export async function reportSafer(safer: SaferCandidate, run: FailingRun): Promi
   const rules = restoredRules.length === 1 ? 'the rule restored' : 'the rules restored'
   const title = `With ${settings.length === 0 ? rules : settings.map(({ text }) => text).join(' and ')}`
   const givesUp = sim.invariants.filter(({ id }) => safer.givesUp.includes(id)).map(({ title }) => title)
-  // A safer configuration often replies later, so its walkthrough runs longer.
+  // A safer configuration often has higher latency, so let its walkthrough cover more simulated time.
   const told = withPlayhead(safer, Math.floor(SAFER_TIME_FACTOR * endUs))
   const account = await narrateRun(safer, { us: told.at!.us, row: told.at!.row! })
   return {

@@ -1,5 +1,5 @@
-// Looks for a configuration in which the same faults do no harm. A different setting can survive one fault schedule by
-// luck, so a candidate is accepted only if a second search finds no guarantee violation and no related anomaly.
+// Looks for a configuration that survives the same faults. A different setting can survive one fault schedule by luck,
+// so a candidate is accepted only if a second search finds no guarantee violation and no related anomaly.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Settings } from '../../../engine/process.ts'
@@ -30,8 +30,8 @@ export interface SaferCandidate extends Candidate {
 }
 
 /**
- * The second search, which verifies one candidate configuration. It is plain data, so that any worker can run its
- * attempts.
+ * A follow-up failure search that verifies one supposedly safer configuration. It is plain data, so that any worker can
+ * run its attempts.
  */
 export interface Recheck extends Pick<SearchSpace, 'goal' | 'target'> {
   /** The 1-based number of the candidate. */
@@ -46,13 +46,13 @@ export interface NeededAttempt {
 
 interface SaferStep {
   readonly candidate: number
-  /** The fraction of the candidate's second search that is complete. */
+  /** The progress of the search that verifies this candidate, from 0 to 1. */
   readonly share: number
   /** The attempt whose result must be passed to the generator next, or null if the generator needs no result. */
   readonly needs: NeededAttempt | null
 }
 
-/** The cost of an attempt. `reached` is null if the attempt found no failure. */
+/** A search attempt's cost, and the failure that it found (`reached`), or null if it found none. */
 type AttemptOutcome = Meter & { readonly reached: string | null }
 
 export type SaferSteps<Result = SaferCandidate | null> = Generator<
@@ -74,7 +74,7 @@ const RECHECK_FACTOR = 10
 const MIN_RECHECK_EVENTS = 150_000
 const MAX_RECHECK_EVENTS = 2_000_000
 const MIN_RECHECK_ATTEMPTS = 20
-/** Event budget shared by all candidates, in addition to the budget for two full second searches. */
+/** The event budget shared by all candidates. Enough events for two full verification searches are added to it. */
 const BASE_EVENTS = 500_000
 /** The largest value tried for count settings such as quorum sizes. */
 const MAX_COUNT = 5
@@ -100,8 +100,8 @@ export function* findSafer(
     const outcome = outcomeIfSafe(candidate, run, meter)
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
-    // A whole-system search only demonstrates why a rule exists, so skip the second search. A whole-system search has
-    // no limit on the number of faults, so no configuration would pass.
+    // Skip the verification search if the original search covered the whole system, because its only purpose is to show
+    // why a rule exists. It also allows unlimited faults, so no configuration would pass.
     if (isRestored && space.fixed === null) return { ...candidate, outcome }
     const goal = widenGoal(space.sim, run.failure, isRestored)
     const recheck = { candidate: number, document: candidate.document, target: run.failure.target, goal }
@@ -139,12 +139,12 @@ function* listCandidates(
   const fingerprintOf = (change: RankedChange) =>
     runToHorizon(toCandidate(change), fullHorizonOf(run), meter).fingerprint()
   for (const change of rankChanges(place.sim, settings)) {
-    // If a guarantee was violated, the faults exceeded what the protocol tolerates. A setting that adds no guarantee
-    // would then only shift the timing.
+    // A guarantee violation means that the faults exceeded what the protocol tolerates. Skip settings that add no
+    // guarantee, because they would only shift the timing.
     if (run.failure.target === 'guarantee' && change.gains.length === 0) continue
-    // If a change alters two settings and one of them alone produces an identical run, try that setting first. A search
-    // cannot decide whether both are needed: R = 2 alone is unsafe, but a search often finds no failure with that
-    // setting.
+    // If a change alters two settings, but changing just one of them gives the same run, try that smaller change first.
+    // Searching for failures cannot show whether both are needed: R = 2 alone is unsafe, but the search often misses
+    // its failures.
     const whole = change.parts && fingerprintOf(change)
     const half = change.parts?.find((part) => fingerprintOf(part) === whole)
     if (half !== undefined) yield toCandidate(half)
@@ -159,7 +159,7 @@ function* listCandidates(
 function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')
     return { targets: isRestored ? [target] : [target, 'lostWrite', 'duplicate', 'staleRead'], ids: null }
-  // A fix for one outage does not have to remove every other single point of failure.
+  // The safer setting need only fix this outage, not every other single point of failure.
   const ids = target === 'outage' ? [id, 'outage', ...invariants.map((each) => each.id)] : null
   return { targets: ['guarantee', target], ids }
 }
@@ -181,8 +181,8 @@ function outcomeIfSafe(candidate: Candidate, run: FailingRun, meter: Meter): Run
 }
 
 /**
- * Returns true if a second search finds a failure. It alternates runs that target the original failure with ordinary
- * attempts, because a different protocol has different critical events.
+ * Searches the changed configuration and returns true if it also fails. The search alternates ordinary attempts with
+ * runs aimed at the failure in `original`, because a different protocol has different critical events.
  */
 function* breaksAgain(
   space: SearchSpace & { readonly fixed: Setup },
@@ -270,7 +270,7 @@ function listValues(spec: SettingSpec): Settings[string][] {
   if (spec.type === 'switch') return [true, false]
   if (spec.type === 'choice') return spec.choices.map(({ value }) => value)
   if (spec.type !== 'count') return [spec.default]
-  // Skip counts below the default: a single replica satisfies any quorum rule, but is no safer.
+  // Skip counts below the default. For example, a single replica trivially satisfies any quorum rule, but is no safer.
   const counts = Array.from({ length: MAX_COUNT }, (_, i) => i + 1).filter(
     (n) => n >= spec.default && n <= spec.max,
   )

@@ -1,4 +1,5 @@
-// Lists changes that may make a design safer. A design's trade-offs are options in its text rather than settings.
+// Lists changes that may make a design safer. They edit the design's text, because a design's trade-offs are expressed
+// as component options rather than as settings.
 
 import type { Component, Options } from '../../../design/design.ts'
 import { type Place, placeOf } from '../../../document/document.ts'

@@ -16,7 +16,7 @@ import type { FaultLimits } from './types.ts'
 export interface Move {
   readonly atUs: number
   readonly command: Command
-  /** End time. Infinity if the step never ends or is instantaneous. */
+  /** The time at which the fault ends. Infinity if it never ends, or if the command is instantaneous. */
   readonly untilUs: number
   /** The nodes that count as faulty while this step is active. */
   readonly victims: readonly NodeId[]
@@ -39,7 +39,7 @@ export interface Setup {
 export interface Candidate extends Setup {
   /** Sorted by start time. */
   readonly moves: readonly Move[]
-  /** The actor shown as having performed the steps. Defaults to the search. */
+  /** Who the UI says performed the steps. If omitted, they are attributed to the search. */
   readonly doer?: 'scenario'
 }
 

@@ -1,5 +1,5 @@
 // The clusters and settings that a whole-system search samples from: those of `sweep --chaos`, and the sandbox presets.
-// The search never reads a system's stories.
+// The system's scripted lessons are never used.
 
 import { type Place, placeOf, stockDocument } from '../../../document/document.ts'
 import { lineProblem } from '../../../document/line.ts'

@@ -114,8 +114,9 @@ export class Shrinker {
   }
 
   /**
-   * Looks for a single fault that causes the same failure in the user's configuration. Removing steps cannot find a
-   * fault of a different kind, and one fault is easier to understand than several, even in a longer run.
+   * Looks for a single fault that causes the same failure in the user's configuration. Shrinking by removing steps
+   * would never try a different kind of fault, and one fault is easier to understand than several, even if the run is
+   * longer.
    */
   private *trySingleFaults(): Generator<void> {
     const { space, goal, dice, meter } = this
@@ -188,13 +189,14 @@ export class Shrinker {
   }
 
   /**
-   * Generates a new run that injects the same kinds of step as the best run so far, after the same triggers, sometimes
-   * in a simpler setup.
+   * Generates a new random run that injects the same kinds of fault and request as the smallest failing run so far,
+   * after the same trigger events. It sometimes uses a simpler setup.
    */
   private aimAgain(): void {
     const { space, best, dice, meter } = this
     const simpler = dice.unit() < 0.5 ? dice.pick(listSimplerSetups(space, best)) : undefined
-    // A long run depends on a chain of lucky events, so keeping its prefix is more likely to reproduce the failure.
+    // A long failing run depends on a sequence of unlikely events, so reusing its prefix is more likely to reproduce
+    // the failure than starting over.
     const keptUs = this.isLong && dice.unit() < 0.4 ? dice.pick(best.moves)?.atUs : undefined
     const run =
       keptUs === undefined
@@ -204,7 +206,8 @@ export class Shrinker {
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
-    // Remove unneeded steps before comparing costs, because those steps can make a shorter run look more expensive.
+    // Remove unneeded faults and requests before comparing costs, because they can make a shorter run look more
+    // expensive.
     const horizon = { untilUs: run.world.nowUs, maxEvents: run.world.rows + 1 }
     for (let i = (found?.moves.length ?? 0) - 1; found !== null && i >= 0; i--) {
       const fewer = withMoves(
@@ -230,7 +233,7 @@ export class Shrinker {
     const { limits, startUpUs } = this.space
     const moves = trimMoves(found.moves, found.endUs)
     if (limits !== null && !isWithinLimits(found.moves, limits)) return false
-    // A shorter run is not worth an additional fault.
+    // Reject a run that has more faults than the best run so far, even if it is shorter.
     if (limits !== null && countFaults(moves) > Math.max(1, countFaults(this.best.moves))) return false
     if (hasFaultBefore(moves, startUpUs)) return false
     const confirmed = confirmFailure(this.space, found, this.meter)

@@ -43,10 +43,10 @@ export interface SearchSpace {
    * The user's configuration, which stays fixed. Null in a whole-system search, where clusters and settings vary too.
    */
   readonly fixed: Setup | null
-  /** For a whole-system search: the disabled rules. `pinned` holds the settings that must not vary. */
+  /** In a whole-system search, `rules` lists the disabled rules and `pinned` holds the settings that must not vary. */
   readonly rules: readonly string[]
   readonly pinned: Settings
-  /** The client think time to use when the search enables a workload that the user left off. Otherwise null. */
+  /** The client think time, if the search turns on a workload that the user had left off. Otherwise null. */
   readonly trafficEveryUs: number | null
   readonly target: TargetId
   readonly goal: Goal
@@ -249,8 +249,8 @@ function extractConfiguration(sims: readonly Sim[], given: RunDocument): Setup {
 }
 
 /**
- * Returns a no-op intervention that marks the run as a sandbox. This turns off the scenario's story, which describes
- * faults other than those that the search injects.
+ * Returns a no-op intervention that marks the run as a sandbox. This turns off the scenario's story, whose captions
+ * would not match the faults that the search injects.
  */
 function endScript(sim: Sim, settings: Settings): Intervention {
   const { key } = sim.settings[0]!

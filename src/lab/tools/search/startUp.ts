@@ -1,5 +1,5 @@
-// Measures a cluster's start-up. A fault during start-up exposes how the simulation sets the cluster up, such as initial
-// data that has not been loaded yet, and says nothing about the configuration.
+// Measures how long a cluster takes to start up. A fault injected during start-up would only expose artifacts of the
+// simulation, such as initial data that is not loaded yet, and say nothing about the configuration under test.
 
 import { Trace } from '../../../engine/trace.ts'
 import { createWorld } from '../../../engine/world.ts'

@@ -19,8 +19,8 @@ export interface Tactic {
   readonly landmarkShare: number
   readonly eventShare: number
   /**
-   * The probability of injecting a step after a trigger event. It is lower if the same trigger occurred within the last
-   * `rareEvents` events.
+   * The probability of injecting a fault or request after a trigger event. It is reduced if the same trigger occurred
+   * within the last `rareEvents` events.
    */
   readonly strikeChance: number
   readonly rareEvents: number
@@ -30,7 +30,7 @@ export interface Tactic {
    */
   readonly sameNodeChance: number
   readonly burstChance: number
-  /** Triggers that are always enabled in this run, each paired with the type of step to inject. */
+  /** The triggers that are always enabled in this run, each with the kind of fault or request that it injects. */
   readonly focus: readonly MoveOrigin[] | null
   /**
    * The mean interval between randomly timed steps. `requestGapUs` is the mean interval between added requests. Null
@@ -72,7 +72,9 @@ const FIRST_DISK_LOSS_ATTEMPT = 800
 
 export interface Pace {
   readonly hopUs: number
-  /** The delay between the cause of a failure and the time at which it can be detected. */
+  /**
+   * How long an outage or a blocked transaction must last to count as a failure, or 0 if the search looks for neither.
+   */
   readonly waitUs: number
   /** True if the workload is off, so clients send only scripted requests. */
   readonly isQuiet: boolean
@@ -121,8 +123,9 @@ export function drawTactic(space: SearchSpace, dice: RandomSource, pace: Pace, a
 }
 
 /**
- * Generates a tactic that continues from a near miss. The tactic injects steps for a short time, often of the same
- * kinds as the previous tactic (`before`), and sometimes ends with a long quiet period.
+ * Generates a fault-injection strategy (tactic) that continues a run that nearly failed. It injects faults and requests
+ * for a short time, often of the same kinds as the previous tactic (`before`), and sometimes ends with a long quiet
+ * period.
  */
 export function drawContinuation(
   space: SearchSpace,
@@ -165,7 +168,8 @@ export function drawFocusedTactic(
     ...origins.map(({ shape }) => shape),
     ...kinds.flatMap((kind) => drawShape(dice, kind, () => true)),
   ]
-  // Another kind of fault may cause the same failure more directly.
+  // Sometimes ignore the faults of the known failing run, because another kind of fault may cause the same failure more
+  // directly.
   const isFresh = shapes.length === 0 || dice.unit() < 0.3
   const focus = isFresh ? [] : origins.filter(({ trigger }) => trigger !== null)
   const isLoose = isFresh || dice.unit() < (focus.length < moves.length ? 0.6 : 0.2)
@@ -202,7 +206,7 @@ export function drawSingleFaultTactic(space: SearchSpace, dice: RandomSource, pa
   return { ...(dice.unit() < 0.7 ? withLastingFault(tactic, dice, space) : tactic), maxFaults: 1 }
 }
 
-/** Loses and reorders messages on all links for the whole run, which no single targeted fault can imitate. */
+/** Enables message loss and reordering on all links for the whole run. No single targeted fault has the same effect. */
 function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
   const shapes = ['reorderAll', 'loseAll'].filter((name) => faults.some((kind) => kind === MOVES[name]!.kind))
   return {
@@ -218,8 +222,8 @@ function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
 }
 
 /**
- * Restricts a tactic to one or two faults that last long enough for a failover, and for requests before and after the
- * failover.
+ * Restricts a search strategy (`Tactic`) to one or two long-lasting faults. This leaves time for a failover, with
+ * requests both before and after it.
  */
 function withLastingFault(tactic: Tactic, dice: RandomSource, { startUpUs }: SearchSpace): Tactic {
   const startUs = Math.max(startUpUs, drawLogUniform(dice, 100 * MS, S))

@@ -26,7 +26,7 @@ const HARM_FIELDS = {
 /** The failure id of an outage that is fully explained by a fault on a component without a replica. */
 export const SINGLE_POINT_OF_FAILURE = 'singlePointOfFailure'
 
-/** The minimum duration that counts as an outage must be longer than a failover, including the client's retries. */
+/** The minimum duration that counts as an outage. It must be longer than a failover, including the client's retries. */
 const MIN_WAIT_US = 3_000_000
 const MIN_WAIT_TIMEOUTS = 3
 

@@ -10,12 +10,13 @@ import type { Setup } from './schedule.ts'
 import type { SearchSpace } from './space.ts'
 
 /**
- * From this attempt on, every second attempt runs with the workload. Single requests are tried first, because they
- * produce shorter counterexamples.
+ * Starting at this attempt number, every other attempt runs with background traffic. Earlier attempts send only
+ * individual requests, which produce shorter counterexamples.
  */
 const FIRST_TRAFFIC_ATTEMPT = 64
 /**
- * The minimum number of attempts. It ensures that even the smallest budget includes some attempts with the workload on.
+ * The minimum number of search attempts, chosen so that even the smallest budget includes some attempts with the
+ * workload on.
  */
 export const MIN_TRAFFIC_ATTEMPTS = FIRST_TRAFFIC_ATTEMPT + 32
 const PROBE = { untilUs: 30_000_000, maxEvents: 20_000 }

@@ -39,7 +39,10 @@ interface RunSubject {
   readonly document: RunDocument
 }
 
-/** A protocol, usually with a rule switched off. Everything varies except the given settings. */
+/**
+ * A system to search for failures, usually with a safety rule disabled. The given settings stay fixed, and the search
+ * varies everything else.
+ */
 interface SystemSubject {
   readonly system: string
   readonly rules?: readonly string[]
@@ -65,19 +68,19 @@ export interface SearchRequest {
    */
   readonly target?: TargetId | undefined
   readonly faults?: readonly FaultKind[] | undefined
-  /** Fault limits. Valid only if the subject is a run. */
+  /** Fault limits. Allowed only when searching a single run, not a whole system. */
   readonly limits?: { readonly [Name in keyof FaultLimits]?: number | undefined }
-  /** The same request and seed give the same result. Default: "1". */
+  /** The random seed. The same request and seed always give the same result. Default: "1". */
   readonly seed?: string | undefined
   /** Event budget for finding a failure. Shrinking is not counted against it. */
   readonly budget?: number | undefined
 }
 
-/** The targets, faults and limits available for a subject, with their defaults. */
+/** The targets, faults and limits that a failure search offers for a given run or system, with their defaults. */
 export interface SearchOptions {
   readonly targets: readonly { readonly id: TargetId; readonly title: string }[]
   readonly faults: readonly { readonly id: FaultKind; readonly title: string; readonly isDefault: boolean }[]
-  /** Null if the subject is a whole system. */
+  /** The default fault limits, or null when searching a whole system. */
   readonly limits: FaultLimits | null
 }
 
@@ -157,10 +160,10 @@ export interface FailureFound {
   readonly events: number
   /** The settings that a whole-system search chose. Empty if the subject is a run, whose settings stay fixed. */
   readonly settings: readonly SettingChange[]
-  /** A notice that the search had to turn the workload on, or null. */
+  /** A message telling the user that the search had to turn the workload on, or null. */
   readonly note: string | null
   readonly account: Account
-  /** The last events before the failure, other than those that `account` already covers. */
+  /** The last events before the failure, except those already in the "What happened" summary (`account`). */
   readonly leadUp: readonly AccountLine[]
   /** The event at which a disabled rule would first have acted, or null. */
   readonly ruleEffect: AccountLine | null

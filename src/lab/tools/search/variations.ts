@@ -146,7 +146,10 @@ const removeMove: Variation = (run, dice) => changeOne(run, dice, () => [])
 const simplifySetup: Variation = (run, dice, space) =>
   dice.pick(listSimplerSetups(space, run)) ?? shortenGap(run, dice, space)
 
-/** Changes the request rate. A lower rate gives fewer events, and a higher rate gives an earlier failure. */
+/**
+ * Changes the request rate. A lower rate may reproduce the failure with fewer events, and a higher rate may reproduce
+ * it sooner.
+ */
 const changeWorkload: Variation = (run, dice, space) => {
   const everyUs = Number(settingsOf(run.place, run.document.settings).workloadEveryUs ?? 0)
   if (space.fixed !== null || everyUs === 0 || 'workloadEveryUs' in space.pinned)

@@ -18,16 +18,18 @@ export interface Script {
   readonly opening: string
   /** The caption of the last step. If null, `verdict` is used instead, unless the final event already has a step. */
   readonly closing: string | null
-  /** Shown with the last step: "1 acknowledged write lost". */
+  /** A summary of the result that is shown with the last step, such as "1 acknowledged write lost". */
   readonly verdict: string
   /**
-   * The time of the failure or, in a safer run, the time at which the failure would have occurred. Most steps cover the
-   * events just before this time.
+   * The time of the failure. For a rerun with safer settings, the time at which the failure would have occurred. Most
+   * steps cover the events just before this time.
    */
   readonly focusUs: number
-  /** The event at which a disabled rule would have acted. It always gets a step. */
+  /**
+   * The event at which a disabled rule would have taken effect. The walkthrough always includes a step for this event.
+   */
   readonly ruleEffect?: AccountLine | null
-  /** Overrides the account's caption for an action. */
+  /** Overrides an action's caption from the "What happened" summary. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
 
@@ -85,15 +87,15 @@ function withRuleStep(steps: readonly AccountLine[], effect: AccountLine): Accou
   return [...steps.filter((each) => each !== shared), step].sort((a, b) => a.row - b.row)
 }
 
-/** True for interventions that only reproduce the user's configuration. */
+/** True for interventions that only apply the user's configuration. */
 function isConfiguration(id: string): boolean {
   return id === SANDBOX_ID || id.startsWith('option-')
 }
 
 /**
- * Returns extra steps for context. The "What happened" summary omits successes, such as the acknowledgement of a write
- * that is later lost, so recent replies are added. If the failure needs no fault, the summary is empty, so the
- * protocol's own notes are used instead.
+ * Returns extra walkthrough steps that give context. These are recent successful replies, which the "What happened"
+ * summary omits (such as the acknowledgement of a write that is later lost). If the failure needs no fault, the summary
+ * is empty, so the protocol's own notes are used instead.
  */
 function listContext(
   { place: { sim } }: Candidate,

@@ -1,5 +1,5 @@
-// The development build of the JSX runtime that guards against browser translation. It also passes source locations to
-// React.
+// The development build of the JSX runtime wrapper, which stops browser page translation from breaking React. It also
+// passes source locations to React.
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, type JSXSource, jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime'

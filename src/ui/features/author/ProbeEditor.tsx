@@ -70,7 +70,6 @@ export function ProbeEditor({ question: { probe, probeAfterUs }, onChange }: Pro
   )
 }
 
-/** Inputs for the probe's subject: a key, a guarantee, or a node's field. */
 function Subject({
   probe,
   frame,

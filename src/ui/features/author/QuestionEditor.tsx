@@ -84,8 +84,8 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
 }
 
 /**
- * Warns if the user's fault comes after the question, where the audience cannot see it. This happens when the author
- * writes the question first and injects the fault later.
+ * Warns if the author's fault occurs after the question, because the audience cannot see the fault until they have
+ * answered. This happens when the author writes the question first and injects the fault later.
  */
 function LaterIntervention({ at, change }: { at: StoryMoment; change: Change }) {
   const interventions = useLabPart(({ run }) => run.interventions).filter(({ isDisabled }) => !isDisabled)

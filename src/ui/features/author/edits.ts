@@ -6,8 +6,8 @@ import type { Intervention } from '../../../kit/engineTypes.ts'
 export const EMPTY_STORY: OwnStory = { title: '', steps: [], question: null, learnt: '', notes: '' }
 
 /**
- * The default delay before a probe is evaluated. It leaves time for an election or a cross-continent failover, followed
- * by a write.
+ * The default delay before the question's answer is computed from the run. It leaves time for an election or a
+ * cross-continent failover, followed by a write.
  */
 const PROBE_AFTER_US = 5_000_000
 

@@ -17,7 +17,7 @@ export function Mismatch({ brief }: { readonly brief: ChallengeBrief }) {
     return branch?.document.line === undefined
   })
   const findGraded = async () => {
-    // Pressing the button blurs the active field, which may have applied an edit.
+    // Wait for pending edits: pressing the button blurs the active field, which may submit one.
     await editor.sync()
     return (await lab.priceDesign(editor.store.get().text))?.line
   }

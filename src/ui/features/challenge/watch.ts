@@ -1,5 +1,5 @@
-// "Watch it" opens a grading run in the sandbox. The run gets its own session, so the design's undo history is
-// preserved.
+// Implements the "Watch it" button, which opens a grading run in the sandbox. The run gets its own session, so the
+// design's undo history is preserved.
 
 import { toStoredSession } from '../../../lab/session/storedSession.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
@@ -13,7 +13,7 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   const { watch } = requirement
   if (watch === null) return
   player.pause()
-  // Rewind first, because the design's run is replayed up to the saved playhead when the user returns to the design.
+  // Rewind before saving the session, because returning to the design replays its run up to the saved playhead.
   await lab.seek({ to: 'opening' })
   const design = { link: await linkHere(workspace), kept: toStoredSession(lab.getState()) }
   if (routeOf(location.hash).page === 'lab') await addHistoryEntry(workspace)

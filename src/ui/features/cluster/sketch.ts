@@ -50,7 +50,6 @@ export class Sketch {
     return read.ok ? read.value : EMPTY
   }
 
-  /** The reason why the cluster cannot run, or null. */
   get problem(): LineProblem | null {
     return this.store.get().drafts.at(-1)?.problem ?? null
   }

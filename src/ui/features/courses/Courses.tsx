@@ -14,9 +14,7 @@ import { courseLink, storiesOf } from './course.ts'
 import './courses.css'
 
 interface Props {
-  /** Id of the expanded course, or null. */
   readonly open: string | null
-  /** The titles of all lessons, by id. */
   readonly titles: ReadonlyMap<string, string>
 }
 

@@ -58,7 +58,7 @@ export class Editor {
   })
   private readonly workspace: Pick<Workspace, 'lab' | 'view' | 'player'>
   private queue: Promise<unknown> = Promise.resolve()
-  /** The version of the session that `past` and `future` belong to. */
+  /** The position in the session's edit history for which the undo and redo stacks (`past` and `future`) are valid. */
   private version: unknown
 
   constructor(workspace: Editor['workspace']) {
@@ -175,7 +175,8 @@ export class Editor {
     const { problem, model } = this.store.get()
     if (problem === null && text !== lab.getState().line?.text) {
       player.pause()
-      // Rewind first: the lab replays an edited run up to the playhead, which is slow late in a run.
+      // Rewind first. After an edit the lab replays the run up to the playhead, which is slow if the playhead is far
+      // into the run.
       await lab.seek({ to: 'opening' })
       const renamed = isRename ? pairServers(before!, model!) : {}
       await lab.setLine(text, { title, renamed, grammar: LATEST_GRAMMAR })

@@ -25,7 +25,7 @@ export function parseField(
   const [token, ...rest] = tokenize(type === 'time' ? text : text.replace(/m$/, 'M'))
   if (typeof token === 'object' && rest.length === 0) {
     const { value } = token
-    // A fraction of 1 or more needs a unit, because a bare 1 could mean 1% or 100%.
+    // A bare number is accepted as a fraction only if it is below 1, because 1 could mean 1% or 100%.
     const isBareClear = type === 'count' || type === 'rate' || value === 0 || (type === 'share' && value < 1)
     if (token.type === type || (token.type === 'number' && isBareClear)) return { ok: true, value }
   }

@@ -34,7 +34,7 @@ function listSystems() {
   )
 }
 
-/** `path` is what follows `#/diagnose`. */
+/** The incident diagnosis page. `path` is the part of the URL after `#/diagnose`. */
 export function DiagnosePage({ path }: { readonly path: string }) {
   const { player } = useWorkspace()
   const address = parseIncidentAddress(path, SYSTEMS)

@@ -15,7 +15,7 @@ const MAX_QUOTED_LENGTH = 40
 const quote = (text: string): string =>
   `“${text.slice(0, MAX_QUOTED_LENGTH)}${text.length > MAX_QUOTED_LENGTH ? '…' : ''}”`
 
-/** `path` is what follows `#/diagnose`. */
+/** Parses an incident's URL. `path` is the part after `#/diagnose`. */
 export function parseIncidentAddress(path: string, systems: readonly string[]): Result<IncidentAddress> {
   const [name = '', ...rest] = path.split('?')
   const system = name.replace(/^\/+|\/+$/g, '').toLowerCase() || DEFAULT_SYSTEM

@@ -1,4 +1,4 @@
-// Builds the chart data for one node from the evidence of an incident.
+// Builds a node's charts from the metrics recorded during an incident.
 
 import type {
   Evidence,

@@ -19,7 +19,7 @@ interface Props {
 export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }: Props) {
   const workspace = useWorkspace()
   const [hasFocus, setHasFocus] = useState(false)
-  // Scrolling to the playhead forces a reflow, so a hidden list scrolls only while it has the focus.
+  // Scrolling to the playhead forces a reflow, so when the list is visually hidden, scroll it only if it has focus.
   const current = useLabPart(({ frame }) => (isShown || hasFocus ? frame.row : -1))
   const { lineAt, want } = useFeed()
   if (rows === 0) return null

@@ -109,7 +109,6 @@ export const DiagramTools = memo(function DiagramTools({ model, handle, set }: P
   )
 })
 
-/** Shows the loading progress of a long run, which arrives in parts. */
 function LoadProgress({ model: { columns } }: Pick<Props, 'model'>) {
   if (columns.isWhole || columns.version === 0) return null
   return (

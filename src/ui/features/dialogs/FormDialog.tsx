@@ -1,4 +1,5 @@
-// The dialogs with forms and measurements. Their input widgets are large, so they load on demand.
+// The dialogs that contain forms or measurements. They are loaded on demand, because their input widgets add a lot of
+// code.
 
 import type { OpenDialog } from '../../state/view.ts'
 import { EstimateDialog } from '../build/EstimateDialog.tsx'

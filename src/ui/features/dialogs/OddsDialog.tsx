@@ -147,7 +147,6 @@ function OpenButton({ number, label }: { number: number; label: string }) {
 interface FuturesState {
   readonly futures: readonly Future[]
   readonly isDone: boolean
-  /** The error that stopped the Monte Carlo runs, or null. */
   readonly problem: string | null
 }
 

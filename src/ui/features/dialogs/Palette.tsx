@@ -39,7 +39,6 @@ export function Palette() {
   )
 }
 
-/** A palette for choosing the run to compare with the current run. */
 export function ComparePalette() {
   return (
     <Finder title="Compare with" hint="A branch, a setting, a rule" all={compareActions(useWorkspace())} />
@@ -50,7 +49,7 @@ interface FinderProps {
   readonly title: string
   readonly hint: string
   readonly all: readonly Action[]
-  /** Returns extra actions that exist only for this query. */
+  /** Returns extra actions that are generated from the typed query. */
   readonly more?: (typed: string) => readonly Action[]
   readonly findLesson?: (typed: string) => MainLesson | undefined
 }

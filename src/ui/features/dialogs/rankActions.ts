@@ -26,8 +26,8 @@ export function rankActions(all: readonly Action[], typed: string, lesson?: Main
   const matches = all.filter((action) => hasWords(normalizeForSearch(searchedText(action))))
   const named = matches.filter(({ full }) => hasWords(normalizeForSearch(full)))
   const main = all.filter(({ id }) => id === lesson?.actionId)
-  // A query such as "crash" matches both a command and a glossary term. The command must rank ahead of the term's
-  // lesson.
+  // A query such as "crash" matches both a command and a glossary term. Rank the command ahead of the lesson that
+  // teaches the term.
   const ahead =
     lesson === undefined || lesson.isMisspelled
       ? named

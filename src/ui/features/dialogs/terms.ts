@@ -36,7 +36,7 @@ export function findMainLesson(typed: string): MainLesson | undefined {
   return { actionId: `open.${term.stories[0]}`, isMisspelled: by === 'guess' }
 }
 
-/** The limit keeps glossary entries from crowding out the commands. */
+/** Limits the glossary entries in the command palette, so that they do not crowd out the commands. */
 const MAX_GLOSSARY_ACTIONS = 3
 
 export function glossaryActions(typed: string): readonly Action[] {

@@ -19,7 +19,7 @@ export type SearchState =
   | {
       readonly status: 'running' | 'stopping'
       readonly progress: SearchProgress | null
-      /** The shrunk failure, available while the search is still verifying a safer setting. */
+      /** The minimized failing run, available while the search is still verifying a safer setting. */
       readonly failure: FailureFound | null
     }
   | { readonly status: 'done'; readonly result: SearchResult; readonly isStopped: boolean }
@@ -36,7 +36,7 @@ interface Search {
 }
 
 interface RunningSearch extends Pick<Search, 'cancel' | 'continueInReplay'> {
-  /** Ends the search, unless `continueInReplay` has kept it running. */
+  /** Stops the search, unless `continueInReplay` was called to keep it running. */
   readonly release: () => void
 }
 

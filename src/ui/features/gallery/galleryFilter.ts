@@ -11,7 +11,7 @@ export interface TermMatch {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
   /**
-   * True if the query matched only a search keyword of the term, rather than one of the term's names or the term's main
+   * True if the query matched only one of the glossary term's search keywords, rather than one of its names or its main
    * lesson.
    */
   readonly isRelated: boolean

@@ -74,8 +74,8 @@ function matchContainedNames(words: readonly string[]): readonly Name[] {
 }
 
 /**
- * Returns the closest names by edit distance. Allows one typo in a short query, two in a long one, and none in an
- * abbreviation.
+ * Returns the closest names by edit distance. Allows no typos in a query of up to 4 characters, one typo with 5 to 8,
+ * and two with 9 or more.
  */
 function matchMisspellings(whole: string): readonly Name[] {
   const most = whole.length < 5 ? 0 : whole.length < 9 ? 1 : 2

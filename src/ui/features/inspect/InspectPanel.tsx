@@ -46,7 +46,7 @@ function Columns({ children }: { readonly children: readonly ReactNode[] }) {
 function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly maxHeight: number }> }) {
   const box = useRef<HTMLDivElement>(null)
   const { height } = useBox(box)
-  // On a phone, the tab scrolls as a whole.
+  // On a phone, the whole tab scrolls, so the figure's height is not limited.
   const maxHeight = usePageLayout() === 'phone' ? Number.POSITIVE_INFINITY : height
   return (
     <div ref={box} className="drawer-figure">

@@ -100,7 +100,8 @@ const CUSTOM_STORY_ENDINGS = {
 }
 
 /**
- * Returns the final button for a custom or shared story, which has no next lesson. Returns null for a built-in lesson.
+ * Returns the button shown at the end of a custom or shared story, which has no next lesson. Returns null for a
+ * built-in lesson.
  */
 function findCustomStoryEnding({ isHanded, isOwnStory, run }: LabState) {
   if (isHanded) return run.predict === null ? CUSTOM_STORY_ENDINGS.audience : CUSTOM_STORY_ENDINGS.candidate

@@ -1,5 +1,5 @@
-// Builds the text of the badge below the stage. The text must be consistent with the captions and with what the stage
-// shows.
+// Builds the text of the badge below the stage, which names the run's worst failure. The text must be consistent with
+// the captions and with what the stage shows.
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { pluralize } from '../../../kit/system/words.ts'
@@ -23,8 +23,8 @@ function describeSince(warmUp: RunOutcome | undefined, harm: Harm, now: RunOutco
 }
 
 /**
- * Describes a violated guarantee, or returns null. A violation between two steps may never be visible on the stage, so
- * it is reported only at the last step.
+ * Describes a violated guarantee, or returns null. A violation that occurs between two lesson steps may never be
+ * visible on screen, so it is not reported until the last step.
  */
 function findViolation(state: LabState): string | null {
   const { frame, task } = state

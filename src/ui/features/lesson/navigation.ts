@@ -63,8 +63,8 @@ async function recordExperiment({ lab }: Workspace): Promise<void> {
 }
 
 /**
- * Moves to the next or previous step. Next skips an unanswered question, except for an interview candidate, who could
- * not undo the skip.
+ * Moves to the next or previous step. Moving forward skips an unanswered question, unless the user is an interview
+ * candidate, who could not undo the skip.
  */
 export function moveInLesson(workspace: Workspace, move: LessonMove): void {
   const { lab, view, player } = workspace
@@ -76,7 +76,7 @@ export function moveInLesson(workspace: Workspace, move: LessonMove): void {
     }
     if (move === 'NEXT') await recordExperiment(workspace)
     const effect = findLessonEffect(findLessonPosition(lab.getState(), view.get().summedUp), move)
-    // When playing a set list (a playlist of stories), Back on the first step goes to the previous story.
+    // In a set list (a playlist of stories), pressing Back on the first step goes to the previous story.
     return effect === null ? goToAdjacentStory(-1) : EFFECTS[effect](workspace)
   }
   queueMove(run)

@@ -6,7 +6,6 @@ import type { FeedLine } from '../../../lab/run/frame.ts'
 import { formatSimTime } from '../../base/format.ts'
 import { lineAfterKey, rowsInView } from './eventRows.ts'
 
-/** Row height in pixels, larger on touch screens. */
 const ROW_HEIGHT_PX = matchMedia('(pointer: coarse)').matches ? 44 : 30
 
 export interface EventListProps {

@@ -8,7 +8,6 @@ import { showCausalChain } from '../../actions/why.ts'
 import { fieldName, fieldValue, formatJsonValue } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
-/** The location of a field: a node id and a path into its state. */
 export type FieldLocation = Extract<WhyQuery, { readonly node: string }>
 
 export function FieldTree({ fields, place }: { fields: Json; place: FieldLocation }) {

@@ -103,8 +103,8 @@ function Line({ line }: { readonly line: LedgerLine }) {
 }
 
 /**
- * Describes an incorrect result, e.g. "stale: the correct value was 7, 2 versions newer, for 140 ms, against read your
- * writes".
+ * Describes an incorrect result: the correct value, how stale the result was, and the violated guarantee. For example:
+ * "stale: the correct value was 7, 2 versions newer, for 140 ms, against read your writes".
  */
 function incorrectResultText(broken: NonNullable<LedgerLine['broken']>): string {
   const { word, truth, versions, behindUs, against } = broken

@@ -65,8 +65,8 @@ function Rules() {
 }
 
 /**
- * Links to a lesson that shows what breaks when the rule is disabled. The failure usually needs a carefully constructed
- * sequence of events.
+ * Links to a lesson that shows what breaks when the rule is disabled. Disabling the rule is rarely enough, because the
+ * failure usually needs a carefully constructed sequence of events.
  */
 function RunLink({ rule }: { rule: RuleSwitch }) {
   const { sim, task, isHanded } = useLab()

@@ -66,7 +66,7 @@ interface ChoicesProps {
 function Choices({ ring, choice, change, onChoose }: ChoicesProps) {
   const members = ring.nodes.filter(({ isMember }) => isMember).length
   const set = (more: Partial<PlacingChoice>) => onChoose({ ...choice, ...more })
-  // "Latest change" applies only to the run's own nodes, so clear it when the node count changes.
+  // The "Latest change" option applies only to the run's actual nodes, so clear it when the user picks a node count.
   const setNodes = (nodes: number | null) =>
     set({ nodes, change: choice.change === 'latest' ? null : choice.change })
   return (

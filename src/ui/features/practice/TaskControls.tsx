@@ -52,7 +52,6 @@ function Shortlist({ items, first, more }: ShortlistProps) {
   )
 }
 
-/** Renders a menu for each node that has configurable options. */
 function Options() {
   const workspace = useWorkspace()
   const { isPlaying } = usePlaying(workspace.player)

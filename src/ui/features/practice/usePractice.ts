@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react'
 import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-/** Returns null until the lab's first reply. */
+/** Returns the state of the practice tasks, or null until it has loaded. */
 export function usePractice(): PracticePicture | null {
   const { lab } = useWorkspace()
   const { run, task } = useLab()

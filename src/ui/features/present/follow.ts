@@ -62,7 +62,10 @@ function isNextStep({ run, frame }: LabState, { moment }: Cue): boolean {
   return 'row' in moment ? moment.row === next?.row : moment.us === next?.atUs
 }
 
-/** Plays to the next step and resolves when playback stops. A newer cue interrupts it. */
+/**
+ * Plays to the next step and resolves when playback stops. A newer update from the speaker's window interrupts
+ * playback.
+ */
 function playToNextStep({ player }: Workspace): Promise<void> {
   player.seek({ by: 'beat', step: 1 })
   return new Promise((arrived) => {

@@ -10,7 +10,10 @@ import { cueOf } from './cue.ts'
 import { HELLO_MS, listen, post } from './messages.ts'
 import { move } from './moves.ts'
 
-/** Starts sending cues and listening for navigation commands. Returns a function that stops both. */
+/**
+ * Starts sending state updates (cues) to the audience window and listening for navigation commands. Returns a function
+ * that stops both.
+ */
 export function startSendingCues(workspace: Workspace, talk: string): () => void {
   const { player, view } = workspace
   const send = cueSender(workspace, talk)
@@ -34,7 +37,10 @@ export function startSendingCues(workspace: Workspace, talk: string): () => void
   }
 }
 
-/** Returns a function that sends the current cue. The link is regenerated only when the run changes. */
+/**
+ * Returns a function that sends the current presentation state to the audience window. The link to the run is
+ * regenerated only when the run changes.
+ */
 function cueSender(workspace: Workspace, talk: string): () => void {
   const { lab } = workspace
   let run = { content: '', link: '' }

@@ -19,7 +19,7 @@ export interface Walkthrough {
 const INCOMPLETE = 'The link is incomplete. Copy the whole address, or find the failure again in the sandbox.'
 const NEVER_STOPS = { get: () => false, subscribe: () => () => {} }
 
-/** Returns null while loading, or if there is no link. */
+/** Loads the walkthrough at `link`. Returns null while loading, or if there is no link. */
 export function useWalkthrough(link: string | null, view: Workspace['view']): Result<Walkthrough> | null {
   const page = useWorkspace()
   const [opened, setOpened] = useState<Result<Walkthrough> | null>(null)

@@ -48,7 +48,9 @@ interface Props {
   readonly isDrill: boolean
 }
 
-/** Lines stay listed after a rewind, so that the user can seek forward to their events again. */
+/**
+ * The "What happened" panel. Lines stay listed after a rewind, so that the user can seek forward to their events again.
+ */
 export function WhatHappened(props: Props) {
   const seenUs = useFurthestSeenUs()
   const lines = listLines(props.account)
@@ -179,7 +181,7 @@ function Mechanism({ text }: { readonly text: string }) {
   return <p className="soft sandbox-explanation">{withLabels(text)}</p>
 }
 
-/** The harms that are listed under no action. */
+/** Lists the failures that are not attributed to any action. */
 function OtherHarms({ lines, ...rows }: Rows & { readonly lines: readonly Consequence[] }) {
   if (lines.every(({ row }) => row > rows.seenRow)) return null
   return (
@@ -201,7 +203,8 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
       {lines
         .filter(({ row }) => row <= seenRow)
         .map((line, i, all) => (
-          // The key must not use the text: it counts requests up to the playhead, so it changes when "Why?" seeks.
+          // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
+          // changes when "Why?" moves the playhead.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
             <Line line={line} time={formatTime(line.atUs)} reachedRow={reachedRow} />
             {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}

@@ -7,7 +7,7 @@ import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
 import { listLinks, type StageItem, type StageLink } from '../../base/selectable.ts'
 
-/** A menu entry. If `tool` is set, the Crash or Slow tool runs this entry. */
+/** A menu entry. If `tool` is set, the toolbar's Crash or Slow tool also triggers this entry. */
 export interface Choice {
   readonly title: string
   readonly tool?: 'crash' | 'slow'

@@ -12,7 +12,7 @@ const NO_ACCOUNT: Account = { actions: [] }
 /** The placeholder until the lab's first reply, which can take a while for a long run. */
 export const PENDING_ACCOUNT: Account = { actions: [] }
 
-/** Null until the controls of the open system have arrived. */
+/** Returns the sandbox controls for the current system, or null while they are loading. */
 export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
   const [loaded, setLoaded] = useState<{ system: string; picture: SandboxPicture } | null>(null)

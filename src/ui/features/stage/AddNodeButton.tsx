@@ -1,4 +1,4 @@
-// A button that adds a spare node to the sandbox's ring.
+// A button that adds a spare node to the hash ring in the sandbox.
 
 import { Plus } from 'lucide-react'
 import { changeRun } from '../../actions/playback.ts'

@@ -1,4 +1,4 @@
-// The stage of a single database: its sessions and row versions.
+// The main visualization for a single database: its sessions and row versions.
 
 import { Database } from '../../figures/database/Database.tsx'
 import type { FigureProps } from './figureProps.ts'

@@ -1,5 +1,5 @@
-// The stage for a system under load. Depending on playback speed, connections show either streams or individual
-// requests.
+// The main figure for a system under load. Depending on playback speed, connections show either continuous streams or
+// individual requests.
 
 import { FlowFigure } from '../../figures/flow/FlowFigure.tsx'
 import { isStream } from '../../figures/flow/stream.ts'

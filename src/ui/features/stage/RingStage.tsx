@@ -1,4 +1,5 @@
-// The stage of a sharded store: the ring, which explains placement, and the cards, which show what each node does.
+// The main view of a sharded store: a hash ring that shows where keys are placed, and a card per node that shows what
+// the node is doing.
 
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
@@ -21,7 +22,7 @@ type Pane = (typeof PANES)[number]
 export function RingStage(props: FigureProps) {
   const ring = props.frame.ring!
   const model = useMemo(() => ringModel(ring), [ring])
-  // A static thumbnail has room for only one figure.
+  // A static thumbnail has room only for the ring, not for the node cards.
   return props.handlers === null ? (
     <QuietRing model={model} isSmall />
   ) : (

@@ -1,4 +1,4 @@
-// The stage for the open run in every mode: the figure, with the legend and cluster-wide notes below it.
+// The main view of the open run, used in every mode: the figure, with the legend and cluster-wide notes below it.
 
 import { memo, type ReactNode, type Ref, useMemo } from 'react'
 import type { Frame } from '../../../lab/run/frame.ts'

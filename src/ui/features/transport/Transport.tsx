@@ -99,7 +99,7 @@ interface StepProps {
   readonly children: ReactNode
 }
 
-/** The buttons stay mounted for the whole story, so they keep the focus. */
+/** The buttons stay mounted for the whole story, so that they do not lose keyboard focus. */
 export function StepTransport({ canGoBack = true, canGoOn = true, ...props }: StepProps) {
   return (
     <Transport kind="steps">

@@ -42,7 +42,6 @@ export interface ChartsProps extends ChartsInput {
 
 /** Below this width in pixels, there is no room for titles beside the charts. */
 const MIN_SIDE_TITLES_WIDTH = 560
-/** The minimum row height, in ems. */
 const MIN_ROW_EMS = 1.25
 
 export function Charts(props: ChartsProps) {

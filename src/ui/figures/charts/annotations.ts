@@ -78,7 +78,6 @@ export function placeAnnotations(
   }
 }
 
-/** Assigns each span a row, so that spans that overlap in time are stacked. */
 function rowsOf(spans: RunInfo['faultSpans']): readonly number[] {
   const until: number[] = []
   return spans.map(({ fromUs, untilUs }) => {

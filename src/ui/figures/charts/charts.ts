@@ -46,7 +46,7 @@ export interface ChartsMoment {
   readonly ticks: readonly (Tick & { readonly x: number; readonly labelDx: number })[]
 }
 
-/** The gap in pixels between the needle and the value labels to its right. */
+/** The gap in pixels between the playhead line and the value labels to its right. */
 export const VALUE_GAP_PX = 12
 export const GUTTER = 88
 const ANNOTATIONS_HEIGHT = 18
@@ -54,7 +54,10 @@ const ANNOTATIONS_HEIGHT = 18
 /** The position of chart titles. With 'none', the chart is drawn as a scrub bar. */
 export type Titles = 'beside' | 'above' | 'none'
 
-/** The row height in scrub bar mode, as a fraction of the normal height. Three value labels must still fit. */
+/**
+ * The row height when the chart is drawn as a scrub bar, as a fraction of the normal height. Three value labels must
+ * still fit.
+ */
 const BAR_HEIGHT_RATIO = 0.62
 const MIN_BAR = 1.25
 

@@ -1,5 +1,5 @@
-// Pure layout of chart rows and their line paths. It does not depend on the playhead, so playback only moves the
-// needle.
+// Pure layout of chart rows and their line paths. The layout does not depend on the playhead, so playback only moves
+// the playhead line.
 
 import { line as lineShape } from 'd3-shape'
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
@@ -55,7 +55,7 @@ export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: Row
     const pxPerUnit = most === 0 ? 0 : (baseY - from - MARGIN) / most
     const draw = (line: TimeLine, everyUs: number) =>
       linePath(line.values, everyUs * pxPerUs, baseY, line.style === 'down' ? -pxPerUnit : pxPerUnit)
-    // Draw only the compared run's main lines.
+    // For the comparison run, omit the secondary (`plain`) lines.
     const main = (other?.lines ?? []).filter(({ style }) => style !== 'plain')
     const others = main.map((line) => ({
       key: `other ${line.id}`,

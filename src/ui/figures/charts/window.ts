@@ -9,7 +9,7 @@ export interface TimeWindow {
 }
 
 const NEEDLE_AT = 0.71
-/** Round multipliers for the window length. */
+/** The window length is rounded up to one of these values times a power of ten. */
 const NICE = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10]
 /** Windows at least this long are labeled in seconds. */
 const LONG_US = 10_000_000

@@ -93,7 +93,7 @@ export function Diagram(props: DiagramProps) {
   const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
   const lit = useMemo(() => (pointed === null ? null : highlightOf(model, pointed)), [model, pointed])
-  // The minimum height needed to show all lanes. A shorter drawer scrolls.
+  // The minimum height needed to show all lanes. If the containing panel is shorter, it scrolls.
   const minHeight = useMemo(
     () =>
       Math.floor(

@@ -62,8 +62,8 @@ export interface Aggregates {
 }
 
 /**
- * Columns that are `columnPx` pixels wide. They are aligned to the run rather than the viewport, so that their
- * boundaries stay fixed when panning.
+ * Divides the diagram into columns that are `columnPx` pixels wide. The columns are aligned to the run rather than the
+ * viewport, so that their boundaries stay fixed when panning.
  */
 export interface Columns {
   readonly columnPx: number
@@ -89,7 +89,8 @@ export function columnsOf(scale: Scale, columnPx: number, placeFrom: (row: numbe
 const lastCounted = new WeakMap<Model, Counter>()
 
 /**
- * `slantPx` is the horizontal offset from send to arrival. If it is below `uprightPx`, messages are drawn vertically.
+ * Aggregates messages by pixel column. `slantPx` is the horizontal distance from a message's send to its arrival. If it
+ * is below `uprightPx`, messages are drawn vertically.
  */
 export function aggregate(
   model: Model,

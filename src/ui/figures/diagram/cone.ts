@@ -12,8 +12,8 @@ export interface Cone {
   /** For each lane, the first row that happened after the event, or NEVER if none. */
   readonly future: Int32Array
   /**
-   * For each lane, the message sent at the lane's `past` row and the message received at the lane's `future` row, or -1
-   * if none.
+   * For each lane, the id of the message that connects it to the event's causal past (sent at row `past`) and to its
+   * causal future (received at row `future`), or -1 if there is none.
    */
   readonly carriers: { readonly past: Int32Array; readonly future: Int32Array }
 }
@@ -79,7 +79,7 @@ function arrivalAt({ rows, messages }: RunColumns, row: number): number {
   return id >= 0 && messages.fate[id] === DELIVERED && messages.endRow[id] === row ? id : -1
 }
 
-/** Returns the earliest boundary row over all lanes. Events at or before that row cannot extend the cone. */
+/** Returns the earliest boundary row over all lanes. Events at or before that row cannot extend the causal cone. */
 function minBoundaryOf(border: Int32Array): number {
   let least = NEVER
   for (const row of border) least = Math.min(least, row)

@@ -84,7 +84,6 @@ function drawDots(pen: Pen, look: CanvasTheme, dots: readonly Dot[]): void {
       drawText(pen, look, `×${count}`, x, y - 12, { colour: look.ink3, isData: true, align: 'center' })
 }
 
-/** Marks each intervention with a small hatched square. */
 function drawInterventions(pen: Pen, look: CanvasTheme, interventions: readonly InterventionMark[]): void {
   for (const { x, y } of interventions) {
     if (y === null) continue
@@ -100,7 +99,7 @@ function drawInterventions(pen: Pen, look: CanvasTheme, interventions: readonly 
   }
 }
 
-/** Draws a dashed line from each violation marker on the rail down to the axis, on top of the lanes and messages. */
+/** Draws a dashed line from each violation marker down to the axis, on top of the lanes and messages. */
 function drawViolations(pen: Pen, { rail, layout }: DiagramGeometry, look: CanvasTheme): void {
   pen.beginPath()
   for (const { x, kind } of rail) {
@@ -160,7 +159,7 @@ function drawRailMark(pen: Pen, look: CanvasTheme, { x, kind, hue }: RailMark, y
   }
 }
 
-/** Draws a flag on the rail: hatched where a fault began, and hollow where it was healed. */
+/** Draws a flag above the lanes: hatched where a fault began, and hollow where it was healed. */
 function flag(pen: Pen, look: CanvasTheme, x: number, y: number, isHatched: boolean): void {
   pen.fillStyle = look.paper
   pen.fillRect(x, y - 7, 9, 7)

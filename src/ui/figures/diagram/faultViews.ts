@@ -14,7 +14,10 @@ export interface FaultView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** A wall between two lanes, a band, or a gap in a lane. Gaps are drawn as part of the lane. */
+  /**
+   * How the fault is drawn: as a wall between two lanes, a horizontal band, or a gap in a node's lane. Gaps are drawn
+   * as part of the lane.
+   */
   readonly shape: 'wall' | 'band' | 'gap'
   /**
    * For a one-way partition, points toward the side whose messages are blocked: -1 is up and 1 is down. Otherwise 0.
@@ -30,7 +33,7 @@ export interface FaultView {
 
 /** Bands above the lanes use at most this many rows. */
 const MAX_FAULT_ROWS = 3
-/** The vertical offset in pixels between simultaneous walls in the same lane gap. */
+/** The vertical spacing in pixels between simultaneous partition lines drawn between the same two lanes. */
 const WALL_SPACING_PX = 10
 
 interface Placed {

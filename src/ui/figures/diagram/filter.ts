@@ -15,7 +15,6 @@ export const HIDDEN = 0
 export const LOCAL = 1
 export const NOTABLE = 2
 
-/** Returns the ids of the messages that pass the filter, in send order. */
 export function shownMessages(columns: RunColumns, filter: Filter): Int32Array {
   const shown = new Int32Array(columns.messageCount)
   let count = 0

@@ -43,7 +43,7 @@ export interface DiagramGeometry {
   readonly clocks: readonly ClockView[]
   readonly interventions: readonly InterventionMark[]
   readonly rail: readonly RailMark[]
-  /** The x of the run's start. `endX` is the x at which the known part of the run ends. */
+  /** The x coordinates of the start of the run (`startX`) and of the end of its known part (`endX`). */
   readonly startX: number
   readonly endX: number
 }

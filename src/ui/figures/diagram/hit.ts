@@ -53,7 +53,7 @@ function railHit({ rail, layout }: DiagramGeometry, point: Point): Hit | null {
   return best
 }
 
-/** Returns the event that is horizontally closest to `point`, on the lane nearest to `point`. */
+/** Picks the lane nearest to `point`, then the horizontally closest event on that lane. */
 function eventHit({ columns }: Model, { scale, layout }: DiagramGeometry, point: Point): Hit | null {
   const lane = laneAt(layout, point.y)
   if (lane === null || columns.rowCount === 0) return null
@@ -92,7 +92,6 @@ function messageHit({ columns }: Model, { messages }: DiagramGeometry, point: Po
   return best
 }
 
-/** Returns the point on the segment that is closest to `point`. */
 function nearest(point: Point, x1: number, y1: number, x2: number, y2: number): Point {
   const [dx, dy] = [x2 - x1, y2 - y1]
   const length = dx * dx + dy * dy

@@ -91,7 +91,6 @@ function axisHeight(sizes: FigureSizes): number {
   return sizes.small * 2.4
 }
 
-/** Returns the lane whose line is nearest to `y`. */
 export function laneAt({ lanes }: Layout, y: number): LaneRow | null {
   let best: LaneRow | null = null
   for (const row of lanes) if (best === null || Math.abs(row.y - y) < Math.abs(best.y - y)) best = row

@@ -82,7 +82,6 @@ function emptyLines(room: number) {
   }
 }
 
-/** Clips a line to the viewport. Returns null if it is entirely outside. */
 function clipLine(way: MessageLine, width: number): MessageLine | null {
   const { x1, y1, x2, y2 } = way
   if (x2 < 0 || x1 > width) return null

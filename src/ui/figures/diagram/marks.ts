@@ -56,8 +56,8 @@ export function railMarks({ landmarksOf }: Model, scale: Scale): readonly RailMa
 }
 
 /**
- * Returns marks at least MIN_MARK_SPACING_PX apart. Uses binary search, because hundreds may be skipped between two
- * marks.
+ * Returns marks at least MIN_MARK_SPACING_PX apart. Uses binary search, because hundreds of landmarks may lie between
+ * two marks.
  */
 function spacedMarksOf(landmarks: readonly Landmark[], scale: Scale): readonly RailMark[] {
   const firstFrom = (x: number) =>

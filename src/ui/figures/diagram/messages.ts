@@ -12,7 +12,10 @@ import type { Scale } from './scale.ts'
 const MAX_LINES = 1_600
 /** A message that spans fewer horizontal pixels than this is drawn vertically. */
 const UPRIGHT_PX = 2
-/** The maximum number of ribbons. This limit determines the minimum width of a ribbon. */
+/**
+ * The maximum number of ribbons (bands that each represent many messages). This limit determines a ribbon's minimum
+ * width.
+ */
 const MAX_RIBBONS = 2_400
 /** The number of messages sampled to estimate the typical slant. */
 const SAMPLES = 64
@@ -33,7 +36,7 @@ export function messagesOf(model: Model, scale: Scale, layout: Layout, mostLines
   const [firstRow, endRow] = [scale.rowFrom(0), scale.rowFrom(scale.width + 0.001)]
   const placeFrom = (row: number) => firstSentFrom(model, row)
   const [from, to] = [placeFrom(firstRow), endRow >= columns.rowCount ? shown.length : placeFrom(endRow)]
-  // If the viewport starts after the known part of the run, no message is known to be in flight.
+  // If the viewport starts past the loaded part of the run, no messages are known to be in flight.
   const isBehind = scale.xAt(columns.rowCount - 1, columns.knownUs) < 0
   const before = isBehind ? [] : crossing.places(firstRow, from)
   const count = before.length + to - from

@@ -18,7 +18,7 @@ export function zoomSpan(span: Span, factor: number, at: number, whole: Span, mo
   return clampSpan({ from: fixed - length * at, to: fixed + length * (1 - at) }, whole)
 }
 
-/** Pans so that `place` is at fraction `at` of the width. */
+/** Pans so that the axis position `place` appears at fraction `at` of the viewport's width. */
 export function alignSpan(span: Span, place: number, at: number, whole: Span): Span {
   const length = lengthOf(span)
   return clampSpan({ from: place - length * at, to: place + length * (1 - at) }, whole)

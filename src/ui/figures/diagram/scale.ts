@@ -1,5 +1,5 @@
-// The diagram's horizontal scale, mapping events and times to pixels and back. Units are microseconds in time mode and
-// slots in event mode. Pixels count from the plot's left edge.
+// The diagram's horizontal scale, mapping events and times to pixels and back. The unit is one microsecond in time
+// mode, and one event column (slot) in event mode. Pixels count from the plot's left edge.
 
 import { scaleLinear } from 'd3-scale'
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'

@@ -41,7 +41,6 @@ export class SvgPen implements Pen {
     return this.parts.join('\n')
   }
 
-  /** Wraps whatever `inside` draws in the `open` and `close` markup. */
   wrap(open: string, close: string, inside: () => void): void {
     const first = this.parts.length
     inside()

@@ -47,7 +47,7 @@ export function ReasonCallouts({ nodes, layout, faults, viewport, room }: Props)
   )
 }
 
-/** Half the width of the thickest stream, or of a rate label. */
+/** The clearance around a wire: half the width of the thickest wire or of a rate label. */
 const WIRE_PX = 12
 
 function placeReasons({ nodes, layout, faults, viewport: { x, y, zoom }, room }: Props) {

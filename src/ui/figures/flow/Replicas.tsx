@@ -82,7 +82,10 @@ export function Replicas({ component, children }: Props & { readonly children: R
   )
 }
 
-/** A burst can fill the queue before the average load shows it. */
+/**
+ * Checks the queue length as well as the overload flag, because a burst can fill the queue before the average load
+ * rises.
+ */
 function hasBacklog({ isOverloaded, waiting }: BoxPicture): boolean {
   return isOverloaded === true || (!!waiting?.of && waiting.count >= waiting.of / 2)
 }

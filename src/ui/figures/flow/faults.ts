@@ -34,7 +34,7 @@ export interface FaultMark {
   readonly cut: LinkPicture['cut']
   readonly at: Point
   readonly angle: number
-  /** Extra wires to draw. Empty if the mark lies on an existing line. */
+  /** Extra connecting lines to draw for the fault marker. Empty if the marker lies on an existing line. */
   readonly wires: readonly (readonly Point[])[]
   /** The label's box, or null if there are too many faults to label them all. */
   readonly label: Box | null
@@ -49,7 +49,7 @@ const WIRE_PITCH_PX = 15
 const RING_BEND_PX = 44
 const REPLICA_RADIUS_PX = 24
 
-/** `area` is the visible part of the figure. */
+/** Returns the markers for network faults. Their labels are placed within `area`, the visible part of the figure. */
 export function markFaults(
   layout: Layout,
   links: readonly LinkPicture[],

@@ -23,7 +23,7 @@ export interface FlowComponent {
 export interface FlowCall {
   readonly from: string
   readonly to: string
-  /** With `scaling`, the caller is an autoscaler that starts and stops the callee's servers. */
+  /** If the role is 'scaling', the caller is an autoscaler that starts and stops the callee's servers. */
   readonly role: 'call' | 'fallback' | 'scaling'
 }
 
@@ -80,7 +80,7 @@ export function listRegions({ servers, shards }: FlowComponent): (string | null)
   return [...new Set(members.map(({ region }) => region))]
 }
 
-/** Returns the component's region, or null if it is in no region or in several. */
+/** Returns null if the component is in no region or in several. */
 export function findRegion(component: FlowComponent): string | null {
   const regions = listRegions(component)
   return regions.length === 1 ? regions[0]! : null

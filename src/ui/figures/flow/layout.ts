@@ -90,7 +90,7 @@ function rank(
   const regions = components.map(findRegion)
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: regions.some(Boolean) })
   graph.setGraph({ rankdir: 'LR', nodesep: 22, edgesep: isVertical ? 50 : 26 })
-  // Graphlib uses ids as object keys, so they are prefixed to avoid collisions.
+  // Graphlib uses ids as object keys, so prefix component and region names to avoid collisions.
   const nodes = components.map(({ name }, i) => {
     const { size, body } = shapes[i]!
     const { y } = centre(body)

@@ -132,7 +132,7 @@ function spreadPorts(strands: readonly Strand[]): void {
   }
 }
 
-/** Returns a strand's entry and exit point in each column. */
+/** Returns the points at which a left-to-right route enters and leaves each column. */
 function trace(
   { columns: [first, last], boxes: [start, end], heights }: Strand,
   columns: readonly Column[],

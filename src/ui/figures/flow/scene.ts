@@ -38,7 +38,7 @@ export interface Scene extends Views, Style {
 }
 
 export const SceneContext = createContext<Scene | null>(null)
-/** How far the streams have moved, in pixels. */
+/** How far the traffic animation has advanced along the connections, in pixels. */
 export const MotionContext = createContext(0)
 
 export function useScene(): Scene {

@@ -7,7 +7,7 @@ import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
 
 export interface Style {
-  /** If true, calls point down instead of to the right. */
+  /** If true, the diagram is laid out top to bottom instead of left to right. */
   readonly isVertical: boolean
   /** If true, small groups show each server with its own metrics, and components show two lines of metrics. */
   readonly isExpanded: boolean

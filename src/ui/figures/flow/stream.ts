@@ -1,5 +1,5 @@
-// Decides when a wire is drawn as a stream, and computes the stream's stripes. Both calculations are pure functions of
-// playback speed and request rate.
+// Decides when a connection's traffic is drawn as a continuous stream, and computes the stream's stripes. Both
+// calculations are pure functions of playback speed and request rate.
 
 import type { WirePicture } from '../../../kit/pictures/flowPicture.ts'
 
@@ -42,7 +42,6 @@ interface Stripe {
 export interface Stripes {
   readonly width: number
   readonly first: Stripe
-  /** The stripe for retries. */
   readonly again: Stripe
   /** Failing requests, whether first attempts or retries. Drawn dashed. */
   readonly failing: Stripe

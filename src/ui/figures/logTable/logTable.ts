@@ -102,7 +102,6 @@ export function legendMarksOf(table: TablePicture): readonly (keyof typeof LEGEN
   return (Object.keys(LEGEND_LABELS) as (keyof typeof LEGEND_LABELS)[]).filter((key) => has[key])
 }
 
-/** Returns a mark's legend text, which the table may override. */
 export function legendText({ key }: TablePicture, mark: keyof typeof LEGEND_LABELS): string {
   const own: Partial<Record<keyof typeof LEGEND_LABELS, string | undefined>> = key ?? {}
   return own[mark] ?? LEGEND_LABELS[mark]

@@ -33,8 +33,8 @@ interface QuietRingProps {
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  // This text normally states the placement rule, but a lookup's steps replace it while the lookup runs. So if the ring
-  // is drawn, the rule's second line goes in the notes below the ring, where it stays visible.
+  // This text shows the placement rule, or a lookup's steps while the lookup runs. When the ring is drawn, the rule's
+  // second line is shown in the notes below it instead, so that a lookup does not hide it.
   const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">

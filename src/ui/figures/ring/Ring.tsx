@@ -16,7 +16,6 @@ import { countOf, sentenceOf } from './ringItems.ts'
 import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
 
-/** The props shared by all placement figures. */
 export interface PlacementProps {
   readonly model: RingModel
   readonly selected: string | null
@@ -32,7 +31,6 @@ export interface PlacementProps {
 
 export interface RingProps extends PlacementProps {
   readonly measure: Measure
-  /** Content shown in the center of the ring. */
   readonly children?: ReactNode
 }
 

@@ -74,7 +74,6 @@ function KeyName({ entry, picture, radius, labelPx }: Props & { readonly entry: 
 
 const SAMPLES = { copy: 4, down: 4, absent: 3.5, unavailable: 6 }
 
-/** A sample mark for the legend. */
 export function KeySample({ mark }: { readonly mark: keyof typeof SAMPLES | 'lost' }) {
   const center = { x: 0, y: 0 }
   return (

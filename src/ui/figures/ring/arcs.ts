@@ -18,7 +18,6 @@ export interface MovedArc extends Stretch {
   readonly now: number
 }
 
-/** Returns the index of the arc that contains position `at`. */
 export function arcAt({ until }: ArcsPicture, at: number): number {
   const arc = firstWhere(until.length, (index) => until[index]! >= at)
   return arc === until.length ? 0 : arc
@@ -41,7 +40,6 @@ export function eachArc(
   if (from < CIRCLE) visit(from, CIRCLE, owner[0]!)
 }
 
-/** Returns the fraction of the ring that each node owns. */
 export function sharesOf(arcs: ArcsPicture, nodes: number): readonly number[] {
   const shares = new Array<number>(nodes).fill(0)
   eachArc(arcs, (from, until, owner) => {

@@ -72,7 +72,6 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
   }
 }
 
-// Draws the path from a key to its replicas.
 
 function drawReplicaPath(
   pen: Pen,

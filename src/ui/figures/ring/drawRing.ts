@@ -59,7 +59,7 @@ function drawBand(
   if (geometry.pieces !== null) drawPieces(pen, geometry, geometry.pieces, look)
 }
 
-/** Draws an empty band, for schemes that do not use a ring. */
+/** The band is left empty for placement schemes that do not use a ring. */
 function drawEmptyBand(pen: Pen, geometry: RingGeometry, look: CanvasTheme): void {
   pen.strokeStyle = look.line
   pen.lineWidth = 1

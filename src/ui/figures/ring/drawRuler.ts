@@ -137,7 +137,7 @@ function drawKey(
   const { owners, ownersBefore } = picture.keys[key]!
   const { isMoved, isAwaited } = states[key]!
   const progress = progressOf(picture, isMoved, key, atUs)
-  // In the strip sorted by key, the cells already show ownership, so only moved keys are drawn.
+  // In the row that sorts keys by name, the cells already show each key's owner, so draw only the keys that moved.
   if (strip.id === 'key' && !isMoved) return
   const to = rowY(geometry, strip, owners[0]!)
   const from = isMoved ? rowY(geometry, strip, ownersBefore[0]!) : to

@@ -88,8 +88,8 @@ function describeRewritten({ keys }: RingPicture): KeyNote[] {
 }
 
 /**
- * Describes the copies that are still pending. With replication, this text counts replicas, unlike the headline number,
- * which counts the keys whose primary changes.
+ * Describes the copies that are still pending. With replication, this text counts replicas, whereas the main figure
+ * counts the keys whose primary changes.
  */
 function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
   const copies = moving.flatMap((key) => listTargets(picture, key)).length

@@ -52,7 +52,7 @@ export interface KeyMarks {
   readonly most: number
 }
 
-/** The length of ring circumference, in pixels, that each key needs in order to be drawn individually. */
+/** Keys are drawn individually only if each gets this many pixels of the ring's circumference. */
 const KEY_PX = 4
 const PILE_PX = 3
 

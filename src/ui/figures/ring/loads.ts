@@ -34,7 +34,7 @@ export interface LoadsGeometry {
   /** The column of node names, or null if the rows are too short for text. */
   readonly names: { readonly width: number } | null
   readonly columns: readonly LoadColumn[]
-  /** The height of one measure's panel. */
+  /** The height of the panel for one load metric. */
   readonly panelH: number
   readonly headPx: number
   readonly footPx: number

@@ -5,7 +5,6 @@ import type { Measure } from '../../state/view.ts'
 import { arcAt, type MovedArc, movedArcs, sharesOf, tokensOf } from './arcs.ts'
 
 interface KeyState {
-  /** True if the key's primary owner changed. */
   readonly isMoved: boolean
   /** True if one of the key's owners has not received the key yet. */
   readonly isAwaited: boolean
@@ -18,7 +17,10 @@ interface Totals {
   /** The number of key copies that the latest placement change requires, and the number made so far. */
   readonly copies: number
   readonly made: number
-  /** `copies` and `made` in bytes, or null if the system transfers no data. */
+  /**
+   * The total size of the required copies (`all`) and of those made so far (`made`). Null if the system transfers no
+   * data.
+   */
   readonly bytes: { readonly all: number; readonly made: number } | null
 }
 

@@ -21,7 +21,6 @@ export function onCircle(centre: Point, radius: number, angle: number): Point {
   return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
 }
 
-/** Returns the shortest distance around the ring between two positions. */
 export function ringDistance(a: number, b: number): number {
   const way = Math.abs(a - b)
   return Math.min(way, CIRCLE - way)

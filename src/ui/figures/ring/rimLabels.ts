@@ -11,7 +11,7 @@ import type { RimMark, RingGeometry } from './ringGeometry.ts'
 export interface RimLabel {
   readonly now: number
   readonly was: number
-  /** The text anchor, at the end of the label nearest the ring and vertically centered. */
+  /** The text anchor: the vertical center of the label's edge that faces the ring. */
   readonly at: Point
   readonly isLeft: boolean
 }

@@ -69,7 +69,7 @@ export interface RingGeometry {
   readonly pieces: PixelBins | null
   readonly rim: readonly RimMark[] | null
   /**
-   * For each hue, starting with the neutral one, the fraction of each bin that changed owner. Null if arcs are drawn
+   * For each hue (neutral first), the fraction of each pixel bin of the ring that changed owner. Null if arcs are drawn
    * individually.
    */
   readonly rimPieces: readonly Float32Array[] | null

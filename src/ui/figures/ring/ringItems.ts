@@ -5,7 +5,10 @@ import { CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import { percent } from './numbers.ts'
 
-/** `index` refers to `picture.nodes`, to the arcs in ring order, or to `picture.keys`. */
+/**
+ * `index` is a position in `picture.nodes` for a node, in the arcs in ring order for a token, and in `picture.keys` for
+ * a key.
+ */
 export type RingItem =
   | { readonly kind: 'node'; readonly index: number }
   | { readonly kind: 'token'; readonly index: number }

@@ -9,7 +9,8 @@ import { addCoverage } from './bins.ts'
 import type { RingModel } from './model.ts'
 
 /**
- * A range that a node owns, in pixels. `share` is the owned fraction if arcs are narrower than a pixel, otherwise 1.
+ * A range that a node owns, in pixels. If ranges are narrower than a pixel, `share` is the fraction of the segment that
+ * the node owns. Otherwise it is 1.
  */
 interface Segment {
   readonly node: number
@@ -70,7 +71,6 @@ export function rulerGeometry(model: RingModel, size: Size, labelPx: number): Ru
   }
 }
 
-/** Returns the vertical center of a node's row in a strip. */
 export function rowY({ rowH }: RulerGeometry, strip: Strip, node: number): number {
   return strip.y + (node + 0.5) * rowH
 }
@@ -109,7 +109,7 @@ function binnedSegments(
   )
 }
 
-// Builds the strip that orders keys by name.
+// Lays out the row of the ruler in which keys are sorted by name.
 
 function keyStrip({ picture }: RingModel, width: number, y: number): Strip {
   const { keys } = picture

@@ -11,7 +11,7 @@ export interface StopTag {
   readonly tag: Point
 }
 
-/** `stops` must be in clockwise order from the key. */
+/** Positions the tags for a key's replicas. `stops` must be in clockwise order from the key. */
 export function stopTags(
   stops: readonly { readonly node: number; readonly at: number }[],
   { centre, radii }: RingGeometry,

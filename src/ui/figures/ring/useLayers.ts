@@ -12,7 +12,7 @@ interface Layers {
   readonly over: (pen: CanvasRenderingContext2D) => void
   /** The dependencies of both layers. A change in any of them triggers a redraw. */
   readonly drawn: readonly unknown[]
-  /** The index of the highlighted key, an extra dependency of the overlay. */
+  /** The index of the highlighted key. A change in it redraws the overlay. */
   readonly lit: number | null
   readonly onMoment: (listener: () => void) => () => void
   /** True while keys are in transit, so that the overlay redraws as time passes. */

@@ -15,7 +15,6 @@ export interface ArrowView {
   readonly key: string
   readonly number: number
   readonly path: string
-  /** The position and angle of the arrowhead. */
   readonly tip: Point & { readonly angle: number }
   /** The midpoint of the horizontal segment, where the label or number goes. */
   readonly at: Point

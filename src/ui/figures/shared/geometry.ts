@@ -30,7 +30,6 @@ export function distance(a: Point, b: Point): number {
   return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
 }
 
-/** Interpolates linearly from `a` (when `share` is 0) to `b` (when `share` is 1). */
 export function lerpPoint(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }
@@ -70,7 +69,6 @@ export function boxAt(middle: Point, w: number, h: number): Box {
   return { x: middle.x - w / 2, y: middle.y - h / 2, w, h }
 }
 
-/** Moves a box by the shortest distance that puts it inside `frame`. */
 export function clampInto({ x, y, w, h }: Box, frame: Box): Box {
   return {
     x: Math.max(frame.x + 1, Math.min(x, frame.x + frame.w - w - 1)),
@@ -90,7 +88,6 @@ export function overlap(a: Box, b: Box): number {
   return w > 0 && h > 0 ? w * h : 0
 }
 
-/** Returns the area of `box` that lies outside `frame`. */
 export function areaOutside(box: Box, frame: Box): number {
   return box.w * box.h - overlap(box, frame)
 }

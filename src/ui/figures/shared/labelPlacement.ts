@@ -12,7 +12,7 @@ import {
   type Segment,
 } from './geometry.ts'
 
-/** A cost of at least this means that the label would cover something. */
+/** A label position that costs at least this much would overlap something. */
 export const OVERLAP_COST = 1000
 
 export interface LabelSpace {

@@ -65,7 +65,7 @@ export function CompactPart({ part }: { readonly part: NodePart }) {
   return <Queue {...line} items={items} total={part.total} title={items.length === 0 ? part.title : ''} />
 }
 
-/** Counts the entries hidden between a pinned first entry and the visible tail of the log. */
+/** Counts the log entries that are hidden between the first displayed entry and the displayed tail of the log. */
 function countHidden([first, second]: LogPart['entries']): number {
   return first && second ? second.index - first.index - 1 : 0
 }

@@ -108,7 +108,7 @@ interface CardProps {
   readonly handlers: ThingProps | undefined
 }
 
-/** The selected card expands over its neighbors. */
+/** A node's card. When selected, it expands and may cover its neighbors. */
 function Card({ node, plan, isSelected, handlers }: CardProps) {
   const legend = use(LegendContext)
   const density = isSelected ? 'full' : plan.density

@@ -38,7 +38,7 @@ const COST = {
   moved: 1.5,
 }
 const MAX_PASSES = 3
-/** Larger clusters are not optimized, only ordered by partition and region. */
+/** The largest cluster whose layout is optimized. In larger clusters, nodes are only sorted by partition and region. */
 const MAX_OPTIMIZED_NODES = 12
 /** With more communicating pairs than this, crossings are unavoidable and are not counted. */
 const MAX_UNCROSSED_PAIRS = 12
@@ -60,7 +60,10 @@ export function arrangeNodes(problem: LayoutProblem): Arrangement {
   return least(results, ({ cost }) => cost)!.arrangement
 }
 
-/** Moves as few nodes as possible, so that the walls of the given partitions fit between them. */
+/**
+ * Rearranges the nodes so that each network partition can be drawn as a wall between its two sides. Moves as few nodes
+ * as possible.
+ */
 export function rearrangeNodes(before: Arrangement, problem: LayoutProblem): Arrangement {
   const grouped = fillRing(before, groupedOrder(problem))
   if (problem.kinds.length > MAX_OPTIMIZED_NODES) return grouped

@@ -31,7 +31,7 @@ export function contentWidth(density: Density): number {
   return CARD_WIDTH[density] - PADDING_X
 }
 
-/** A client without parts is drawn as a figure with a caption instead of a card. */
+/** A client with no `parts` to display is drawn as an icon with a caption instead of a card. */
 export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
   return glyph === 'client' && parts.length === 0
 }
@@ -45,7 +45,8 @@ export function describeTags({ status, badges, parts = [] }: NodePicture) {
   const shown = entries.slice(0, MAX_DISCARDED).map(({ text }) => text)
   const faults = (status === 'paused' ? ['paused', ...badges] : badges).join(', ')
   const values = [...shown, ...(entries.length > shown.length ? ['…'] : [])].join(' ')
-  // Next to a fault tag there is no room for the discarded values, so show only "entries".
+  // If the card also shows a fault tag, there is no room to list the discarded values, so show the word "entries"
+  // instead.
   return { faults, discarded: faults !== '' && entries.length > 0 ? 'entries' : values }
 }
 

@@ -6,12 +6,12 @@ import type { Box, Size } from '../shared/geometry.ts'
 
 export interface Shape {
   readonly axis: 'rows' | 'columns'
-  /** How many cards each line holds. */
+  /** The number of cards in each row or column. */
   readonly counts: readonly number[]
 }
 
 export interface Arrangement extends Shape {
-  /** Node indices, line by line. */
+  /** Node indices, row by row or column by column, depending on `axis`. */
   readonly order: readonly number[]
 }
 
@@ -100,7 +100,10 @@ function spread(lengths: readonly number[], room: number, isInset: boolean): num
   })
 }
 
-/** Lists the candidate shapes for this many cards. For large clusters, it lists only shapes that form a closed ring. */
+/**
+ * Lists the candidate grid layouts for this many cards. For large clusters, it lists only layouts that form a closed
+ * ring.
+ */
 export function listShapes(cards: number): Shape[] {
   const lists: number[][] = cards <= 4 ? [[cards]] : []
   const inner =

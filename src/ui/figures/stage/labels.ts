@@ -47,12 +47,12 @@ const NEAR = [
   [-1.2, 0],
   [1.2, 0],
 ] as const
-/** Offsets that clear a short vertical arrow and its reply. */
+/** Label offsets that are far enough to the side to avoid a short vertical arrow and its reply. */
 const BESIDE = [-1.6, 1.6].map((x) => [x, 0] as const)
 const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
   [0, -1, 1].map((x) => [x, y] as const),
 )
-/** Offsets for a second label in a narrow gap between two cards. */
+/** Last-resort offsets, for when two labels compete for a narrow gap between cards. */
 const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
 const MAX_SHORT_TIE_PX = 26
 /** The cost of placing a label far from its anchor. For comparison, covering another route costs 1. */

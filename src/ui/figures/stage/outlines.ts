@@ -57,7 +57,6 @@ function project(boxes: readonly Box[], { x: dx, y: dy }: Point) {
   return { min, max }
 }
 
-/** Returns the part of a line that lies inside a box. */
 function clip({ from, to }: Segment, box: Box): Segment {
   const range = (axis: 'x' | 'y', length: number) => {
     const delta = to[axis] - from[axis]
@@ -103,8 +102,8 @@ export function segmentsOf(points: readonly Point[]): Segment[] {
 }
 
 /**
- * Returns the path of a partition's wall. It is a straight line across the stage if possible. Otherwise it is an
- * outline around one side or, as a last resort, a separate outline around each card of the smaller side.
+ * Returns the path of the line that marks a network partition. It runs straight across the stage if possible. Otherwise
+ * it is an outline around one side or, as a last resort, a separate outline around each card of the smaller side.
  */
 export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Point[][] {
   const divider = findDivider(a, b)

@@ -1,4 +1,5 @@
-// The part of the stage layout that stays fixed during playback: card sizes and positions, walls, and link routes.
+// The part of the stage layout that stays fixed during playback: card sizes and positions, partition walls, and link
+// routes.
 
 import { group } from 'd3-array'
 import type { ClusterPicture, NodePicture, WallPicture } from '../../../kit/pictures/picture.ts'
@@ -37,7 +38,7 @@ export interface StagePlan {
 
 export interface PlanOptions {
   readonly isLarge: boolean
-  /** A static figure never resizes, so its nodes are arranged for its actual size. */
+  /** True for a static figure. It never resizes, so its nodes can be arranged for its actual size. */
   readonly isStill: boolean
 }
 
@@ -86,8 +87,8 @@ export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan)
 }
 
 /**
- * Whether a network cut can be drawn as a wall. If the cut is one-way, or if some server is on neither side, the cut is
- * drawn on the affected links instead.
+ * Whether a network cut can be drawn as a wall between two groups of nodes. If the cut is one-way, or if some server is
+ * in neither group, it is drawn on the affected links instead.
  */
 function isPartition(
   { sides, isOneWay }: Pick<WallPicture, 'sides' | 'isOneWay'>,

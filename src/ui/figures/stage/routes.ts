@@ -15,14 +15,14 @@ import {
 } from '../shared/geometry.ts'
 import { segmentsOf } from './outlines.ts'
 
-/** Points from the edge of one card to the edge of the other. */
+/** A polyline from the edge of one card to the edge of another. */
 export type Route = readonly Point[]
 
 const BENDS_PX = [0, ...[25, 50, 90, 140, 200, 270].flatMap((px) => [px, -px])]
 const SAMPLES = 24
 /**
- * The cost of crossing a wall. For comparison, each sample point behind a card costs 1. Crossing a wall is misleading,
- * while passing behind a card is only untidy.
+ * The routing cost of crossing a partition wall, relative to a cost of 1 for each sampled point behind a card. Crossing
+ * a wall is misleading, while passing behind a card is only untidy.
  */
 const WALL_COST = 7
 const CARD_CLEARANCE_PX = 5

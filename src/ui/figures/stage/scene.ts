@@ -167,8 +167,8 @@ function findLink(links: readonly LinkView[], { from, to }: Ends): LinkView | un
 }
 
 /**
- * Returns the fraction of the route at which a message is dropped: at a wall, at a link's cut marker, just before a
- * crashed node, or otherwise partway.
+ * Returns where a lost message disappears, as a fraction of its route: at a partition wall, at a link's cut marker,
+ * just before a crashed node, or otherwise partway along.
  */
 function findDrop(
   ends: Ends,

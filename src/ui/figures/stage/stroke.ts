@@ -11,7 +11,7 @@ export interface StrokeNode {
 }
 
 export interface StrokeSide {
-  /** Empty if the stroke separates nothing. */
+  /** The nodes on this side of the line that the user drew. Empty if the line separates no nodes. */
   readonly nodes: readonly string[]
   /** The outline of the area that is cut off. */
   readonly area: readonly Point[]
@@ -43,7 +43,8 @@ export function findSide(stroke: readonly Point[], nodes: readonly StrokeNode[])
 }
 
 /**
- * Measures the size of a side by its number of servers, to decide which side is the minority. Clients only break ties.
+ * Returns the size of one side of a partition, to decide which side is the minority. Only servers count; clients just
+ * break ties.
  */
 function weigh(nodes: readonly StrokeNode[]): number {
   return nodes.reduce((sum, { isClient }) => sum + (isClient ? 0.01 : 1), 0)

@@ -14,7 +14,7 @@ const CELL = { pitch: 4, w: 2.7, h: 16 }
 const SLOT = 7
 const RIGHT = { x: 1, y: 0 }
 
-/** Each component's (x, y) is the middle of its left edge. */
+/** Draws a static thumbnail of a design. Each component's (x, y) is the middle of its left edge. */
 export function FlowStill({ still: { boxes, streams, notes } }: { readonly still: Still }) {
   return (
     <>

@@ -209,7 +209,6 @@ function HiddenFuture({
   )
 }
 
-/** The pane's content as text, for screen readers. */
 function ScreenReaderSummary({ operations, holds, clocks = [], atUs }: TimePaneProps) {
   const told = operations.filter((op) => op.invokedUs <= atUs).slice(-20)
   const held = holds.filter(({ fromUs, untilUs }) => fromUs <= atUs && (untilUs ?? atUs) >= atUs)

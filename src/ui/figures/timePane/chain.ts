@@ -18,7 +18,9 @@ export interface ChainView {
   readonly lines: readonly (readonly [Point, Point])[]
 }
 
-/** Events that belong to no node have no lane, so the chain has a gap there. */
+/**
+ * Lays out a causal chain on the lanes. Events that belong to no node have no lane, so they leave a gap in the chain.
+ */
 export function chainGeometry(
   marks: readonly ChainMark[],
   { rows, width }: Pick<TimePaneGeometry, 'rows' | 'width'>,

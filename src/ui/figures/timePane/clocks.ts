@@ -19,8 +19,8 @@ interface Plot {
   /** The right edge that labels must stay within. */
   readonly right: number
   /**
-   * The vertical center of the lanes. Labels are preferably placed on the outer side of their lane, away from this
-   * center, because messages run between the lanes.
+   * The vertical midpoint of all lanes. Labels go on the side of their lane that faces away from it if possible,
+   * because messages run between the lanes.
    */
   readonly middleY: number
   readonly locate: (clock: ClockPicture) => Point

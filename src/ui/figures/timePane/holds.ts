@@ -12,7 +12,6 @@ export interface HoldView {
   readonly hue: Hue
   readonly x1: number
   readonly x2: number
-  /** The vertical center of the bar. */
   readonly y: number
   readonly h: number
   /** True if the bar starts inside the window and has room for a lock icon. */

@@ -49,9 +49,7 @@ export function placeFlights(input: TimePaneInput, x: Scale, middle: Middles): r
   })
 }
 
-/**
- * Places past messages. A message that was just lost is still drawn with the in-flight messages, so it is skipped here.
- */
+/** Lays out the trails of past messages. Skips a message that was just lost, because it is still drawn as in flight. */
 export function placeTrails(
   input: TimePaneInput,
   x: Scale,

@@ -17,7 +17,10 @@ export interface OperationView {
   readonly ends: boolean
   readonly label: { readonly text: string; readonly x: number } | null
   readonly answer: { readonly text: string; readonly x: number; readonly width: number } | null
-  /** For an incorrect result, the x of the line that connects the result to the key's true value. Otherwise null. */
+  /**
+   * For an incorrect result, the x coordinate of the line that connects the result to the key's true value. Otherwise
+   * null.
+   */
   readonly judgeX: number | null
 }
 
@@ -60,7 +63,7 @@ interface Lane {
   readonly x: Scale
   readonly atX: number
   readonly atUs: number
-  /** The x at which the previous bar or its label ends. */
+  /** The x coordinate at which the previous bar or its label ends. */
   readonly taken: number
   /** The x at which the next bar begins. */
   readonly room: number

@@ -27,14 +27,12 @@ export interface TimePaneInput extends HoldsInput {
   readonly lanes: readonly LanePicture[]
   readonly operations: readonly OperationPicture[]
   readonly truth: readonly TruthPicture[]
-  /** Messages in flight now. */
   readonly flights: readonly FlightPicture[]
   /** Messages that are no longer in flight. */
   readonly trails: readonly TrailPicture[]
   /** Set only for a system with logical clocks. The clock legend then replaces the true-value row. */
   readonly clocks?: readonly ClockPicture[] | undefined
   readonly faultSpans: RunInfo['faultSpans']
-  /** The visible time range. */
   readonly fromUs: number
   readonly toUs: number
 }
@@ -84,7 +82,7 @@ export interface TimePaneGeometry {
   readonly truthY: number
   readonly axisY: number
   readonly needleX: number
-  /** True if the playhead is inside the window. */
+  /** True if the playhead is inside the visible time window. */
   readonly hasNeedle: boolean
   readonly rows: readonly {
     readonly id: string
@@ -122,7 +120,6 @@ export function timePaneHead(clients: number, faultSpans: RunInfo['faultSpans'],
   return sizes.clientRow * (1 + clients) + room
 }
 
-/** The minimum row height, in ems. */
 const MIN_ROW_EMS = 1.3
 
 /**

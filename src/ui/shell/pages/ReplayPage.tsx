@@ -1,6 +1,6 @@
-// Shows a generated run in the lesson view. The run is either an incident or a failure that the search found. A failure
-// is followed by the same run with a safer setting. Each run has its own lab, so the user's run, branches and undo
-// history are unaffected.
+// Shows a generated run in the lesson view: either an incident to diagnose, or a failure that the search found. After a
+// failure, the page shows the same run with a safer setting. Each run has its own lab, so the user's run, branches and
+// undo history are unaffected.
 
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'

@@ -1,5 +1,5 @@
-// Provides the result of the grading run (drill) being watched. The result applies only until the user changes that
-// run.
+// Provides the result of the grading run (drill) that the user is watching. The result is valid only until the user
+// changes that run.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { WatchedDrill } from '../view.ts'

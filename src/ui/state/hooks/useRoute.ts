@@ -82,9 +82,9 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
-      // The user may follow a link that equals the last written URL, although the run has changed since. That link must
-      // be reopened. `history.state` distinguishes this case from the Back button: Back restores `history.state`, but
-      // following a link does not.
+      // If the hash equals the last one written, the user either pressed Back or followed a link. A link must be
+      // reopened, because the run may have changed since. Only Back restores `history.state`, which tells the two cases
+      // apart.
       const isOpen = text === lastWrittenHash && (isReturningToLab || readHistorySession() !== null)
       isReturningToLab = false
       if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
@@ -192,8 +192,8 @@ function writeLink(lab: Lab, link: string): void {
 }
 
 /**
- * Writes the URL as soon as the open run is edited. The link is requested before the lab starts on slower work, such as
- * simulating the rest of the run. Returns an unsubscribe function.
+ * Updates the URL as soon as the open run is edited. Requests the link immediately, so that it does not wait behind
+ * slower work such as simulating the rest of the run. Returns an unsubscribe function.
  */
 function followEdits(workspace: Workspace, linkOf: typeof linkHere): () => void {
   const { lab } = workspace
@@ -235,8 +235,8 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   const restingUs = isPlaying ? null : frame.atUs
   const restingRow = isPlaying ? null : frame.row
   useEffect(() => (isLab ? followEdits(workspace, linkOf) : undefined), [workspace, isLab, linkOf])
-  // Deliberate extra dependency. Store the session right away instead of waiting for the link, which takes a while to
-  // generate. Store the session again when the page unloads.
+  // Saves the session without waiting for the link, which takes a while to generate, and again when the page unloads.
+  // The extra effect dependencies are deliberate.
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {

@@ -4,8 +4,8 @@ import type { LabState } from '../../../lab/session/state.ts'
 import type { Outcome } from './progress.ts'
 
 /**
- * Null if the story's question was neither answered nor skipped, as when the user arrived by a link. Also null for
- * variants and custom stories, which are not tracked.
+ * Returns the story's outcome for progress tracking. Null if its question was neither answered nor skipped, as when the
+ * user arrived by a link. Also null for variants and custom stories, which are not tracked.
  */
 export function outcomeOf({ run, prediction, isContrast, isOwnStory }: LabState): Outcome | null {
   if (isContrast || isOwnStory) return null

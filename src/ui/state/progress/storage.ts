@@ -40,7 +40,7 @@ export function undoErase(): void {
   progressStore.set({ erased: null })
 }
 
-/** `unkept` is the fallback if storage cannot be read. */
+/** Loads the saved progress. Falls back to the in-memory progress, `unkept`, if storage cannot be read. */
 function load(unkept: Progress): Pick<StoredProgress, 'progress' | 'isKept'> {
   try {
     return { progress: parse(localStorage.getItem(KEY) ?? '') ?? EMPTY_PROGRESS, isKept: true }

@@ -1,10 +1,10 @@
-// The current position in a set list, used to advance to the next story when one ends. The rest of the set list code is
-// loaded separately.
+// The current position in a set list (a playlist of stories), used to advance to the next story when one ends. The rest
+// of the set list code is loaded separately.
 
 import { createStore } from '../../base/store.ts'
 
 export interface Place {
-  /** Zero-based. */
+  /** The zero-based position in the set list. */
   readonly at: number
   readonly count: number
   readonly nextTitle: string | null

@@ -16,7 +16,7 @@ import { idOf, saveEdit, saveShelfEntry, shelfStore } from './storage.ts'
 
 /** The autosave state of one run, since it was opened. */
 interface AutosaveState {
-  /** The run's entry in My runs, as this tab last read or wrote the entry. Null until the run has an entry. */
+  /** The run's entry in My runs, as last read or written by this tab. Null until the run has an entry. */
   entry: { id: string; content: string } | null
   content: string
   /**
@@ -98,8 +98,8 @@ async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: L
 export async function saveRunToShelf({ lab, view }: Workspace): Promise<void> {
   const link = await lab.link()
   const state = lab.getState()
-  // Identify a candidate's run by its link. Two candidates' runs may differ only in the answer, and only the link
-  // contains the answer.
+  // Identify an interview candidate's run by its link. Two candidates' runs may differ only in the answer given, which
+  // only the link records.
   const content = state.isHanded ? link : contentOf(state)
   view.set({ notice: saveShelfEntry({ ...describeEntry(state), link, content }) })
   const work = getAutosaveState()

@@ -15,14 +15,14 @@ const EntrySchema = v.object({
   name: v.optional(v.string()),
   about: v.string(),
   link: PageLink,
-  /** Identifies the run when it is opened again, regardless of the playhead. */
+  /** Identifies the run regardless of the playhead position, so that a reopened run can be matched to this entry. */
   content: v.string(),
   keptMs: v.number(),
 })
 
 /**
- * An item of the draft set list. `of` is either a scenario id or the id of a saved entry. An item that refers to a
- * saved entry is updated whenever that entry is edited.
+ * An item in the draft set list (a playlist of stories). `of` is a scenario id or the id of a saved entry. Editing a
+ * saved entry also updates the items that refer to it.
  */
 const Pick = v.object({ id: v.string(), of: v.string(), title: v.string(), link: PageLink })
 const Schema = v.object({
@@ -72,8 +72,8 @@ export function withoutEntry(shelf: Shelf, id: string): Shelf {
 }
 
 /**
- * Merges two shelves without overwriting anything. If a run has conflicting versions, both are kept. The draft set list
- * comes from `shelf`, or from `other` if the draft in `shelf` is empty.
+ * Merges two collections of saved runs without overwriting anything. If a run has conflicting versions, both are kept.
+ * The draft set list comes from `shelf`, or from `other` if the draft in `shelf` is empty.
  */
 export function mergeShelves(shelf: Shelf, other: Shelf): Shelf {
   let all = shelf.draft.picks.length === 0 ? { ...shelf, draft: other.draft } : shelf

@@ -23,7 +23,7 @@ const SAVED_NOTICE = 'Kept in this browser, under My runs'
 
 interface StoredShelf {
   readonly shelf: Shelf
-  /** Why the shelf is not fully persisted, or null if it is. */
+  /** The reason why the saved runs could not all be persisted, or null if they were. */
   readonly problem: string | null
 }
 
