@@ -114,7 +114,7 @@ function latencies(view: PictureView): readonly Metric[] {
   ]
 }
 
-/** Reply statistics for the matching operations that ended within the latency window or are still pending. */
+/** Response times of the matching operations that ended within the latency window or are still pending. */
 function recentAnswers(
   { history, nowUs }: PictureView,
   isMeant: (operation: Operation) => boolean,

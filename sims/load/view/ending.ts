@@ -1,4 +1,4 @@
-// Classifies how a run ended, based on whether requests were succeeding again.
+// Classifies how a run ended, based on whether the success rate has recovered.
 
 import type { Sim } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/util/time.ts'

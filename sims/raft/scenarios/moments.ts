@@ -81,7 +81,6 @@ export function findWriteAck(story: Story, value: number): TimedMoment | null {
   )
 }
 
-/** The note at which a client reads this value of x. */
 export function findReadOf(story: Story, value: number): StoryNote<'completed'> | null {
   return story.first(
     'completed',

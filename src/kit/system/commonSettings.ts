@@ -129,7 +129,7 @@ function numbersOf(settings: Settings): Readonly<Record<string, number>> {
 }
 
 /**
- * Returns the settings with `latencyMaxUs` raised to include the distance between the two farthest nodes. Use it to
+ * Returns the settings with `latencyMaxUs` raised by the propagation delay between the two farthest nodes. Use it to
  * compute time bounds.
  */
 export function withMaxLatency<Values extends Settings>({

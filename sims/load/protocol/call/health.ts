@@ -75,7 +75,7 @@ const MAX_EJECTED = 0.1
  */
 const MAX_EJECTION_US = 300_000_000
 
-/** Records the result of a call for outlier detection. Returns true if the server is ejected. */
+/** Records the result of a call for outlier detection. Returns true if this result ejects the server. */
 export function recordOutlierResult(
   servers: readonly Health[],
   at: number,

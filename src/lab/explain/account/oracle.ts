@@ -137,9 +137,8 @@ export class Oracle {
   ): boolean {
     const { seenUs } = question
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
-    // Choose the window in which to count findings in the rerun. Random failures can occur at any time, so use the
-    // whole period since the suspect action. An earlier, non-random fault has its effect at a specific time, so in that
-    // case count only from `recentUs` on.
+    // If no fault precedes the suspect, or a preceding fault is random, findings can occur at any time, so count them
+    // from the suspect onwards. Otherwise the preceding faults act at specific times, so count from `recentUs`.
     const faults = this.faultsBefore(suspect)
     const isRandom = faults.length === 0 || faults.some(isRandomFault)
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs
