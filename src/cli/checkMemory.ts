@@ -16,6 +16,8 @@ const YOUNG_GENERATION_BYTES = 48 * MEGABYTE
  * stops making progress.
  */
 const USABLE_SHARE = 0.9
+/** An allowance for the program itself. Measuring it would count garbage, and so vary the refusal between runs. */
+const PROGRAM_BYTES = 12 * MEGABYTE
 /** These two costs were derived from the smallest heap in which a check finishes, and rounded up. */
 const BYTES_PER_OPERATION = 1_400
 const BYTES_PER_GRAPH_STEP = 1_400
@@ -32,7 +34,7 @@ export class HeapBudget {
   private readonly file: string
   private readonly limitBytes = findHeapLimit()
   /** The memory used by the program itself, plus the size of the history's text once that size is known. */
-  private baseBytes = getHeapStatistics().used_heap_size
+  private baseBytes = PROGRAM_BYTES
 
   constructor(file: string) {
     this.file = file
