@@ -1,7 +1,7 @@
 // The sharding sandbox, with controls for the placement scheme, virtual nodes and replicas.
 
+import type { SandboxAction } from '../../src/kit/index.ts'
 import { countControl, isAimedAt, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
-import type { SandboxAction } from '../../src/kit/sandbox/sandbox.ts'
 import { whyNotLeast } from './guaranteeLimits.ts'
 import { quorumSizeOf } from './protocol/layout.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'

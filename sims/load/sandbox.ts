@@ -9,8 +9,9 @@ import {
   serializeDesign,
   setOption,
 } from '../../src/design/index.ts'
+import type { SandboxAction } from '../../src/kit/index.ts'
 import { crashIf, isAimedAt, isSameJson, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
-import type { SandboxAction, SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
+import type { SettingOption, Trigger } from '../../src/kit/sandbox/sandbox.ts'
 import { compile } from './design/compile.ts'
 import { isReplicated } from './design/databases.ts'
 import { optionsInEffect } from './design/defaults.ts'

@@ -135,6 +135,7 @@ export {
   isAimedAt,
   type RequestTool,
   type Sandbox,
+  type SandboxAction,
   type SettingControl,
 } from './sandbox/sandbox.ts'
 export {

@@ -12,11 +12,11 @@ const GENERATED = /^(\.git|node_modules|dist|test-results|playwright-report)$/
 /** Tests that look at all systems at once. */
 const SHARED = 'tests/architecture tests/catalog tests/ui/courses tests/ui/glossary tests/ui/topics'
 /** Tests with one case per system or story. */
-const PER_SYSTEM = 'tests/stories tests/sims/scenarios tests/sims/sweep tests/lab/document/contrast'
+const PER_SYSTEM = 'tests/stories tests/sims/scenarios tests/sims/sweep tests/lab/run/document/contrast'
 
 function copyRepository(): string {
   const root = mkdtempSync(join(tmpdir(), 'netsplit-guide-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
+  onTestFinished(() => rmSync(root, { recursive: true }), 120_000)
   for (const name of readdirSync('.'))
     if (!GENERATED.test(name)) cpSync(name, join(root, name), { recursive: true })
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'))
@@ -39,6 +39,7 @@ test.skipIf(process.platform === 'win32')('the guide adds a system that runs and
   writeFileSync(systems, readFileSync(systems, 'utf8').replace('\n})\n', `\n  ${entry}})\n`))
   expect(runShell(root, commands!)).toContain(output)
   if (!IS_LONG) return
+  runShell(root, /`(npm run rewrite -- [^`]+)`/.exec(guide)![1]!)
   runShell(root, `npx vitest run --maxWorkers=1 ${SHARED}`)
   runShell(root, `npx vitest run --maxWorkers=1 ${PER_SYSTEM} -t counter`)
 })

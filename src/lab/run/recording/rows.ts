@@ -1,3 +1,5 @@
+// Lookups over the rows of a recorded run.
+
 import type { Trace } from '../../../engine/trace.ts'
 import type { Landmark, RunInfo } from '../frame.ts'
 
