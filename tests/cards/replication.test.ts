@@ -6,6 +6,7 @@ import type { MasterDisk, MasterMemory } from '../../sims/replication/protocol/m
 import type { Disk, Memory } from '../../sims/replication/protocol/state.ts'
 import { sim } from '../../sims/replication/sim.ts'
 import { testCards } from './checkCards.ts'
+import { frameAfter, type Step } from './experiment.ts'
 import { statusesAtSteps } from './lessonCards.ts'
 import type { Oracle, Value } from './oracle.ts'
 
@@ -105,6 +106,28 @@ testCards(sim, oracle, [
   { scenario, settings: { whenCutOff: 'answer', workloadEveryUs: 200_000 } },
   { scenario, settings: { whenCutOff: 'answer', conflicts: 'lastWriter', workloadEveryUs: 200_000 } },
 ])
+
+test('a write that was retried at the new primary is not shown as a sole copy on the paused one', async () => {
+  const steps: Step[] = [
+    [
+      2000,
+      {
+        kind: 'cut',
+        name: 'n1',
+        links: [
+          ['n1', 'n2'],
+          ['n1', 'n3'],
+        ],
+      },
+    ],
+    [2000, { kind: 'tell', node: 'c1', order: { name: 'write', key: 'x', value: 77 } }],
+    [2100, { kind: 'pause', node: 'n1' }],
+  ]
+  const { cluster } = await frameAfter('#/replication/own?set=acks:one', steps, 6000)
+  const [n1, n2] = cluster.nodes
+  for (const node of [n1, n2]) expect(JSON.stringify(node!.parts)).toContain('x=77')
+  expect(n1!.detail).toBe('paused: sends no heartbeats')
+})
 
 test('an async write is shown as acknowledged on one node, then on one disk, then as lost', async () => {
   const statuses = await statusesAtSteps(sim, 'replication/sync-vs-async', 'n1')

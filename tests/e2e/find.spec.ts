@@ -41,7 +41,9 @@ test('by keyboard: async replication loses a write, the safer setting keeps it, 
   await expect(page).toHaveURL(/&safer=/)
   expect(await findings(page)).toEqual([])
   await page.keyboard.press('Enter')
-  expect(await stepToEnd(page, 'Safer setting')).toMatch(/one other replica.*promoted.*n2 replies to c2: x=2/)
+  expect(await stepToEnd(page, 'Safer setting')).toMatch(
+    /one other replica.*promoted.*write x=2: acknowledged/,
+  )
   await expect(page.locator('.lesson-results')).toHaveText('No lost write')
   await expect(page.locator('.stage')).not.toContainText('lost')
   await page.keyboard.press('ArrowLeft')

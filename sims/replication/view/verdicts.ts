@@ -45,7 +45,9 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
   const others = replicasIn(view).filter(({ id }) => id !== node.id)
   const isSoleCopy = (entry: Entry, i: number) =>
     view.truth.writes[idOf(entry)]?.isAcknowledged === true &&
-    others.every(({ disk }) => disk.log[i]?.epoch !== entry.epoch)
+    others.every(({ disk }) => disk.log[i]?.epoch !== entry.epoch) &&
+    // A client's retry may have added the same write to the new primary's log.
+    !others.some(({ disk }) => disk.log.some((other) => idOf(other) === idOf(entry)))
   const { log } = node.disk
   const start = Math.max(0, log.length - RECENT_ENTRIES)
   const sole = log.slice(start).filter((entry, i) => isSoleCopy(entry, start + i))
