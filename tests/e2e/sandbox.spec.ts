@@ -134,6 +134,8 @@ test('block 2PC, then replay it as a saga', async ({ page }) => {
   const cells = page.getByRole('row', { name: /Longest in doubt/ }).getByRole('cell')
   await expect(cells).toHaveText([/worse \d,\d{3} ms/, /better 0 ms/], PLAYING)
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
+  // Back must still work after the delayed write of the URL.
+  await page.waitForTimeout(1500)
   await page.goBack()
   await expect(account(page)).toContainText('You crashed')
 })

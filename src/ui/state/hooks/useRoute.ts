@@ -186,6 +186,8 @@ const UNLOAD_EVENTS = ['beforeunload', 'pagehide']
 
 function writeLink(lab: Lab, link: string): void {
   const at = link.indexOf('#')
+  // Keep the suffix from `addHistoryEntry`. Without it, two entries would be equal and Back would do nothing.
+  if (location.hash === `${link.slice(at)}&`) return
   // If the URL changed while the link was being generated, a navigation is in progress and the URL must not be
   // overwritten.
   if (at >= 0 && location.hash === lastHandledHash) writeAddress(lab, link.slice(at))
