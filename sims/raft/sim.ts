@@ -158,7 +158,7 @@ export const sim = defineSim<RaftSystem>({
     legend: {
       committed: 'committed',
       pending: 'not committed',
-      stale: 'skipped duplicate',
+      stale: 'duplicate',
       lost: 'lost after OK',
       retry: 'retry',
       volatile: 'not on disk yet',

@@ -75,7 +75,7 @@ test('from the palette, backward and forward; a failed search leaves the playhea
   await openStock(page)
   await seek(page, 'end')
   await find(page, 'back to the last commit')
-  await expect(notice(page)).toContainText(/events? back$/)
+  await expect(notice(page)).toContainText(/events? earlier$/)
   const { row } = (await labState(page)).frame
   await find(page, 'run until a guarantee breaks')
   await expect(notice(page)).toContainText('“violation” did not occur within')
