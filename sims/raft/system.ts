@@ -22,7 +22,9 @@ type NodeListField = 'servers' | 'voters' | 'outgoing' | 'learners'
  * The types of the non-numeric fields in notes and violations.
  * @public Exported because the generated type declarations refer to it.
  */
-export interface Fields extends Record<NodeField, kit.NodeId>, Record<NodeListField | 'key' | 'order', string> {
+export interface Fields
+  extends Record<NodeField, kit.NodeId>,
+    Record<NodeListField | 'key' | 'order', string> {
   why: Reason
   status: Reason
   op: Command['op'] | AdminRequest['op'] | 'read'

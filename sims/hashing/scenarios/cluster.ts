@@ -67,7 +67,6 @@ function directory(cluster: Cluster): ScenarioNode {
   return { id: 'dir', process: 'directory', disk: { seats: knownNodesOf(cluster), view: null } as never }
 }
 
-
 export function join(id: string, atMs: number, node: string): Intervention {
   return tell(id, atMs, node, { name: 'join' })
 }

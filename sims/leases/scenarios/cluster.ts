@@ -48,7 +48,6 @@ export function enforceRule(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
 
-
 export function finalFileValue(story: Story): number {
   return fileValueOf(nodeNamed(story, 'file', 'storage').disk)
 }

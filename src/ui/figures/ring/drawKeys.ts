@@ -72,7 +72,6 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
   }
 }
 
-
 function drawReplicaPath(
   pen: Pen,
   model: RingModel,
