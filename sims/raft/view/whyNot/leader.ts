@@ -233,7 +233,7 @@ function unanswered(scene: Scene, { id, unsyncedWrites }: UpServer, voter: Serve
   if (isMessageInFlight(view, id, voter.id, isVote)) return 'the request is on the way'
   if (unsyncedWrites > 0) return `${id} first writes its own vote to disk`
   if (voter.unsyncedWrites > 0) return 'it answers when its vote is on disk'
-  return `${id} asks again ${timeUntilTimerText(view, id, 'retry') ?? 'later'}`
+  return `${id} retries ${timeUntilTimerText(view, id, 'retry') ?? 'later'}`
 }
 
 // Questions about why there is no leader.
