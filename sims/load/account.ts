@@ -1,7 +1,7 @@
 // Text that the "What happened" panel shows for the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
-import { FAILED_REQUEST } from '../../src/kit/account/words.ts'
+import { failedRequest } from '../../src/kit/account/words.ts'
 import {
   type AccountView,
   type AccountWords,
@@ -30,7 +30,7 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 
 export const account: AccountWords<LoadSystem> = {
   events: {
-    gaveUp: () => FAILED_REQUEST,
+    gaveUp: () => failedRequest(),
     timedOut: ({ server }, node, view) =>
       isAtFault(view, node, server)
         ? { subject: server, text: 'did not answer in time', isMinor: true }

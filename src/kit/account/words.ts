@@ -55,6 +55,22 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
    */
   fate?(operation: Operation, view: AccountView<S>): string | null
   /**
+   * Explains why a request has just failed, as a clause: "n1 rejected it for lack of a lease". Return null if the
+   * request timed out, so that the "Why not?" answer from its wait is used.
+   */
+  failure?(operation: Operation, view: AccountView<S>): string | null
+  /**
+   * For a request whose client never learned the outcome, describes what became of it once that is certain, as a
+   * clause: "took effect: n3 committed it" or "never took effect: n1 discarded it". Called four times per simulated
+   * second until it returns a clause.
+   */
+  resolution?(operation: Operation, view: AccountView<S>): string | null
+  /**
+   * Explains how a data anomaly came about, in one or two full sentences. `topic` is an outcome field, a detail id, or
+   * the id of a violated guarantee, and `row` is the anomaly's event. `view` may be up to a second later.
+   */
+  explainHarm?(topic: string, row: number, view: AccountView<S>): string | null
+  /**
    * Returns the request affected by the failure at this trace row. Implement this hook if server faults never change
    * when the system's requests start. Blame is then assigned per request rather than by comparing failure rates: an
    * action is blamed if the same request is unaffected in a rerun without that action.
@@ -93,6 +109,8 @@ export interface AccountEvent {
   readonly isRepeatImportant?: boolean
   /** If set, the event's line is among the first to be dropped when an action has too many consequences. */
   readonly isMinor?: boolean
+  /** For a harm, how it came about. */
+  readonly mechanism?: string
 }
 
 export interface Condition {
@@ -118,9 +136,11 @@ export interface Condition {
 
 /**
  * Return this event for a note that records a failed request. If a system's history only samples the requests, this is
- * how its failures get reported.
+ * how its failures get reported. `mechanism` says in a full sentence why the request failed.
  */
-export const FAILED_REQUEST: AccountEvent = { topic: 'errors', text: '' }
+export function failedRequest(mechanism?: string): AccountEvent {
+  return { topic: 'errors', text: '', ...(mechanism && { mechanism }) }
+}
 
 export function stuck(topic: string, text: string): Condition {
   return { topic, tone: 'stuck', text }

@@ -18,6 +18,7 @@ import { defaultWords } from './defaultWords.ts'
 import { VIOLATION } from './findings.ts'
 import { describeOtherHarm, HarmTally } from './harmLines.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
+import { type PlacedHarm, placeHarms } from './placeHarms.ts'
 import { Outages, RECOVERY } from './recovery.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
@@ -97,12 +98,17 @@ export class AccountBuilder {
     const inTense = (line: Consequence) =>
       setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
     const requestLines = listRequestLines(this.actions, this.blame, this.system.words)
-    const tally = new HarmTally(this.blame.log, horizon)
+    const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
     const outages = this.system.isSampled
       ? null
       : this.outages.list(this.blame, this.actions, playhead, horizon)
     const listEffects = (action: Action) =>
-      this.listEffects(action, this.listHarms(action, tally), outages?.get(action.id) ?? [], horizon)
+      this.listEffects(
+        action,
+        this.listHarms(action, harms.get(action.id)),
+        outages?.get(action.id) ?? [],
+        horizon,
+      )
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
@@ -115,29 +121,25 @@ export class AccountBuilder {
       const { kind } = interventions[0]!.do
       return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
     })
-    return createAccount(actions, actions.length === 0 ? [] : this.listOtherHarms(tally))
+    return createAccount(actions, actions.length === 0 ? [] : this.listOtherHarms(harms))
   }
 
-  /**
-   * Lists the failures attributed to `source`, which is an action or a special key of `Blame.effects` (`NO_FAULT` or
-   * `UNTRACED`).
-   */
-  private listHarms(source: Action | string, tally: HarmTally): readonly Consequence[] {
-    const [id, action] = typeof source === 'string' ? [source, null] : [source.id, source]
-    const harms = tally.list(this.blame.effects.get(id) ?? new Map())
+  /** Lists the harms under an action, or under no action if it is null. */
+  private listHarms(action: Action | null, harms: readonly PlacedHarm[] = []): readonly Consequence[] {
     if (this.run.isCounterexample)
       return harms.map(({ line }) => line).filter(({ topic }) => topic !== VIOLATION)
-    const subject = { system: this.system, blame: this.blame, actions: this.actions }
-    return harms.map((harm) => (id === UNTRACED ? harm.line : addCauses(subject, action, harm)))
+    return harms.map((harm) => addCauses(this, action, harm))
   }
 
-  private listOtherHarms(tally: HarmTally): readonly Consequence[] {
+  private listOtherHarms(harms: ReadonlyMap<string, readonly PlacedHarm[]>): readonly Consequence[] {
     if (this.run.isCounterexample) return []
     // If no fault was injected, omit slow requests, because a long wait can be normal, for example when waiting for a
     // lock.
     const hasFault = this.actions.some(({ isRequest }) => !isRequest)
     return [NO_FAULT, UNTRACED]
-      .flatMap((key) => this.listHarms(key, tally).map((line) => describeOtherHarm(line, key === NO_FAULT)))
+      .flatMap((key) =>
+        this.listHarms(null, harms.get(key)).map((line) => describeOtherHarm(line, key === NO_FAULT)),
+      )
       .filter(({ topic }) => topic !== 'stalls' && (hasFault || topic !== 'slow'))
       .sort((a, b) => a.row - b.row)
   }

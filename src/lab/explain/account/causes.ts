@@ -1,6 +1,4 @@
-// Finds the minimal sets of actions, disabled rules and settings whose removal prevents a failure. `Blame` attributes
-// each failure to one action. This module adds the other faults that would also have caused the failure, and the
-// configuration that made it possible.
+// Adds the causes of a harm to its line: the actions, and the disabled rules or changed settings that made it possible.
 
 import type { Settings } from '../../../engine/process.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
@@ -8,34 +6,19 @@ import { settingText } from '../../../kit/system/settingText.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
-import { type Action, isRepair } from './actions.ts'
+import type { Action } from './actions.ts'
 import { type Blame, detailOf, MAX_RERUN_US } from './blame.ts'
-import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf } from './findings.ts'
-import type { HarmLine } from './harmLines.ts'
+import { countLike, isAtMost, minimize } from './faultSets.ts'
+import { type Finding, isSafetyHarm } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
-import { SECOND_US } from './replay.ts'
+import type { PlacedHarm } from './placeHarms.ts'
 import type { System } from './requestWatch.ts'
 import type { Edit } from './reruns.ts'
-
-/**
- * If more than this many other faults were injected around the time of a failure, only one cause is reported, because
- * testing each fault costs a rerun.
- */
-const MAX_OTHER_FAULTS = 3
-/** Other faults are tested as causes only if they occur within this interval of the fault that was blamed first. */
-const MAX_APART_US = 20 * SECOND_US
-/** A failure in a rerun still counts as the same failure if it occurs up to this much later. */
-const SLACK_US = 500_000
-/**
- * Counts below this threshold are compared exactly. Larger counts are allowed a tolerance of three standard deviations.
- */
-const MIN_NOISY_COUNT = 10
 
 interface Subject {
   readonly system: System
   readonly blame: Blame
-  readonly actions: readonly Action[]
 }
 
 /**
@@ -54,10 +37,10 @@ interface Needed {
 export function addCauses(
   subject: Subject,
   action: Action | null,
-  { line, findings }: HarmLine,
+  { line, findings, faults }: PlacedHarm,
 ): Consequence {
+  if (faults === null) return line
   const { sim, isSampled } = subject.system
-  const faults = action === null ? [] : findFaults(subject, action, findings)
   const redundant = faults.filter((each) => each !== action)
   const canRerun = !isSampled && findings.at(-1)!.seenUs <= MAX_RERUN_US
   const rules = canRerun ? findRules(subject, findings) : null
@@ -77,35 +60,6 @@ export function addCauses(
     ...(settings && { settings: settings.ids }),
   }
   return { ...line, causes, ...(explanation && { explanation }) }
-}
-
-/**
- * Returns a minimal set of actions without which the findings would not have occurred. If removing `action` is enough,
- * returns only `action`.
- */
-function findFaults({ blame, actions }: Subject, action: Action, all: readonly Finding[]): readonly Action[] {
-  const findings = all.filter(({ seenUs }) => seenUs - action.atUs <= MAX_APART_US)
-  const last = findings.at(-1)
-  if (last === undefined || isRepair(action)) return [action]
-  const untilUs = last.seenUs + SLACK_US
-  const isNear = ({ atUs }: Action) => action.atUs - MAX_APART_US <= atUs && atUs <= last.seenUs
-  const faults = actions.filter(
-    (each) => each !== action && !each.isRequest && !isRepair(each) && isNear(each),
-  )
-  if (faults.length === 0 || faults.length > MAX_OTHER_FAULTS) return [action]
-  const countWithout = (removed: readonly Action[]) => {
-    const log = blame.oracle.reruns.runEdited({ removed }, detailOf(last), untilUs)
-    return countLike(log, findings, action.atUs, untilUs)
-  }
-  // Failures of the same kind that are reported separately may still occur in the rerun, so allow for them.
-  const own = findings.reduce((sum, { count }) => sum + count, 0)
-  const unrelated = countLike(blame.log, findings, action.atUs, last.seenUs) - own
-  if (isAtMost(countWithout([action]), unrelated)) return [action]
-  const allowed = Math.max(unrelated, countWithout([action, ...faults]))
-  const others = minimize(faults, (kept) => isAtMost(countWithout([action, ...kept]), allowed))
-  const isEarlierEnough =
-    others.some(({ atUs }) => atUs <= action.atUs) && isAtMost(countWithout(others), allowed)
-  return isEarlierEnough ? others : [action, ...others]
 }
 
 function findRules(subject: Subject, findings: readonly Finding[]): Needed | null {
@@ -157,25 +111,6 @@ function countIfPrevented({ blame }: Subject, findings: readonly Finding[], edit
   const untilUs = last.seenUs + blame.oracle.aheadUs
   const left = countLike(blame.oracle.reruns.runEdited(edit, detailOf(last), untilUs), findings, 0, untilUs)
   return isWithinExpected(countLike(blame.log, findings, 0, last.seenUs), left) ? null : left
-}
-
-/** Counts the findings in a log that are of the same kind as one of `findings`, whichever client they affect. */
-function countLike(log: FindingLog, findings: readonly Finding[], fromUs: number, untilUs: number): number {
-  const kindOf = (finding: Finding) => requestHarmOf(finding) ?? finding.topic
-  const kinds = new Set(findings.map(kindOf))
-  return log.countAll((first) => kinds.has(kindOf(first)), fromUs, untilUs)
-}
-
-function isAtMost(count: number, limit: number): boolean {
-  return count <= limit || (limit >= MIN_NOISY_COUNT && isWithinExpected(count, limit))
-}
-
-/** Drops each item in turn if the others suffice without it. */
-function minimize<T>(items: readonly T[], suffices: (items: readonly T[]) => boolean): readonly T[] {
-  return items.reduce((kept, item) => {
-    const others = kept.filter((each) => each !== item)
-    return suffices(others) ? others : kept
-  }, items)
 }
 
 function describeRules({ rules }: Sim, { ids, left }: Needed): string {

@@ -29,8 +29,6 @@ export interface Finding extends EventRef, AccountEvent {
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined
-  /** For a finding about a request, the reason why the request had no reply. */
-  readonly mechanism?: string
   /** The affected request, if the system can identify it. */
   readonly harmed?: Request | undefined
   /** True for a request that ended without success but may have taken effect. */
@@ -49,6 +47,8 @@ export interface Wait {
   endRow?: number
   /** How the request ended. Set only if a fault began while the request was in progress. */
   fate?: EventRef & { readonly text: string }
+  /** What became of the request after its client gave up. */
+  resolution?: EventRef & { readonly text: string }
 }
 
 /** The reason why a request was still waiting for a reply at time `seenUs`. */
@@ -78,6 +78,10 @@ export function isViolation({ topic }: Pick<Finding, 'topic'>): boolean {
 /** True for a guarantee violation or a data anomaly, such as a lost write. False for availability problems. */
 export function isSafetyHarm(finding: Finding): boolean {
   return isViolation(finding) || (finding.counted !== undefined && requestHarmOf(finding) === null)
+}
+
+export function sumCounts(items: readonly { readonly count: number }[]): number {
+  return items.reduce((sum, { count }) => sum + count, 0)
 }
 
 /** A time series with prefix sums of its items' counts. Items must be added in time order. */
@@ -201,6 +205,7 @@ export class FindingLog {
     const lastRow = this.ticks.items.at(-1)?.row ?? -1
     for (const [id, wait] of this.waits) {
       if (wait.startRow > lastRow) this.waits.delete(id)
+      if (wait.resolution !== undefined && wait.resolution.atUs > us) delete wait.resolution
       if ((wait.endRow ?? -1) <= lastRow) continue
       delete wait.endRow
       delete wait.fate

@@ -27,10 +27,12 @@ export class HarmAudit {
   private readonly system: System
   private readonly world: World
   private readonly log: FindingLog
+  private readonly isExplained: boolean
   private counts: ReadonlyMap<string, number>
   private row: number
 
-  constructor(system: System, world: World, log: FindingLog) {
+  constructor(system: System, world: World, log: FindingLog, isExplained: boolean) {
+    this.isExplained = isExplained
     this.system = system
     this.world = world
     this.log = log
@@ -93,8 +95,10 @@ export class HarmAudit {
       // Prefer this incident's own explanation, because the overall explanation may describe only the first incident.
       const own = known.find(({ row }) => row === each.row)?.explanation
       const explained = own ?? (each.row === first?.row || harm.count === added ? explanation : null)
+      const mechanism = this.isExplained && this.system.words.explainHarm?.(topic, each.row, this.world)
       this.log.add({
         topic,
+        ...(mechanism && { mechanism }),
         tone: 'harm',
         text,
         counted,

@@ -10,6 +10,7 @@ import {
   isViolation,
   requestHarmOf,
   type Series,
+  sumCounts,
   VIOLATION,
   type Wait,
 } from './findings.ts'
@@ -17,8 +18,10 @@ import type { Consequence } from './picture.ts'
 
 export interface HarmLine {
   readonly line: Consequence
-  /** The findings that this line summarizes, in time order. */
+  /** The findings that this line counts, in time order. */
   readonly findings: readonly Finding[]
+  /** The same findings, followed by those that lie between the playhead and the horizon. */
+  readonly visible: readonly Finding[]
 }
 
 /** Counts a run's client-visible failures up to the playhead. */
@@ -35,9 +38,18 @@ export class HarmTally {
         for (const { wait, row } of items) if (wait && row <= horizon.playheadRow) this.failed.add(wait)
   }
 
+  /** Returns the harms within the horizon. A late request is left out if it has failed. */
+  listVisible(effects: ReadonlyMap<string, Series>): readonly Finding[] {
+    const hasFailed = (each: Finding) =>
+      each.wait !== undefined && requestHarmOf(each) === 'slow' && this.failed.has(each.wait)
+    return [...effects.values()]
+      .filter(({ items }) => items[0]?.tone === 'harm')
+      .flatMap(({ items }) => items.filter((each) => isVisible(each, this.horizon) && !hasFailed(each)))
+  }
+
   /** Returns one line for each kind of harm among these findings. */
-  list(effects: ReadonlyMap<string, Series>): readonly HarmLine[] {
-    const kinds = this.groupByKind(effects)
+  list(harms: readonly Finding[]): readonly HarmLine[] {
+    const kinds = groupByKind(harms)
     const isTold = (kind: string) => kinds.get(kind)?.some(({ row }) => row <= this.horizon.playheadRow)
     if (isTold('errors') || isTold('slow')) kinds.delete('stalls')
     return [...kinds].map(([topic, all]) => {
@@ -47,21 +59,9 @@ export class HarmTally {
       const place = { row, atUs, ...(topic !== VIOLATION && until(first, findings.at(-1)!)) }
       const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
       const mechanism = findings.find((each) => each.mechanism)?.mechanism
-      return { line: { tone: 'harm', topic, ...words, ...place, ...(mechanism && { mechanism }) }, findings }
+      const line: Consequence = { tone: 'harm', topic, ...words, ...place, ...(mechanism && { mechanism }) }
+      return { line, findings, visible: all }
     })
-  }
-
-  private groupByKind(effects: ReadonlyMap<string, Series>): Map<string, readonly Finding[]> {
-    const kinds = new Map<string, readonly Finding[]>()
-    for (const { items } of effects.values()) {
-      const [first] = items
-      if (first?.tone !== 'harm') continue
-      const kind = isViolation(first) ? VIOLATION : (requestHarmOf(first) ?? first.topic)
-      const hasFailed = ({ wait }: Finding) => kind === 'slow' && wait !== undefined && this.failed.has(wait)
-      const found = items.filter((each) => isVisible(each, this.horizon) && !hasFailed(each))
-      if (found.length > 0) kinds.set(kind, (kinds.get(kind) ?? []).concat(found).sort(byRow))
-    }
-    return kinds
   }
 
   private describe(kind: string, findings: readonly Finding[]): Pick<Consequence, 'text' | 'count'> {
@@ -77,6 +77,16 @@ export class HarmTally {
       count,
     }
   }
+}
+
+function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
+  const kinds = new Map<string, Finding[]>()
+  for (const harm of [...harms].sort(byRow)) {
+    const kind = isViolation(harm) ? VIOLATION : (requestHarmOf(harm) ?? harm.topic)
+    if (!kinds.has(kind)) kinds.set(kind, [])
+    kinds.get(kind)!.push(harm)
+  }
+  return kinds
 }
 
 /** Appends a note to a failure line that explains why it is not attributed to any action. */
@@ -121,10 +131,6 @@ function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, numb
     }
   }
   return retracted
-}
-
-function sumCounts(findings: readonly Finding[]): number {
-  return findings.reduce((sum, { count }) => sum + count, 0)
 }
 
 function byRow(a: Finding, b: Finding): number {

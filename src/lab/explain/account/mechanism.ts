@@ -51,7 +51,10 @@ export function describeFate(
   horizon: { readonly lastRow: number; readonly lastUs: number },
 ): readonly { readonly line: Consequence; readonly rank: number }[] {
   const fates = requests
-    .map(({ items }) => items[0]!.wait?.fate)
+    .map(({ items }) => items[0]!.wait)
+    .map((wait) =>
+      wait?.resolution && wait.resolution.row <= horizon.lastRow ? wait.resolution : wait?.fate,
+    )
     .filter((fate): fate is NonNullable<Wait['fate']> => fate !== undefined)
     .filter(({ row, atUs }) => row <= horizon.lastRow && atUs <= horizon.lastUs)
     .sort((a, b) => a.row - b.row)

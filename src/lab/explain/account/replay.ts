@@ -7,7 +7,7 @@ import { ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.t
 import { createWorld, type World } from '../../../engine/world.ts'
 import type { WorldSpec } from '../../../engine/worldSpec.ts'
 import { haltedStatusOf } from '../../../kit/account/reachability.ts'
-import { type AccountView, FAILED_REQUEST } from '../../../kit/account/words.ts'
+import type { AccountView } from '../../../kit/account/words.ts'
 import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
 import { nameFields } from '../../../kit/system/notes.ts'
 import { fill } from '../../../kit/system/words.ts'
@@ -107,7 +107,7 @@ export class Replay {
     const { events = {} } = system.words
     this.notes.isWanted = (code) => plan.logsEveryNote || code in events || code in ORDER_NOTES
     this.requests = new RequestWatch(system, this.world, log)
-    this.audit = plan.isAuditDue && new HarmAudit(system, this.world, log)
+    this.audit = plan.isAuditDue && new HarmAudit(system, this.world, log, plan.explainsWaits === true)
   }
 
   /** Replays whole seconds until `us` is covered. */
@@ -191,7 +191,9 @@ export class Replay {
     const { invariants, words } = this.system.sim
     const template = invariants.find(({ id }) => id === invariant)?.broken ?? invariant
     const text = fill(template, params, '', words.reasons)
+    const mechanism = this.plan.explainsWaits && this.system.words.explainHarm?.(invariant, row, this.world)
     this.log.add({
+      ...(mechanism && { mechanism }),
       topic: `${VIOLATION} ${invariant}`,
       tone: 'harm',
       text,
@@ -209,7 +211,7 @@ export class Replay {
     if (this.plan.logsEveryNote) log.add({ topic: noteTopic(code), tone: 'event', text: '', ...place })
     const fields = nameFields(system.sim.words.fields?.[code], params)
     const event = system.words.events?.[code]?.(fields, node, world)
-    if (event) log.add({ topic: code, tone: event === FAILED_REQUEST ? 'harm' : 'event', ...event, ...place })
+    if (event) log.add({ topic: code, tone: event.topic === 'errors' ? 'harm' : 'event', ...event, ...place })
   }
 
   private tick(seenUs: number): void {
@@ -222,7 +224,7 @@ export class Replay {
     for (const condition of conditions)
       if (condition.tone !== 'safe') log.add({ isCondition: true, ...condition, ...place })
     const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
-    if (this.plan.explainsWaits) this.requests.sample(seenUs)
+    if (this.plan.explainsWaits) this.requests.sample(view)
     const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
     log.ticks.add({ stuck: textsOf('stuck'), safe: textsOf('safe')[0] ?? null, isWaiting, ...place })
   }

@@ -27,12 +27,26 @@ export function describeInterrupted(
   operation: Operation,
   world: World,
 ): string {
-  const { client, f, outcome } = operation
-  const request = f === 'write' ? `write ${system.sim.operation(operation).label}` : 'request'
+  const { client, outcome } = operation
+  const request = nameRequest(system, operation)
   const own = outcome === 'ok' ? system.words.fate?.(operation, world) : null
   const ending = outcome === 'unknown' ? `unknown to ${client}, which gave up` : null
   const clause = own ?? ending ?? asClause(describeReply(system, operation, world).text, world.nodes)
   return `Outcome of ${client}’s interrupted ${request}: ${clause}`
+}
+
+/** Says what became of a request whose client never learned the outcome. */
+export function describeResolution(
+  system: { readonly sim: Sim },
+  operation: Operation,
+  clause: string,
+): string {
+  return `${operation.client}’s ${nameRequest(system, operation)} ${clause}`
+}
+
+export function nameRequest({ sim }: { readonly sim: Sim }, operation: Operation): string {
+  if (operation.f === 'write') return `write ${sim.operation(operation).label}`
+  return operation.f === 'read' ? 'read' : 'request'
 }
 
 /** Prefixes a reply with the servers at which the client retried: "c1 retried at n2 and got x=3". */

@@ -1,7 +1,7 @@
 // Tracks the operations in a replay: which ones fail, which are late, and how the operations that the user started end.
 
 import type { World } from '../../../engine/world.ts'
-import type { AccountWords } from '../../../kit/account/words.ts'
+import type { AccountView, AccountWords } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
@@ -10,7 +10,7 @@ import type { Sim, WhyNot } from '../../../kit/system/sim.ts'
 import type { FindingLog, RequestHarm } from './findings.ts'
 import { explainDelays, sampleDelays } from './mechanism.ts'
 import type { Consequence } from './picture.ts'
-import { describeInterrupted, describeReply } from './replyText.ts'
+import { describeInterrupted, describeReply, describeResolution, nameRequest } from './replyText.ts'
 
 /**
  * The reasons why a request is waiting are sampled once the request has been pending for this long, and at most
@@ -18,6 +18,8 @@ import { describeInterrupted, describeReply } from './replyText.ts'
  */
 const NOTABLE_WAIT_US = 200_000
 const MAX_SAMPLES = 24
+/** A request with an unknown outcome is followed for this long after its client gave up. */
+const MAX_UNRESOLVED_US = 30_000_000
 
 interface Pending {
   readonly operation: Operation
@@ -44,6 +46,7 @@ export class RequestWatch {
   private readonly world: World
   private readonly log: FindingLog
   private pending: Pending[]
+  private unresolved: Operation[]
   private seen: number
   private answeredUs = 0
   private isStalled: boolean
@@ -60,6 +63,9 @@ export class RequestWatch {
         isLate: this.isOverdue(operation),
         contact: this.contactOf(operation),
       }))
+    this.unresolved = world.history.filter(
+      (each) => isUnknownWrite(each) && log.waits.has(each.id) && !log.waits.get(each.id)!.resolution,
+    )
     for (const operation of world.history)
       if (this.isAnswered(operation)) this.answeredUs = Math.max(this.answeredUs, operation.completedUs!)
     this.isStalled = this.silenceUs() >= STALL_MARGIN_US
@@ -92,8 +98,28 @@ export class RequestWatch {
       if (!isLate && !interruptedUs.has(operation.id)) interruptedUs.set(operation.id, this.world.nowUs)
   }
 
+  /** Call at every tick of the actual run. */
+  sample(view: AccountView): void {
+    this.sampleDelays(view.nowUs)
+    this.unresolved = this.unresolved.filter((operation) => !this.resolve(operation, view))
+  }
+
+  /** Records what became of a request with an unknown outcome. Returns false while that is still open. */
+  private resolve(operation: Operation, view: AccountView): boolean {
+    const { system, world, log } = this
+    const clause = system.words.resolution?.(operation, view)
+    if (!clause) return view.nowUs - operation.completedUs! > MAX_UNRESOLVED_US
+    const place = { row: world.row, atUs: world.nowUs }
+    const wait = log.waits.get(operation.id)
+    if (wait !== undefined)
+      wait.resolution = { text: describeResolution(system, operation, clause), ...place }
+    const line = { text: `It ${clause}`, tone: 'event', topic: 'resolution', isState: true } as const
+    log.ordered.get(operation.id)?.lines.push({ ...line, ...place })
+    return true
+  }
+
   /** For each request that has been pending for at least `NOTABLE_WAIT_US`, records why it has no reply yet. */
-  sample(seenUs: number): void {
+  private sampleDelays(seenUs: number): void {
     const { system, world, log } = this
     const ids = this.pending
       .filter(({ operation }) => seenUs - operation.invokedUs >= NOTABLE_WAIT_US)
@@ -142,6 +168,7 @@ export class RequestWatch {
     const wait = log.waits.get(operation.id)
     if (wait !== undefined) wait.endRow = row
     if (operation.outcome === 'pending') return
+    if (isUnknownWrite(operation)) this.unresolved.push(operation)
     if (!hasFailed) this.answeredUs = atUs
     if (operation.outcome === 'ok')
       this.log.successes.add({
@@ -153,7 +180,8 @@ export class RequestWatch {
         latencyUs: atUs - operation.invokedUs,
       })
     const lines = log.ordered.get(operation.id)?.lines
-    const reason = hasFailed && lines?.every(({ mechanism }) => !mechanism) ? this.explain(operation) : {}
+    const explained = hasFailed && lines !== undefined ? this.explain(operation) : {}
+    const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
     if (wait !== undefined && operation.f !== 'read' && log.interruptedUs.has(operation.id))
       wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
@@ -176,7 +204,11 @@ export class RequestWatch {
       : undefined
   }
 
-  private explain({ id, client }: Operation): Pick<Consequence, 'mechanism'> {
+  private explain(operation: Operation): Pick<Consequence, 'mechanism'> {
+    const { id, client, outcome } = operation
+    const reason = outcome === 'pending' ? null : this.system.words.failure?.(operation, this.world)
+    if (reason)
+      return { mechanism: `Why ${client}’s ${nameRequest(this.system, operation)} failed: ${reason}.` }
     const mechanism = explainDelays(client, this.log.delays.get(id) ?? [])
     return mechanism === undefined ? {} : { mechanism }
   }
@@ -208,11 +240,15 @@ export class RequestWatch {
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
     // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
-    const isUnknown = operation.outcome === 'unknown' && operation.f !== 'read'
+    const isUnknown = isUnknownWrite(operation)
     this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place, ...this.explain(operation) })
   }
 }
 
 function isOver({ outcome, abandonedUs }: Operation): boolean {
   return outcome !== 'pending' || abandonedUs !== undefined
+}
+
+function isUnknownWrite({ outcome, f }: Operation): boolean {
+  return outcome === 'unknown' && f !== 'read'
 }

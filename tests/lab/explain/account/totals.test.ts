@@ -7,7 +7,8 @@ import { SIMS } from '../../../../src/app/registry.ts'
 import { scenarioOf, specOfRun } from '../../../../src/document/document.ts'
 import type { Intervention } from '../../../../src/engine/intervention.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
-import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
+import { clientTimeoutUs, measureOutcome } from '../../../../src/kit/outcome/measure.ts'
+import { groupByStatus } from '../../../../src/kit/outcome/requests.ts'
 import { type Consequence, withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../../../src/lab/session/session.ts'
 import { IS_LONG } from '../../../effort.ts'
@@ -25,7 +26,12 @@ const SALTS = ['a', 'b', 'c', 'd', 'e', 'f']
 type Counts = Readonly<Record<string, number>>
 
 /** The harms of a plain run by the account's topics. Stalls are durations, and overlap the other kinds. */
-function countHarms(session: Session, interventions: readonly Intervention[], untilUs = END_US): Counts {
+function countHarms(
+  session: Session,
+  interventions: readonly Intervention[],
+  untilUs = END_US,
+  isLateFailureSlow = false,
+): Counts {
   const place = scenarioOf(SIMS, session.document)
   const world = createWorld(specOfRun(place, session.document, interventions))
   world.advanceTo(untilUs)
@@ -34,7 +40,11 @@ function countHarms(session: Session, interventions: readonly Intervention[], un
     const topic = kind === 'overdue' ? 'slow' : kind
     if (kind !== 'stalls') counts[topic] = (counts[topic] ?? 0) + count
   }
-  return counts
+  // A delay is not prevented if the request waits just as long and then fails.
+  const failedLate = groupByStatus(world.history, place.sim.isAnswer).failed.filter(
+    ({ invokedUs, completedUs }) => completedUs! - invokedUs > clientTimeoutUs(world.settings),
+  )
+  return isLateFailureSlow ? { ...counts, slow: (counts.slow ?? 0) + failedLate.length } : counts
 }
 
 function findWrongTotals(lines: readonly Consequence[], actual: Counts): readonly string[] {
@@ -52,15 +62,10 @@ function judgeCauses(
   { topic, causes, atUs, until }: Consequence,
 ): string | null {
   if (causes === undefined) return 'has no causes'
-  // A delay is not prevented if the request fails instead.
-  const kinds = topic === 'slow' ? ['slow', 'errors'] : [topic!]
   const countIn = (
     run: readonly Intervention[],
     untilUs = Math.min(END_US, (until?.atUs ?? atUs) + SLACK_US),
-  ) => {
-    const counts = countHarms(session, run, untilUs)
-    return kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0)
-  }
+  ) => countHarms(session, run, untilUs, true)[topic!] ?? 0
   const countWithout = (ids: readonly string[]) =>
     countIn(interventions.filter(({ id }) => !ids.includes(id) && !ids.includes(id.replace('-end', ''))))
   const { actions } = causes

@@ -1,0 +1,109 @@
+// Finds a minimal set of actions whose removal prevents a harm. `Blame` judges one finding at a time and tolerates
+// noise. This module checks a whole line against reruns that omit exactly the named actions.
+
+import { type Action, isRepair } from './actions.ts'
+import { type Blame, detailOf } from './blame.ts'
+import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
+import { isWithinExpected } from './oracle.ts'
+
+/** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
+const MAX_CANDIDATES = 4
+/** Other faults are tested as causes only if they occur within this interval of the blamed action. */
+const MAX_APART_US = 20_000_000
+/** A harm in a rerun still counts as the same harm if it occurs up to this much later. */
+const SLACK_US = 500_000
+/** Counts below this threshold are compared exactly. Larger ones have a tolerance of three standard deviations. */
+const MIN_NOISY_COUNT = 10
+
+/** Counts the harm from `fromUs` on, in a rerun without these actions. */
+type Counter = (removed: readonly Action[], fromUs: number) => number
+
+/**
+ * Returns a minimal set of actions without which the findings would not have occurred. It includes the `blamed` action
+ * unless the reruns clear that action. It is empty if the findings need no fault.
+ */
+export function findFaultSet(
+  blame: Blame,
+  actions: readonly Action[],
+  blamed: Action | null,
+  all: readonly Finding[],
+): readonly Action[] {
+  const startUs = blamed?.atUs ?? all[0]!.seenUs
+  const findings = all.filter(({ seenUs }) => seenUs - startUs <= MAX_APART_US)
+  const unchecked = blamed === null ? [] : [blamed]
+  if (findings.length === 0) return unchecked
+  const untilUs = findings.at(-1)!.seenUs + SLACK_US
+  const isNear = ({ atUs }: Action) => startUs - MAX_APART_US <= atUs && atUs <= untilUs
+  const others = actions.filter(
+    (each) => each !== blamed && !each.isRequest && !isRepair(each) && isNear(each),
+  )
+  if (others.length === 0 || others.length + unchecked.length > MAX_CANDIDATES) return unchecked
+  const count: Counter = (removed, fromUs) => {
+    const detail = detailOf(findings[0]!)
+    const log = removed.length === 0 ? blame.log : blame.oracle.reruns.runEdited({ removed }, detail, untilUs)
+    return countLike(log, findings, fromUs, untilUs)
+  }
+  if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
+  // A rare harm may be absent from one fault-free rerun by chance, but then it is not known to happen without a fault.
+  return count(others, 0) > 0 ? [] : minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */
+function findWith(blamed: Action, others: readonly Action[], own: number, count: Counter): readonly Action[] {
+  const { atUs } = blamed
+  // Harms of the same kind that other lines report may still occur in the rerun, so allow for them.
+  const unrelated = count([], atUs) - own
+  const isLower = (removed: readonly Action[]) => count(removed, 0) < count([], 0)
+  if (isAtMost(count([blamed], atUs), unrelated) && isLower([blamed])) return [blamed]
+  const everything = [blamed, ...others]
+  const allowed = Math.max(unrelated, count(everything, atUs))
+  const suffices = (removed: readonly Action[]) => isAtMost(count(removed, atUs), allowed) && isLower(removed)
+  const enough = listSubsets(others)
+    .map((subset) => [blamed, ...subset])
+    .find(suffices)
+  return enough === undefined ? [] : dropSpare(enough, count)
+}
+
+function dropSpare(removed: readonly Action[], count: Counter): readonly Action[] {
+  const fewer = removed
+    .map((action) => removed.filter((each) => each !== action))
+    .find((rest) => rest.length > 0 && count(rest, 0) <= count(removed, 0))
+  return fewer === undefined ? removed : dropSpare(fewer, count)
+}
+
+/** Lists all subsets, smallest first. */
+function listSubsets<T>(items: readonly T[]): readonly (readonly T[])[] {
+  const subsetOf = (mask: number) => items.filter((_, i) => mask & (1 << i))
+  return Array.from({ length: 1 << items.length }, (_, mask) => subsetOf(mask)).sort(
+    (a, b) => a.length - b.length,
+  )
+}
+
+/**
+ * Counts the findings in a log that are of the same kind as one of `findings`, whichever client they affect. Harms that
+ * were undone within the period, such as a lost write that reappeared, are subtracted.
+ */
+export function countLike(
+  log: FindingLog,
+  findings: readonly Finding[],
+  fromUs: number,
+  untilUs: number,
+): number {
+  const kindOf = (finding: Pick<Finding, 'topic'>) => requestHarmOf(finding) ?? finding.topic
+  const kinds = new Set(findings.map(kindOf))
+  const isLike = (finding: Pick<Finding, 'topic'>) => kinds.has(kindOf(finding))
+  const undone = sumCounts(log.retractions.between(fromUs, untilUs).filter(isLike))
+  return Math.max(0, log.countAll(isLike, fromUs, untilUs) - undone)
+}
+
+export function isAtMost(count: number, limit: number): boolean {
+  return count <= limit || (limit >= MIN_NOISY_COUNT && isWithinExpected(count, limit))
+}
+
+/** Drops each item in turn if the others suffice without it. */
+export function minimize<T>(items: readonly T[], suffices: (items: readonly T[]) => boolean): readonly T[] {
+  return items.reduce((kept, item) => {
+    const others = kept.filter((each) => each !== item)
+    return suffices(others) ? others : kept
+  }, items)
+}

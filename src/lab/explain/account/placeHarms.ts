@@ -1,0 +1,47 @@
+// Decides under which action each harm is listed. A harm starts under the action that `Blame` chose, and moves if the
+// reruns of its whole line clear that action.
+
+import type { Action } from './actions.ts'
+import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
+import { findFaultSet } from './faultSets.ts'
+import type { Finding } from './findings.ts'
+import type { HarmLine, HarmTally } from './harmLines.ts'
+
+export interface PlacedHarm extends HarmLine {
+  /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
+  readonly faults: readonly Action[] | null
+}
+
+/** Returns the harm lines of each action id, and of the keys `NO_FAULT` and `UNTRACED`. */
+export function placeHarms(
+  blame: Blame,
+  actions: readonly Action[],
+  tally: HarmTally,
+): ReadonlyMap<string, readonly PlacedHarm[]> {
+  const findFaults = (source: string, { line, findings }: HarmLine) => {
+    const blamed = actions.find(({ id }) => id === source) ?? null
+    // A stall overlaps the late requests that it consists of, and is too brief to compare between reruns.
+    if (line.topic === 'stalls') return blamed === null ? [] : [blamed]
+    return source === UNTRACED ? null : findFaultSet(blame, actions, blamed, findings)
+  }
+  const placed = new Map<string, readonly Finding[]>()
+  for (const [source, effects] of blame.effects)
+    for (const harm of tally.list(tally.listVisible(effects))) {
+      const home = chooseHome(source, harm, findFaults(source, harm))
+      placed.set(home, (placed.get(home) ?? []).concat(harm.visible))
+    }
+  return new Map(
+    [...placed].map(([source, findings]) => [
+      source,
+      tally.list(findings).map((harm) => ({ ...harm, faults: findFaults(source, harm) })),
+    ]),
+  )
+}
+
+/** Keeps a harm under its source if that is one of its causes. Otherwise picks the latest cause that preceded it. */
+function chooseHome(source: string, { findings }: HarmLine, faults: readonly Action[] | null): string {
+  if (faults === null || faults.some(({ id }) => id === source)) return source
+  if (faults.length === 0) return NO_FAULT
+  const earlier = faults.filter(({ atUs }) => atUs <= findings[0]!.atUs)
+  return earlier.sort((a, b) => b.atUs - a.atUs)[0]?.id ?? source
+}
