@@ -15,11 +15,14 @@ import { Blame, NO_FAULT, UNTRACED } from './blame.ts'
 import { addCauses } from './causes.ts'
 import { type Horizon, listEvents, type Ranked, selectLines } from './consequences.ts'
 import { defaultWords } from './defaultWords.ts'
+import { listEpisodes } from './episodes.ts'
 import { VIOLATION } from './findings.ts'
 import { describeOtherHarm, HarmTally } from './harmLines.ts'
+import { describeFates } from './mechanism.ts'
 import { type Account, type ActionAccount, type Consequence, createAccount } from './picture.ts'
 import { type PlacedHarm, placeHarms } from './placeHarms.ts'
-import { Outages, RECOVERY } from './recovery.ts'
+import { describeQuiet } from './quietActions.ts'
+import { listRecoveries, RECOVERY } from './recovery.ts'
 import { listRequestLines } from './requestLines.ts'
 import type { System } from './requestWatch.ts'
 import { StartPoints } from './startPoints.ts'
@@ -53,11 +56,10 @@ export function lookAheadOf({ us }: Playhead): Playhead {
 export class AccountBuilder {
   readonly system: System
   readonly blame: Blame
-  private readonly outages = new Outages()
   private readonly starts = new StartPoints()
   private run: AccountedRun
   private spec: WorldSpec
-  private actions: readonly Action[]
+  actions: readonly Action[]
   // Caches, keyed by action id.
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
@@ -83,7 +85,6 @@ export class AccountBuilder {
     this.starts.checkpoints = marks
     const staleUs = this.blame.setSubject({ spec, starts: this.starts, actions: this.actions })
     for (const [id, { knownUs }] of this.verdicts) if (knownUs > staleUs) this.verdicts.delete(id)
-    this.outages.dropAfter(staleUs)
   }
 
   /** Builds the "What happened" account at the playhead, including lines for future events up to `limit`. */
@@ -99,16 +100,7 @@ export class AccountBuilder {
       setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
     const requestLines = listRequestLines(this.actions, this.blame, this.system.words)
     const harms = placeHarms(this.blame, this.actions, new HarmTally(this.blame.log, horizon))
-    const outages = this.system.isSampled
-      ? null
-      : this.outages.list(this.blame, this.actions, playhead, horizon)
-    const listEffects = (action: Action) =>
-      this.listEffects(
-        action,
-        this.listHarms(action, harms.get(action.id)),
-        outages?.get(action.id) ?? [],
-        horizon,
-      )
+    const listEffects = this.prepareEffects(harms, playhead, horizon)
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
@@ -122,6 +114,22 @@ export class AccountBuilder {
       return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
     })
     return createAccount(actions, actions.length === 0 ? [] : this.listOtherHarms(harms))
+  }
+
+  /** Returns a function that lists all lines of an action that is not a request. */
+  private prepareEffects(
+    harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+    playhead: Playhead,
+    horizon: Horizon,
+  ): (action: Action) => readonly Consequence[] {
+    const findingsOf = ({ id }: Action) => harms.get(id)?.flatMap(({ visible }) => visible) ?? []
+    const episodes = this.actions.flatMap((action) => listEpisodes(action, findingsOf(action)))
+    const recoveries = listRecoveries(this.blame, this.actions, episodes, playhead, horizon)
+    return (action) => {
+      const followUps = [...recoveries.get(action.id)!, ...describeFates(findingsOf(action), horizon)]
+      const lines = this.listEffects(action, this.listHarms(action, harms.get(action.id)), followUps, horizon)
+      return [...lines, ...describeQuiet(this, action, lines, harms, horizon)].sort((a, b) => a.row - b.row)
+    }
   }
 
   /** Lists the harms under an action, or under no action if it is null. */
@@ -147,7 +155,7 @@ export class AccountBuilder {
   private listEffects(
     action: Action,
     harms: readonly Consequence[],
-    outage: readonly Ranked[],
+    followUps: readonly Ranked[],
     horizon: Horizon,
   ): readonly Consequence[] {
     const events = listEvents(this.blame.effects.get(action.id) ?? new Map(), horizon)
@@ -156,8 +164,8 @@ export class AccountBuilder {
     const isSuperseded =
       verdict === null ||
       (verdict.isEarly && events.length > 0) ||
-      (verdict.line.tone === 'safe' && outage.length > 0)
-    const ranked = [...events, ...outage, ...(isSuperseded ? [] : [{ line: verdict.line, rank: 2 }])]
+      (verdict.line.tone === 'safe' && followUps.length > 0)
+    const ranked = [...events, ...followUps, ...(isSuperseded ? [] : [{ line: verdict.line, rank: 2 }])]
     if (!isContradicted(this.blame.log, action, this.nextAfter(action), horizon))
       return selectLines(harms, ranked)
     const unassured = ranked.flatMap(({ line, rank }): Ranked[] => {
@@ -179,7 +187,7 @@ export class AccountBuilder {
     return verdict
   }
 
-  private describe(action: Action): string {
+  readonly describe = (action: Action): string => {
     if (!this.texts.has(action.id)) {
       const { sim, words } = this.system
       const names = namesOf({ sim, interventionOf: createInterventionLookup(this.spec.interventions, []) })

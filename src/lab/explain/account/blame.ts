@@ -3,14 +3,15 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
-import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
 import { firstChangeUs } from '../../run/timeline/timeline.ts'
-import { type Action, isEndedBy, isRandomFault, isRepair, isWipe } from './actions.ts'
+import { type Action, isRandomFault, isRepair } from './actions.ts'
 import { type Finding, FindingLog, isSafetyHarm, requestHarmOf, Series } from './findings.ts'
 import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
+import { findFaultBehind } from './repairCause.ts'
 import { Replay, SECOND_US, secondBefore, TICK_US } from './replay.ts'
+import { findAnswerCause, findRequestCause } from './requestCause.ts'
 import type { System } from './requestWatch.ts'
-import type { Detail, Subject } from './reruns.ts'
+import { detailOf, MAX_RERUN_US, type Subject } from './reruns.ts'
 
 /**
  * The length of the time window in which to look for candidate causes (suspects). The suspects are the actions in the
@@ -28,12 +29,6 @@ const STARTUP_US = 1_500_000
  * this many of them.
  */
 const MIN_RANDOM_EVENTS = 3
-
-/**
- * If no recent action explains a failure, older actions are tested too, provided that the oldest occurred at most this
- * long before the failure.
- */
-export const MAX_RERUN_US = 120 * SECOND_US
 
 /**
  * The keys in `Blame.effects` for failures that occur without any fault, and for failures whose cause was not found.
@@ -209,7 +204,13 @@ export class Blame {
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
       this.oracle.findCause(question, older) ??
       this.findPastCause(finding, question)
-    return cause !== null && isRepair(cause) ? (this.findFaultBehind(cause, finding) ?? cause) : cause
+    if (cause === null) return null
+    const fault = isRepair(cause) ? (findFaultBehind(this, this.suspects, cause, finding) ?? cause) : cause
+    if (question.harmed !== undefined) return fault
+    const server = this.log.successes.between(seenUs, seenUs).find((each) => each.row === row)?.server
+    return server !== undefined && isSafetyHarm(finding) && !this.system.isSampled
+      ? findAnswerCause(this.oracle.reruns, [...older, ...recent], fault, finding, server)
+      : findRequestCause(this.oracle.reruns, [...older, ...recent], fault, finding)
   }
 
   /**
@@ -231,46 +232,6 @@ export class Blame {
     if (past.length === 0) return past
     const isAffordable = past.length <= MAX_OLDER_SUSPECTS && seenUs - past[0]!.atUs <= MAX_RERUN_US
     return isAffordable && !this.system.isSampled ? past : null
-  }
-
-  /**
-   * Handles a problem that appeared after a repair, such as a restart. Returns the earlier fault that caused the
-   * problem, or null if the repair itself is the cause.
-   */
-  private findFaultBehind(repair: Action, finding: Finding): Action | null {
-    if (isSafetyHarm(finding)) return this.findWipe(repair, finding)
-    // A request that a fault delayed may not fail until the fault ends. In that case, blame the fault rather than the
-    // action that healed it.
-    return (
-      (this.wasHeldUp(repair, finding) && this.suspects.findLast((each) => isEndedBy(each, repair))) || null
-    )
-  }
-
-  private wasHeldUp(repair: Action, finding: Finding): boolean {
-    const { wait, row, seenUs } = finding
-    if (requestHarmOf(finding) !== 'slow')
-      return (wait?.startRow ?? row) < this.log.occurrences.get(repair.id)!.row
-    // If an individual request is slow only in the run with the repair, the fault did not delay it. Under load,
-    // however, a delay is recorded only when the reply arrives, so attribute it to the fault if it comes within one
-    // client timeout of the repair.
-    return wait === undefined && seenUs - repair.atUs <= clientTimeoutUs(this.spec.settings)
-  }
-
-  /**
-   * Finds the disk wipe that caused a failure seen after `repair`. Returns the latest earlier wipe for which a rerun
-   * with a plain crash instead avoids the failure, or null.
-   */
-  private findWipe(repair: Action, finding: Finding): Action | null {
-    const { topic, seenUs } = finding
-    const untilUs = seenUs + this.oracle.aheadUs
-    const isNeeded = (keepsDisks: Action) =>
-      this.oracle.reruns
-        .runEdited({ keepsDisks }, detailOf(finding), untilUs)
-        .countBetween(topic, repair.atUs, untilUs) === 0
-    const wipes = this.suspects
-      .slice(0, this.suspects.indexOf(repair))
-      .filter((each) => isWipe(each) && seenUs - each.atUs <= MAX_RERUN_US)
-    return wipes.slice(-MAX_OLDER_SUSPECTS).findLast(isNeeded) ?? null
   }
 
   /**
@@ -333,11 +294,6 @@ export class Blame {
     if (!topics.has(topic)) topics.set(topic, new Series())
     return topics.get(topic)!
   }
-}
-
-/** The level of detail at which a rerun logs findings like this one. */
-export function detailOf({ counted, topic }: Finding): Detail {
-  return counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events'
 }
 
 /**

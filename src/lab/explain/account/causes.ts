@@ -7,18 +7,19 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { formatThousands } from '../../../kit/util/result.ts'
 import type { Action } from './actions.ts'
-import { type Blame, detailOf, MAX_RERUN_US } from './blame.ts'
+import type { Blame } from './blame.ts'
 import { countLike, isAtMost, minimize } from './faultSets.ts'
 import { type Finding, isSafetyHarm } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
 import type { Consequence } from './picture.ts'
 import type { PlacedHarm } from './placeHarms.ts'
 import type { System } from './requestWatch.ts'
-import type { Edit } from './reruns.ts'
+import { detailOf, type Edit, MAX_RERUN_US } from './reruns.ts'
 
 interface Subject {
   readonly system: System
   readonly blame: Blame
+  readonly describe: (action: Action) => string
 }
 
 /**
@@ -37,7 +38,7 @@ interface Needed {
 export function addCauses(
   subject: Subject,
   action: Action | null,
-  { line, findings, faults }: PlacedHarm,
+  { line, findings, faults, enablers }: PlacedHarm,
 ): Consequence {
   if (faults === null) return line
   const { sim, isSampled } = subject.system
@@ -50,7 +51,9 @@ export function addCauses(
     // them instead.
     rules === null ? line.explanation : describeRules(sim, rules),
     settings && describeSettings(sim, settings),
-    redundant.length > 0 && describeRedundant(redundant),
+    enablers.length > 0 && `It would not have happened without ${nameFaults(subject, enablers)}.`,
+    redundant.length > 0 &&
+      `Even without this, similar harm would have followed from ${nameFaults(subject, redundant)}.`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -132,7 +135,13 @@ function describeLeft(count: number): string {
     : `the count for the whole run drops to ${formatThousands(count)}`
 }
 
-function describeRedundant(actions: readonly Action[]): string {
+function nameFaults({ describe }: Subject, actions: readonly Action[]): string {
   const times = listNodes([...new Set(actions.map(({ atUs }) => `${milliseconds(atUs)} ms`))])
-  return `The ${actions.length === 1 ? 'fault' : 'faults'} at ${times} would also have caused such harm.`
+  return actions.length === 1
+    ? `the action at ${times} (${lowerDoer(describe(actions[0]!))})`
+    : `the actions at ${times}`
+}
+
+function lowerDoer(text: string): string {
+  return text.replace(/^(You|The)\b/, (word) => word.toLowerCase())
 }

@@ -2,19 +2,18 @@
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import { listNodes } from '../../../kit/account/reachability.ts'
-import { type Finding, requestHarmOf, type Series } from './findings.ts'
-import { describeFate } from './mechanism.ts'
+import type { Finding, Series } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
 /**
  * The maximum number of consequences listed for an action. The limit can be exceeded to list failures that affected
  * clients.
  */
-const MAX_CONSEQUENCES = 5
+const MAX_CONSEQUENCES = 8
 /** The number of lines in an action's summary that are reserved for how the system responded. */
-const MIN_RESPONSES = 2
+const MIN_RESPONSES = 4
 /** The maximum number of findings that are scanned for the node names to list in one line. */
-const MAX_SUBJECTS = 50
+const MAX_SUBJECTS = 2_000
 
 /**
  * How much of the run the "What happened" panel covers. Lines are listed up to `lastRow`, but their counts include only
@@ -32,12 +31,11 @@ export interface Ranked {
   readonly rank: number
 }
 
-/** Lists an action's harmless consequences, and the outcome of any write that the action interrupted. */
+/** Lists an action's harmless consequences. */
 export function listEvents(effects: ReadonlyMap<string, Series>, horizon: Horizon): readonly Ranked[] {
   const visible = [...effects.values()].filter(({ items: [first] }) => first && isVisible(first, horizon))
   const events = visible.filter(({ items }) => items[0]!.tone !== 'harm')
-  const requests = visible.filter(({ items }) => requestHarmOf(items[0]!) !== null)
-  return [...events.flatMap((series) => describeTopic(series, horizon)), ...describeFate(requests, horizon)]
+  return events.flatMap((series) => describeTopic(series, horizon))
 }
 
 /** Selects the consequences to show, in time order: all harmful ones, plus the most important of the rest. */

@@ -2,9 +2,10 @@
 // noise. This module checks a whole line against reruns that omit exactly the named actions.
 
 import { type Action, isRepair } from './actions.ts'
-import { type Blame, detailOf } from './blame.ts'
+import type { Blame } from './blame.ts'
 import { type Finding, type FindingLog, requestHarmOf, sumCounts } from './findings.ts'
 import { isWithinExpected } from './oracle.ts'
+import { detailOf } from './reruns.ts'
 
 /** With more faults than this around a harm, only the blamed action is named, because each subset costs a rerun. */
 const MAX_CANDIDATES = 4
@@ -46,6 +47,26 @@ export function findFaultSet(
   if (blamed !== null) return findWith(blamed, others, sumCounts(findings), count)
   // A rare harm may be absent from one fault-free rerun by chance, but then it is not known to happen without a fault.
   return count(others, 0) > 0 ? [] : minimize(others, (kept) => count(kept, 0) === 0)
+}
+
+/** Returns the earlier faults that were still in force at `blamed`, and without which the findings do not occur. */
+export function findEnablers(
+  blame: Blame,
+  actions: readonly Action[],
+  blamed: Action,
+  findings: readonly Finding[],
+): readonly Action[] {
+  const untilUs = findings.at(-1)!.seenUs + blame.oracle.aheadUs
+  const earlier = actions
+    .slice(0, actions.indexOf(blamed))
+    .filter(
+      (each) => each.untilUs >= blamed.atUs && untilUs - each.atUs <= 2 * MAX_APART_US && !each.isRequest,
+    )
+  const isNeeded = (fault: Action) => {
+    const log = blame.oracle.reruns.runEdited({ removed: [fault] }, detailOf(findings[0]!), untilUs)
+    return countLike(log, findings, blamed.atUs, untilUs) === 0
+  }
+  return earlier.length < MAX_CANDIDATES ? earlier.filter(isNeeded) : []
 }
 
 /** Adds other faults to `blamed` until their removal prevents the harm, and then drops those that make no difference. */

@@ -29,6 +29,8 @@ export interface Finding extends EventRef, AccountEvent {
   /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined
+  /** For a finding about a request that has no `mechanism`, the reasons that were sampled while it waited. */
+  readonly delays?: readonly Delay[]
   /** The affected request, if the system can identify it. */
   readonly harmed?: Request | undefined
   /** True for a request that ended without success but may have taken effect. */
@@ -43,6 +45,7 @@ export function isSameRequest(a: Request | undefined, b: Request): boolean {
 }
 
 export interface Wait {
+  readonly request: Request
   readonly startRow: number
   endRow?: number
   /** How the request ended. Set only if a fault began while the request was in progress. */
@@ -134,6 +137,8 @@ export interface Success extends EventRef {
   readonly seenUs: number
   readonly count: 1
   readonly latencyUs: number
+  /** The node that sent the answer, if a message completed the request. */
+  readonly server: string | undefined
 }
 
 /** A decrease in a failure count, for example when a write that seemed lost reappears. */
@@ -141,6 +146,8 @@ interface Retraction extends EventRef {
   readonly topic: string
   readonly seenUs: number
   readonly count: number
+  /** The rows of the harms that were undone, as far as the system identifies them. */
+  readonly undoneRows: readonly number[]
 }
 
 export interface Occurrence extends EventRef {
@@ -166,6 +173,8 @@ export class FindingLog {
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
   readonly retractions = new Series<Retraction>()
+  /** The clients that have sent a request. */
+  readonly clients = new Set<string>()
   /** Keyed by intervention id. */
   readonly occurrences = new Map<string, Occurrence>()
   /** Keyed by operation id. */

@@ -28,7 +28,7 @@ export class HarmAudit {
   private readonly world: World
   private readonly log: FindingLog
   private readonly isExplained: boolean
-  private counts: ReadonlyMap<string, number>
+  private harms: ReadonlyMap<string, Harm>
   private row: number
 
   constructor(system: System, world: World, log: FindingLog, isExplained: boolean) {
@@ -36,19 +36,23 @@ export class HarmAudit {
     this.system = system
     this.world = world
     this.log = log
-    this.counts = countsOf(this.listHarms())
+    this.harms = byTopic(this.listHarms())
     this.row = world.row
   }
 
   run(nowUs: number): void {
     const harms = this.listHarms()
     for (const harm of harms) {
-      const added = harm.count - (this.counts.get(harm.topic) ?? 0)
-      if (added > 0) this.report(harm, added, nowUs)
-      if (added < 0) this.log.retractions.add({ topic: harm.topic, count: -added, ...this.now(nowUs) })
+      const before = this.harms.get(harm.topic)
+      const undoneRows = listUndoneRows(before, harm)
+      const change = harm.count - (before?.count ?? 0)
+      const undone = Math.max(undoneRows.length, -change)
+      if (undone > 0)
+        this.log.retractions.add({ topic: harm.topic, count: undone, undoneRows, ...this.now(nowUs) })
+      if (change + undone > 0) this.report(harm, change + undone, nowUs)
+      if (change < 0 && harm.topic === 'lostWrites') this.reportRecovery(nowUs)
     }
-    if (countsOf(harms).get('lostWrites')! < this.counts.get('lostWrites')!) this.reportRecovery(nowUs)
-    this.counts = countsOf(harms)
+    this.harms = byTopic(harms)
     this.row = this.world.row
   }
 
@@ -132,6 +136,15 @@ export class HarmAudit {
   }
 }
 
-function countsOf(harms: readonly Harm[]): ReadonlyMap<string, number> {
-  return new Map(harms.map(({ topic, count }) => [topic, count]))
+/** Copies the event lists, because an observer may keep adding to them. */
+function byTopic(harms: readonly Harm[]): ReadonlyMap<string, Harm> {
+  return new Map(harms.map((harm) => [harm.topic, { ...harm, events: [...(harm.events ?? [])] }]))
+}
+
+/** Lists the incidents that are no longer counted. They are known only if both audits list all of their incidents. */
+function listUndoneRows(before: Harm | undefined, now: Harm): readonly number[] {
+  const isComplete = ({ events = [], count }: Harm) => events.length === count
+  if (before === undefined || !isComplete(before) || !isComplete(now)) return []
+  const rows = new Set(now.events?.map(({ row }) => row))
+  return (before.events ?? []).map(({ row }) => row).filter((row) => !rows.has(row))
 }

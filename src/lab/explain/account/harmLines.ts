@@ -52,15 +52,15 @@ export class HarmTally {
     const kinds = groupByKind(harms)
     const isTold = (kind: string) => kinds.get(kind)?.some(({ row }) => row <= this.horizon.playheadRow)
     if (isTold('errors') || isTold('slow')) kinds.delete('stalls')
-    return [...kinds].map(([topic, all]) => {
-      const first = all[0]!
-      const findings = all.filter(({ row }) => row <= Math.max(first.row, this.horizon.playheadRow))
-      const { row, atUs, explanation } = first
-      const place = { row, atUs, ...(topic !== VIOLATION && until(first, findings.at(-1)!)) }
-      const words = { ...this.describe(topic, findings), ...(explanation && { explanation }) }
-      const mechanism = findings.find((each) => each.mechanism)?.mechanism
-      const line: Consequence = { tone: 'harm', topic, ...words, ...place, ...(mechanism && { mechanism }) }
-      return { line, findings, visible: all }
+    return [...kinds].map(([kind, visible]) => {
+      const topic = isViolation({ topic: kind }) ? VIOLATION : kind
+      const all = visible.filter(({ row }) => row <= Math.max(visible[0]!.row, this.horizon.playheadRow))
+      const lasting = all.filter((each) => each.count > (this.retracted.get(each) ?? 0))
+      const findings = lasting.length > 0 ? lasting : all
+      const { row, atUs, explanation } = findings[0]!
+      const place = { row, atUs, ...(topic !== VIOLATION && until(findings[0]!, findings.at(-1)!)) }
+      const words = { ...this.describe(topic, all), ...(explanation && { explanation }) }
+      return { line: { tone: 'harm', topic, ...words, ...place }, findings, visible }
     })
   }
 
@@ -82,7 +82,7 @@ export class HarmTally {
 function groupByKind(harms: readonly Finding[]): Map<string, Finding[]> {
   const kinds = new Map<string, Finding[]>()
   for (const harm of [...harms].sort(byRow)) {
-    const kind = isViolation(harm) ? VIOLATION : (requestHarmOf(harm) ?? harm.topic)
+    const kind = requestHarmOf(harm) ?? harm.topic
     if (!kinds.has(kind)) kinds.set(kind, [])
     kinds.get(kind)!.push(harm)
   }
@@ -100,8 +100,7 @@ function describeTotal(kind: string, findings: readonly Finding[], count: number
   if (kind === 'errors')
     return describeErrors(count, sumCounts(findings.filter(({ isUnknown }) => isUnknown)))
   if (kind === 'slow') return `${pluralize(count, 'request')} waited past the client timeout`
-  if (kind === VIOLATION)
-    return count === 1 ? `Guarantee violated: ${text}` : `${count} guarantees violated, first: ${text}`
+  if (kind === VIOLATION) return `Guarantee violated: ${text}`
   return count === 1 && text !== '' && !isPart ? text : findings.at(-1)!.counted!(count)
 }
 
@@ -115,19 +114,21 @@ function describeErrors(total: number, unknown: number): string {
 
 /**
  * Returns, for each finding, how many of its occurrences have been retracted by `row` because the outcome no longer
- * counts them. The latest occurrences are retracted first.
+ * counts them. Unless the system names them, the latest occurrences are retracted first.
  */
 function countRetracted(log: FindingLog, row: number): ReadonlyMap<Finding, number> {
   const retracted = new Map<Finding, number>()
   for (const retraction of log.retractions.items.filter((each) => each.row <= row)) {
     const series = log.topics.get(retraction.topic)
+    const earlier = series?.between(0, retraction.seenUs) ?? []
+    const named = earlier.filter(({ row }) => retraction.undoneRows.includes(row))
     let left = retraction.count
-    for (let i = (series?.lengthAt(retraction.seenUs) ?? 0) - 1; i >= 0 && left > 0; i--) {
-      const finding = series!.items[i]!
+    for (const finding of [...earlier, ...named].reverse()) {
       const before = retracted.get(finding) ?? 0
       const taken = Math.min(left, finding.count - before)
       retracted.set(finding, before + taken)
       left -= taken
+      if (left === 0) break
     }
   }
   return retracted

@@ -1,19 +1,22 @@
-// Explains why a request had no reply, and describes how a request ended after a fault interrupted it. The reasons are
-// the system's own "Why not?" answers. They are sampled while the request is pending, because the client moves on to
-// its next request after a timeout.
+// Explains how harms came about, and how harmed requests ended. The reasons for a wait are the system's own "Why not?"
+// answers. They are sampled while the request is pending, because the client moves on after a timeout.
 
 import type { World } from '../../../engine/world.ts'
 import type { WhyNot } from '../../../kit/system/sim.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
 import { pictureView } from '../../run/frame/clusterOf.ts'
-import type { Delay, Series, Wait } from './findings.ts'
-import type { Consequence } from './picture.ts'
+import type { Horizon, Ranked } from './consequences.ts'
+import type { Delay, Finding } from './findings.ts'
 
-/**
- * The display priority of the line that says how an interrupted request ended. It ranks below the system's own events,
- * and above the follow-up lines about repeated events.
- */
-const FATE_RANK = 4.5
+/** The display priority of the lines that say how requests ended. They rank just below the system's main events. */
+const FATE_RANK = 3.5
+const MAX_FATES = 2
+const MAX_MECHANISMS = 2
+/** The mechanisms of a line are chosen from a sample of at most this many of its harms. */
+const MAX_COMPARED = 200
+
+/** Rates how much other faults obscure, at a time, the mechanism of the action that is to blame. Lower is clearer. */
+export type Obscurity = (us: number) => number
 
 /** Returns the current reason why each pending operation has no reply, by operation id. */
 export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): ReadonlyMap<number, Delay> {
@@ -26,39 +29,54 @@ export function sampleDelays(whyNot: WhyNot, world: World, seenUs: number): Read
   return delays
 }
 
-/**
- * Explains a request's wait, using the reason that applied for the longest time. Ties go to a reason that blocks the
- * reply, and then to the earliest reason.
- */
-export function explainDelays(client: string, delays: readonly Delay[]): string | undefined {
-  const weigh = ({ text, isBlocked }: Delay) =>
-    2 * delays.filter((each) => each.text === text).length + Number(isBlocked)
+/** Explains a request's wait with the reason that applied for longest, among the clearest ones that block the reply. */
+export function explainDelays(
+  client: string,
+  all: readonly Delay[],
+  obscurity: Obscurity = () => 0,
+): string | undefined {
+  const blocking = all.some(({ isBlocked }) => isBlocked) ? all.filter(({ isBlocked }) => isBlocked) : all
+  const least = Math.min(...blocking.map(({ seenUs }) => obscurity(seenUs)))
+  const delays = blocking.filter(({ seenUs }) => obscurity(seenUs) === least)
   if (delays.length === 0) return undefined
-  const { seenUs, text } = delays.reduce((best, each) => (weigh(each) > weigh(best) ? each : best))
-  return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${text.replace(/^(The|An?|It|No)\b(?= [a-z])/, lower)}.`
+  const patterns = delays.map(({ text }) => patternOf(text, client))
+  const weights = patterns.map((pattern) => patterns.filter((each) => each === pattern).length)
+  const { seenUs, text } = delays[weights.indexOf(Math.max(...weights))]!
+  const reason = text.replace(/^(The|An?|It|No|Only)\b(?= [a-z\d])/, (word) => word.toLowerCase())
+  return `Why ${client} had no reply at ${milliseconds(seenUs)} ms: ${reason}.`
 }
 
-function lower(word: string): string {
-  return word.toLowerCase()
+/** Explains a line's harms: the first mechanism, and the most frequent other one. */
+export function describeMechanisms(findings: readonly Finding[], obscurity: Obscurity): string | undefined {
+  const stride = Math.ceil(findings.length / MAX_COMPARED)
+  const groups = new Map<string, string[]>()
+  for (const { mechanism, delays = [], node = '' } of findings.filter((_, i) => i % stride === 0)) {
+    const text = mechanism ?? explainDelays(node, delays, obscurity)
+    if (text === undefined) continue
+    const pattern = patternOf(text, node)
+    groups.set(pattern, [...(groups.get(pattern) ?? []), text])
+  }
+  const [first, ...others] = groups.values()
+  if (first === undefined) return undefined
+  const chosen = [first, ...others.sort((a, b) => b.length - a.length)].slice(0, MAX_MECHANISMS)
+  return chosen.map(([text]) => text).join(' ')
 }
 
-/**
- * Returns a line that says how a failed or delayed request ended after a fault interrupted it. If there are several
- * such requests, describes the one that ended first.
- */
-export function describeFate(
-  requests: readonly Series[],
-  horizon: { readonly lastRow: number; readonly lastUs: number },
-): readonly { readonly line: Consequence; readonly rank: number }[] {
-  const fates = requests
-    .map(({ items }) => items[0]!.wait)
-    .map((wait) =>
-      wait?.resolution && wait.resolution.row <= horizon.lastRow ? wait.resolution : wait?.fate,
+/** Reduces a sentence to what it shares with the same sentence about another request. */
+function patternOf(text: string, client: string): string {
+  const reason = text.replace(/^Why .*?: /, '')
+  return (client === '' ? reason : reason.replaceAll(client, '')).replace(/[\d.,]+|\b(read|write)\b/g, '')
+}
+
+/** Says what became of the first harmed writes that a fault interrupted, or whose clients never learned the outcome. */
+export function describeFates(findings: readonly Finding[], { lastRow, lastUs }: Horizon): readonly Ranked[] {
+  const waits = new Set(findings.flatMap(({ wait, topic }) => (topic === 'stalls' ? [] : (wait ?? []))))
+  return [...waits]
+    .flatMap(
+      ({ resolution, fate }) =>
+        [resolution, fate].find((each) => each && each.row <= lastRow && each.atUs <= lastUs) ?? [],
     )
-    .filter((fate): fate is NonNullable<Wait['fate']> => fate !== undefined)
-    .filter(({ row, atUs }) => row <= horizon.lastRow && atUs <= horizon.lastUs)
     .sort((a, b) => a.row - b.row)
-  return fates
-    .slice(0, 1)
+    .slice(0, MAX_FATES)
     .map((fate) => ({ rank: FATE_RANK, line: { ...fate, tone: 'event', topic: 'fate' } }))
 }

@@ -49,7 +49,7 @@ export interface Consequence extends AccountLine {
   readonly until?: { readonly row: number; readonly atUs: number }
   /** Why the failure was possible, such as "Async replication does not protect against this." */
   readonly explanation?: string
-  /** The reason why the first late or failed request had no reply, taken from the system's “Why not?” answer. */
+  /** How the harm came about, such as who waited for whom. */
   readonly mechanism?: string
   /** The number of client-visible failures that this line covers. No failure is counted in more than one line. */
   readonly count?: number
@@ -76,6 +76,13 @@ export function withoutFuture({ actions, otherHarms = [] }: Account, row: number
     actions.filter(isPast).map((each) => ({ ...each, consequences: each.consequences.filter(isPast) })),
     otherHarms.filter(isPast),
   )
+}
+
+/** Returns the mechanism and the explanation of a line, without those that an earlier line of the list has given. */
+export function listDetails(lines: readonly Consequence[], index: number): readonly string[] {
+  const detailsOf = ({ mechanism, explanation }: Consequence) => [mechanism ?? [], explanation ?? []].flat()
+  const told = lines.slice(0, index).flatMap(detailsOf)
+  return detailsOf(lines[index]!).filter((text) => !told.includes(text))
 }
 
 export function createAccount(actions: Account['actions'], otherHarms: readonly Consequence[]): Account {

@@ -3,13 +3,16 @@
 
 import type { Action } from './actions.ts'
 import { type Blame, NO_FAULT, UNTRACED } from './blame.ts'
-import { findFaultSet } from './faultSets.ts'
+import { findEnablers, findFaultSet } from './faultSets.ts'
 import type { Finding } from './findings.ts'
 import type { HarmLine, HarmTally } from './harmLines.ts'
+import { describeMechanisms } from './mechanism.ts'
 
 export interface PlacedHarm extends HarmLine {
   /** A minimal set of actions whose removal prevents the harm; null if the harm could not be traced. */
   readonly faults: readonly Action[] | null
+  /** Earlier faults that the harm needed as well. */
+  readonly enablers: readonly Action[]
 }
 
 /** Returns the harm lines of each action id, and of the keys `NO_FAULT` and `UNTRACED`. */
@@ -24,6 +27,14 @@ export function placeHarms(
     if (line.topic === 'stalls') return blamed === null ? [] : [blamed]
     return source === UNTRACED ? null : findFaultSet(blame, actions, blamed, findings)
   }
+  const place = (source: string, harm: HarmLine): PlacedHarm => {
+    const blamed = actions.find(({ id }) => id === source)
+    const mechanism = describeMechanisms(harm.findings, (us) => rateObscurity(blamed, actions, us))
+    const faults = findFaults(source, harm)
+    const isSoleCause = blamed !== undefined && faults?.length === 1 && harm.line.topic !== 'stalls'
+    const enablers = isSoleCause ? findEnablers(blame, actions, blamed, harm.findings) : []
+    return { ...harm, line: { ...harm.line, ...(mechanism && { mechanism }) }, faults, enablers }
+  }
   const placed = new Map<string, readonly Finding[]>()
   for (const [source, effects] of blame.effects)
     for (const harm of tally.list(tally.listVisible(effects))) {
@@ -33,9 +44,15 @@ export function placeHarms(
   return new Map(
     [...placed].map(([source, findings]) => [
       source,
-      tally.list(findings).map((harm) => ({ ...harm, faults: findFaults(source, harm) })),
+      tally.list(findings).map((harm) => place(source, harm)),
     ]),
   )
+}
+
+/** Counts the other faults in force. A time before the blamed action says least about it. */
+function rateObscurity(blamed: Action | undefined, actions: readonly Action[], us: number): number {
+  if (blamed !== undefined && us < blamed.atUs) return actions.length
+  return actions.filter((each) => each !== blamed && each.atUs <= us && us < each.untilUs).length
 }
 
 /** Keeps a harm under its source if that is one of its causes. Otherwise picks the latest cause that preceded it. */

@@ -1,96 +1,134 @@
-// Finds a run's outages (periods in which no request succeeds), and decides under which action each recovery is listed.
+// Says when the clients that a fault harmed were served normally again. A recovery
+// is listed under the action without which it would not have happened, and otherwise under the fault.
 
-import type { EventRef } from '../../../kit/outcome/findings.ts'
+import { listNodes } from '../../../kit/account/reachability.ts'
 import type { Playhead } from '../../run/timeline/seek.ts'
 import { type Action, isRandomFault } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon, Ranked } from './consequences.ts'
-import { type Finding, requestHarmOf, type Success } from './findings.ts'
-import type { Consequence } from './picture.ts'
-import { SECOND_US } from './replay.ts'
+import type { Episode } from './episodes.ts'
+import { type Finding, type FindingLog, isSafetyHarm, requestHarmOf, type Success } from './findings.ts'
+import { listOutages } from './outages.ts'
+import { SECOND_US, TICK_US } from './replay.ts'
 
 export const RECOVERY = 'recovery'
-/**
- * A gap between two successful requests counts as an outage if it lasts at least this long and some request is
- * adversely affected during it.
- */
+/** A gap between two successful requests counts as a complete outage if it lasts at least this long. */
 const MIN_OUTAGE_US = 500_000
-/** Once an ongoing outage has lasted this long, "What happened" reports its duration. */
-const LONG_OUTAGE_US = 5 * SECOND_US
 /** To find the action that ended an outage, only this many of the outage's latest actions are tested. */
 const MAX_TESTED = 3
 
-export function describeRecovery({ row, atUs }: EventRef): Consequence {
-  return { text: 'Requests succeeded again', tone: 'safe', topic: RECOVERY, isState: true, row, atUs }
+interface Recovery extends Episode {
+  readonly success: Success
+  readonly owner: Action
 }
 
-export class Outages {
-  /**
-   * Maps each outage's end time to the id of the action that ended the outage, or to null if the system recovered on
-   * its own.
-   */
-  private readonly enders = new Map<number, string | null>()
-
-  dropAfter(us: number): void {
-    for (const endUs of this.enders.keys()) if (endUs + SECOND_US > us) this.enders.delete(endUs)
+/** Maps each action id to its lines about recoveries and ongoing outages. `episodes` are in the order of their causes. */
+export function listRecoveries(
+  blame: Blame,
+  actions: readonly Action[],
+  episodes: readonly Episode[],
+  playhead: Playhead,
+  { lastUs }: Horizon,
+): ReadonlyMap<string, readonly Ranked[]> {
+  // If one success ends the harm of several faults, it is reported once, for the latest of them.
+  const bySuccess = new Map<Success, Episode>()
+  for (const episode of episodes) {
+    const success = findRecovery(blame.log, episode, lastUs)
+    if (success !== undefined) bySuccess.set(success, episode)
   }
+  const recoveries = [...bySuccess].map(([success, episode]) => {
+    const owner = findEnder(blame, actions, episode, success, true) ?? episode.cause
+    return { ...episode, success, owner }
+  })
+  const partial = listPartialRecoveries(blame, actions, episodes, recoveries, lastUs)
+  const outages = listOutages(blame.log, episodes, playhead.row, Math.min(playhead.us, lastUs))
+  return new Map(
+    actions.map((action) => {
+      const own = recoveries.filter(({ owner }) => owner === action)
+      const recovered = own.length === 0 ? [] : [describeRecovery(blame.log, own, episodes, recoveries)]
+      return [action.id, [...(partial.get(action) ?? []), ...recovered, ...(outages.get(action) ?? [])]]
+    }),
+  )
+}
 
-  /**
-   * Maps each action id to lines that report the first recovery after the action, and the duration of any ongoing
-   * outage that the action caused.
-   */
-  list(
-    blame: Blame,
-    actions: readonly Action[],
-    playhead: Playhead,
-    { lastUs }: Horizon,
-  ): ReadonlyMap<string, readonly Ranked[]> {
-    const lines = new Map<string, readonly Ranked[]>()
-    const successes = blame.log.successes.between(0, lastUs)
-    for (const [i, end] of successes.entries()) {
-      const fromUs = successes[i - 1]?.seenUs ?? 0
-      const harm = end.seenUs - fromUs >= MIN_OUTAGE_US ? findFirstHarm(blame, fromUs, end.seenUs) : null
-      if (harm === null) continue
-      const id = this.findEnder(blame, actions, harm.cause, fromUs, end) ?? harm.cause.id
-      if (id === harm.cause.id && isDegradation(harm.cause)) continue
-      if (!lines.has(id)) lines.set(id, [{ line: describeRecovery(end), rank: 3.5 }])
-    }
-    const last = successes.findLast(({ row }) => row <= playhead.row)
-    const nowUs = Math.min(playhead.us, lastUs)
-    const harm = findFirstHarm(blame, last?.seenUs ?? 0, nowUs)
-    if (harm !== null && nowUs - harm.finding.seenUs >= LONG_OUTAGE_US) {
-      const caused = blame.log.occurrences.get(harm.cause.id)!
-      const start = last !== undefined && last.row > caused.row ? last : caused
-      const line = describeOutage(start, nowUs - start.atUs)
-      lines.set(harm.cause.id, [...(lines.get(harm.cause.id) ?? []), { line, rank: 0 }])
-    }
-    return lines
+/** Reports the end of a complete outage if its cause went on to harm further requests. */
+function listPartialRecoveries(
+  blame: Blame,
+  actions: readonly Action[],
+  episodes: readonly Episode[],
+  recoveries: readonly Recovery[],
+  lastUs: number,
+): ReadonlyMap<Action, readonly Ranked[]> {
+  const lines = new Map<Action, readonly Ranked[]>()
+  for (const cause of new Set(episodes.map((each) => each.cause))) {
+    const own = episodes.filter((each) => each.cause === cause && each.client !== undefined)
+    const [first] = own
+      .flatMap((episode) => {
+        const start = { ...episode, harms: episode.harms.slice(0, 1) }
+        const success = findRecovery(blame.log, start, lastUs)
+        return success === undefined ? [] : [{ start, success }]
+      })
+      .sort((a, b) => a.success.row - b.success.row)
+    if (first === undefined) continue
+    const { row, atUs } = first.success
+    const isFinal = own.every(({ harms }) => harms.at(-1)!.row <= row)
+    const isTold = recoveries.some(({ success, cause: other }) => other !== cause && success.row === row)
+    if (isFinal || isTold || blame.log.successes.countBetween(atUs - MIN_OUTAGE_US, atUs - 1) > 0) continue
+    const line = {
+      text: 'Some requests succeeded again',
+      tone: 'event',
+      topic: RECOVERY,
+      isState: true,
+      row,
+      atUs,
+    } as const
+    lines.set(findEnder(blame, actions, first.start, first.success, false) ?? cause, [{ line, rank: 0 }])
   }
+  return lines
+}
 
-  private findEnder(
-    { oracle }: Blame,
-    actions: readonly Action[],
-    cause: Action,
-    fromUs: number,
-    { seenUs }: Success,
-  ): string | null {
-    if (!this.enders.has(seenUs)) {
-      const untilUs = seenUs + SECOND_US
-      const isNeeded = (action: Action) =>
-        oracle.logWithout(action, untilUs).successes.countBetween(action.atUs, untilUs) === 0
-      const during = actions
-        .slice(actions.indexOf(cause) + 1)
-        .filter(({ isRequest, atUs }) => !isRequest && atUs > fromUs && atUs <= seenUs)
-      this.enders.set(seenUs, during.slice(-MAX_TESTED).findLast(isNeeded)?.id ?? null)
-    }
-    return this.enders.get(seenUs)!
-  }
+/** Lists the client's correct answers in a period. */
+function listSuccesses(
+  log: FindingLog,
+  client: string | undefined,
+  fromUs: number,
+  untilUs: number,
+): Success[] {
+  const anomalies = [...log.topics.values()].filter(({ items }) => items[0] && isSafetyHarm(items[0]))
+  const wrongRows = new Set(anomalies.flatMap((each) => each.between(fromUs, untilUs)).map(({ row }) => row))
+  return log.successes
+    .between(fromUs, untilUs)
+    .filter((each) => (client ?? each.client) === each.client && !wrongRows.has(each.row))
 }
 
 /**
- * True for a fault that lets requests succeed intermittently, so a single success does not show that the system has
- * recovered.
+ * Finds the client's first success after its last harm. While the fault still harms some requests and spares others,
+ * a success is no recovery.
  */
+function findRecovery(
+  log: FindingLog,
+  { cause, client, harms }: Episode,
+  lastUs: number,
+): Success | undefined {
+  const lastHarmUs = harms.at(-1)!.seenUs
+  // Under load, some requests succeed between failures, so the failures must be seen to stop.
+  if (client === undefined && lastUs - lastHarmUs < SECOND_US) return undefined
+  const fromUs =
+    client !== undefined && isDegradation(cause) ? Math.max(lastHarmUs, cause.untilUs) : lastHarmUs
+  if (fromUs > lastUs) return undefined
+  return listSuccesses(log, client, fromUs, lastUs).find(({ seenUs }) => !isStuckAfter(log, client, seenUs))
+}
+
+/** True if something still blocks requests after `us`, unless its description names only other clients. */
+function isStuckAfter(log: FindingLog, client: string | undefined, us: number): boolean {
+  const concernsClient = (text: string) => {
+    const named = text.split(/[^\w-]+/).filter((word) => log.clients.has(word))
+    return client === undefined || named.length === 0 || named.includes(client)
+  }
+  return [us, us + TICK_US].every((at) => log.tickAt(at)?.stuck.some(concernsClient))
+}
+
+/** True for a fault that lets requests succeed intermittently. */
 function isDegradation(action: Action): boolean {
   return (
     isRandomFault(action) ||
@@ -98,26 +136,66 @@ function isDegradation(action: Action): boolean {
   )
 }
 
-function describeOutage({ row, atUs }: EventRef, durationUs: number): Consequence {
-  const text = `No request has succeeded for ${Math.round(durationUs / SECOND_US)} s`
-  return { text, tone: 'stuck', topic: 'outage', isState: true, row, atUs }
+/** Returns the action without which the success would not have occurred or, if `isFinal`, the harm would have gone on. */
+function findEnder(
+  { oracle, log: actual }: Blame,
+  actions: readonly Action[],
+  { cause, client, harms }: Episode,
+  { seenUs }: Success,
+  isFinal: boolean,
+): Action | undefined {
+  const untilUs = seenUs + oracle.aheadUs
+  const isNeeded = (action: Action) => {
+    const log = oracle.logWithout(action, untilUs)
+    const isItsHarm = (first: Finding) => requestHarmOf(first) !== null && first.node === client
+    return (
+      listSuccesses(log, client, Math.max(action.atUs, harms.at(-1)!.seenUs), seenUs + SECOND_US).length ===
+        0 ||
+      (isFinal && log.countAll(isItsHarm, seenUs, untilUs) > 0) ||
+      isStuckAfter(log, client, seenUs)
+    )
+  }
+  const later = actions
+    .slice(actions.indexOf(cause) + 1)
+    .filter(({ isRequest, atUs }) => !isRequest && atUs <= seenUs)
+  const repair = later.find(({ atUs }) => atUs === cause.untilUs)
+  if (repair !== undefined && isDegradation(cause) && client !== undefined) return repair
+  // An action that was followed by a success and then by more harm has not ended that harm, unless it ended the fault.
+  const isInTime = (action: Action) =>
+    action === repair ||
+    listSuccesses(actual, client, action.atUs, harms.at(-1)!.seenUs).length === 0 ||
+    client === undefined
+  return later.filter(isInTime).slice(-MAX_TESTED).findLast(isNeeded)
 }
 
-/**
- * Returns the first finding in which an action adversely affected a request, together with that action. Searches from
- * `fromUs` to `untilUs`, and returns null if there is none.
- */
-function findFirstHarm(
-  blame: Blame,
-  fromUs: number,
-  untilUs: number,
-): { readonly finding: Finding; readonly cause: Action } | null {
-  const harms = [...blame.log.topics].flatMap(([topic, series]) => {
-    const index = series.lengthAt(fromUs)
-    const finding = series.items[index]
-    if (finding === undefined || finding.seenUs > untilUs || requestHarmOf(finding) === null) return []
-    const cause = blame.causeOf(topic, index)
-    return cause === null ? [] : [{ finding, cause }]
-  })
-  return harms.sort((a, b) => a.finding.row - b.finding.row)[0] ?? null
+function describeRecovery(
+  log: FindingLog,
+  own: readonly Recovery[],
+  episodes: readonly Episode[],
+  all: readonly Recovery[],
+): Ranked {
+  const lastHarmUs = Math.max(...own.map(({ harms }) => harms.at(-1)!.seenUs))
+  const successes = own.map(({ success }) => success).sort((a, b) => a.row - b.row)
+  const { row, atUs } = successes.find(({ seenUs }) => seenUs >= lastHarmUs)!
+  const last = successes.at(-1)!
+  const clients = [...new Set(own.flatMap(({ client }) => client ?? []))].sort()
+  const isStillHarmed = ({ cause, client, harms }: Episode) =>
+    !clients.includes(client ?? '') &&
+    client !== undefined &&
+    (harms.at(-1)!.seenUs > last.seenUs
+      ? own.some((each) => each.cause === cause)
+      : !all.some((each) => each.client === client && each.success.row <= last.row))
+  const subject = episodes.some(isStillHarmed) ? `Requests from ${listNodes(clients)}` : 'Requests'
+  const text = `${subject} ${describeChange(log, own)}`
+  const until = last.row > row && { until: { row: last.row, atUs: last.atUs } }
+  return { line: { text, tone: 'safe', topic: RECOVERY, isState: true, row, atUs, ...until }, rank: 0 }
+}
+
+/** Distinguishes the end of an outage from the end of a period in which only some requests were harmed. */
+function describeChange(log: FindingLog, own: readonly Recovery[]): string {
+  const wasServed = ({ client, harms, success }: Recovery) =>
+    listSuccesses(log, client, harms[0]!.seenUs, success.seenUs - 1).length > 0
+  if (!own.every(wasServed)) return 'succeeded again'
+  const hasFailed = own.some(({ harms }) => harms.some((each) => requestHarmOf(each) === 'errors'))
+  return hasFailed ? 'stopped failing' : 'were answered in time again'
 }

@@ -60,10 +60,15 @@ export function secondBefore(us: number): number {
 class NoteCollector extends Trace {
   collected: TraceNote[] = []
   isIntervention = false
+  /** The sender of the message that the current event delivered. */
+  sender: string | undefined
+  /** The senders of the messages in flight, by message id; null if they are not tracked. */
+  senders: Map<number, string> | null = null
   isWanted: (code: string) => boolean = () => false
 
   override row(_atUs: number, kind: number): void {
     this.isIntervention = kind === ROW_INTERVENTION
+    this.sender = undefined
     if (this.collected.length > 0) this.collected = []
   }
 
@@ -73,9 +78,19 @@ class NoteCollector extends Trace {
     this.collected.push({ node: this.nodeIds[node] ?? '', code, params })
   }
 
-  override sent(): void {}
-  override delivered(): void {}
-  override lost(): void {}
+  override sent(id: number, from: number): void {
+    this.senders?.set(id, this.nodeIds[from]!)
+  }
+
+  override delivered(id: number): void {
+    this.sender = this.senders?.get(id)
+    this.senders?.delete(id)
+  }
+
+  override lost(id: number): void {
+    this.senders?.delete(id)
+  }
+
   override rescheduled(): void {}
 }
 
@@ -101,6 +116,8 @@ export class Replay {
     this.world = createWorld(spec, { trace: this.notes })
     if (start !== null) this.world.restore(start)
     while (fromUs > 0 && this.world.step(fromUs));
+    if (plan.explainsWaits && !system.isSampled)
+      this.notes.senders = new Map(this.world.inFlight().map(({ id, from }) => [id, from]))
     this.maxRows = this.world.rows + MAX_ROWS
     this.loggedViolations = this.world.violations.length
     this.untilUs = fromUs > 0 ? fromUs : -1
@@ -181,7 +198,7 @@ export class Replay {
   }
 
   private read(): void {
-    this.requests.update(this.notes.isIntervention)
+    this.requests.update(this.notes.isIntervention, this.notes.sender)
     for (const note of this.notes.collected) this.readNote(note)
     while (this.loggedViolations < this.world.violations.length) this.readViolation()
   }

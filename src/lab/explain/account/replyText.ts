@@ -30,8 +30,7 @@ export function describeInterrupted(
   const { client, outcome } = operation
   const request = nameRequest(system, operation)
   const own = outcome === 'ok' ? system.words.fate?.(operation, world) : null
-  const ending = outcome === 'unknown' ? `unknown to ${client}, which gave up` : null
-  const clause = own ?? ending ?? asClause(describeReply(system, operation, world).text, world.nodes)
+  const clause = own ?? asClause(describeReply(system, operation, world).text, world.nodes)
   return `Outcome of ${client}’s interrupted ${request}: ${clause}`
 }
 

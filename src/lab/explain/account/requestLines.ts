@@ -4,7 +4,7 @@ import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Order } from '../../../kit/engineTypes.ts'
 import type { Action } from './actions.ts'
 import type { Blame } from './blame.ts'
-import { type FindingLog, isSameRequest, type OrderedOperation } from './findings.ts'
+import { type FindingLog, isSafetyHarm, isSameRequest, type OrderedOperation } from './findings.ts'
 import type { Consequence } from './picture.ts'
 import { describeRetried } from './replyText.ts'
 
@@ -67,7 +67,12 @@ export function listRequestLines(
     const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
     lines.set(action.id, [
       ...queued,
-      ...(operation ? [...mergeRetries(order, operation), ...findLoss(blame, operation)] : []),
+      ...(operation
+        ? [
+            ...mergeRetries(order, operation).map((line) => addAnomaly(log, line)),
+            ...findLoss(blame, operation),
+          ]
+        : []),
     ])
   }
   return lines
@@ -84,6 +89,15 @@ function mergeRetries(order: Order, { operation, lines }: OrderedOperation): rea
   return others.map((line) =>
     line.topic === 'reply' ? { ...line, text: describeRetried(operation.client, servers, line.text) } : line,
   )
+}
+
+/** Explains a wrong reply with the mechanism of the anomaly that was found at the same event. */
+function addAnomaly(log: FindingLog, line: Consequence): Consequence {
+  if (line.topic !== 'reply' || line.tone !== 'harm' || line.mechanism !== undefined) return line
+  const mechanism = [...log.topics.values()]
+    .flatMap((series) => series.between(line.atUs, line.atUs))
+    .find((each) => each.row === line.row && isSafetyHarm(each) && each.mechanism)?.mechanism
+  return mechanism === undefined ? line : { ...line, mechanism }
 }
 
 function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boolean {

@@ -49,6 +49,7 @@ export class RequestWatch {
   private unresolved: Operation[]
   private seen: number
   private answeredUs = 0
+  private sender: string | undefined
   private isStalled: boolean
 
   constructor(system: System, world: World, log: FindingLog) {
@@ -75,8 +76,9 @@ export class RequestWatch {
     return this.world.nowUs - (this.pending[0]?.operation.invokedUs ?? this.world.nowUs)
   }
 
-  /** Call after every event. */
-  update(isIntervention: boolean): void {
+  /** Call after every event. `sender` sent the message that the event delivered. */
+  update(isIntervention: boolean, sender: string | undefined): void {
+    this.sender = sender
     const { history } = this.world
     for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
     if (this.pending.length === 0) return
@@ -132,6 +134,7 @@ export class RequestWatch {
 
   private begin(operation: Operation, isIntervention: boolean): void {
     const { id, client, invokedRow: row, invokedUs: atUs } = operation
+    this.log.clients.add(client)
     // A client starts a queued command in the same event that ends its previous operation.
     const previous = this.pending.find((each) => each.operation.client === client && isOver(each.operation))
     const previousRow = previous?.operation.invokedRow ?? null
@@ -178,12 +181,18 @@ export class RequestWatch {
         count: 1,
         client: operation.client,
         latencyUs: atUs - operation.invokedUs,
+        server: this.sender,
       })
     const lines = log.ordered.get(operation.id)?.lines
     const explained = hasFailed && lines !== undefined ? this.explain(operation) : {}
     const reason = lines?.some(({ mechanism }) => mechanism === explained.mechanism) ? {} : explained
     lines?.push({ ...describeReply(system, operation, world), topic: 'reply', row, atUs, ...reason })
-    if (wait !== undefined && operation.f !== 'read' && log.interruptedUs.has(operation.id))
+    if (
+      wait !== undefined &&
+      operation.f !== 'read' &&
+      !isUnknownWrite(operation) &&
+      log.interruptedUs.has(operation.id)
+    )
       wait.fate = { text: describeInterrupted(system, operation, world), row, atUs }
   }
 
@@ -205,12 +214,19 @@ export class RequestWatch {
   }
 
   private explain(operation: Operation): Pick<Consequence, 'mechanism'> {
-    const { id, client, outcome } = operation
-    const reason = outcome === 'pending' ? null : this.system.words.failure?.(operation, this.world)
-    if (reason)
-      return { mechanism: `Why ${client}’s ${nameRequest(this.system, operation)} failed: ${reason}.` }
-    const mechanism = explainDelays(client, this.log.delays.get(id) ?? [])
-    return mechanism === undefined ? {} : { mechanism }
+    const mechanism = explainDelays(operation.client, this.log.delays.get(operation.id) ?? [])
+    return this.explainFailure(operation) ?? (mechanism === undefined ? {} : { mechanism })
+  }
+
+  private explainFailure(operation: Operation): { readonly mechanism: string } | null {
+    const { system, world } = this
+    const reason =
+      operation.outcome !== 'pending' &&
+      !this.isAnswered(operation) &&
+      system.words.failure?.(operation, world)
+    if (!reason) return null
+    const ending = isUnknownWrite(operation) ? 'was not confirmed' : 'failed'
+    return { mechanism: `Why ${operation.client}’s ${nameRequest(system, operation)} ${ending}: ${reason}.` }
   }
 
   private checkStall(): void {
@@ -234,14 +250,16 @@ export class RequestWatch {
 
   private report(kind: RequestHarm, operation: Operation): void {
     if (this.system.isSampled) return
-    const { id, client, invokedRow } = operation
+    const { id, client, invokedRow, invokedUs } = operation
     const { row, nowUs: atUs } = this.world
-    if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
+    if (!this.log.waits.has(id))
+      this.log.waits.set(id, { request: { client, invokedUs }, startRow: invokedRow })
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
     // Use one topic per client, because each client's requests may be failing due to a different fault.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
     const isUnknown = isUnknownWrite(operation)
-    this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place, ...this.explain(operation) })
+    const reason = this.explainFailure(operation) ?? { delays: this.log.delays.get(id) ?? [] }
+    this.log.add({ topic, tone: 'harm', text: '', count: 1, isUnknown, ...place, ...reason })
   }
 }
 

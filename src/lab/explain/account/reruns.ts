@@ -4,14 +4,21 @@
 import type { Intervention } from '../../../engine/intervention.ts'
 import type { Settings } from '../../../engine/process.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
-import { FindingLog } from './findings.ts'
+import { type Finding, FindingLog } from './findings.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { StartPoints } from './startPoints.ts'
 
 const MAX_CACHED_RERUNS = 64
+/** A harm is traced to older actions, rules and settings only if the rerun covers at most this much time. */
+export const MAX_RERUN_US = 120_000_000
 
 export type Detail = 'events' | 'outcome' | 'notes'
+
+/** The level of detail at which a rerun logs findings like this one. */
+export function detailOf({ counted, topic }: Finding): Detail {
+  return counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events'
+}
 
 /** The actual run that is being explained. */
 export interface Subject {
@@ -89,6 +96,20 @@ export class Reruns {
     return this.resume(name, untilUs)
   }
 
+  /** Reruns without a fault from `us` on. If it began earlier, it is healed just before then. */
+  runWithoutFrom(fault: Action, us: number, untilUs: number): FindingLog {
+    if (fault.atUs > us) return this.runEdited({ removed: [fault] }, 'events', untilUs)
+    const { spec, starts } = this.subject!
+    const heals = healsOf(fault, Math.max(fault.atUs + 1, us - 1))
+    const fromUs = secondBefore(us - 1)
+    const healed = { ...spec, interventions: [...spec.interventions, ...heals] }
+    // Each of these reruns serves one request, so it is not cached.
+    const plan = { spec: healed, start: starts.find(fromUs), fromUs, isAuditDue: null }
+    const replay = new Replay(this.system, plan, new FindingLog())
+    replay.advanceTo(untilUs)
+    return replay.log
+  }
+
   private isCached(name: string): boolean {
     return this.replays.has(this.keys.get(name) ?? '')
   }
@@ -133,6 +154,10 @@ function planEdit({ spec, starts, actions }: Subject, edit: Edit): Plan {
   return { spec: edited, start: starts.find(fromUs), fromUs }
 }
 
+function healsOf({ interventions }: Action, atUs: number): readonly Intervention[] {
+  return interventions.map(({ id }) => ({ id: `heal ${id}`, atUs, do: { kind: 'heal', fault: id } }))
+}
+
 function keepDisk(intervention: Intervention): Intervention {
   const { do: command } = intervention
   return command.kind === 'crash' ? { ...intervention, do: { ...command, loseDisk: false } } : intervention
@@ -157,8 +182,7 @@ function planRerun(
   const kept = actions.filter((each) => !removed.has(each)).flatMap(({ interventions }) => interventions)
   const heals = undone
     .filter(({ atUs, untilUs }) => atUs < healUs && untilUs >= healUs)
-    .flatMap(({ interventions }) => interventions)
-    .map(({ id }): Intervention => ({ id: `heal ${id}`, atUs: healUs, do: { kind: 'heal', fault: id } }))
+    .flatMap((action) => healsOf(action, healUs))
   const reroll: readonly Intervention[] =
     salt === null ? [] : [{ id: 'reroll', atUs: Math.max(healUs, suspect.atUs), do: { kind: 'dice', salt } }]
   const fromUs = secondBefore(Math.max(healUs, Math.min(...undone.map(({ atUs }) => atUs))))

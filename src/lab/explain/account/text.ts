@@ -1,16 +1,16 @@
 // Formats the account as terminal output, or as the steps of a lesson or story.
 
 import { milliseconds } from '../../../kit/system/words.ts'
-import type { Account, AccountLine, Consequence } from './picture.ts'
+import { type Account, type AccountLine, type Consequence, listDetails } from './picture.ts'
 
 const TIME_WIDTH = 12
 
 export function formatAccount({ actions, otherHarms = [] }: Account): readonly string[] {
   const listed = actions.flatMap(({ text, atUs, consequences }) => [
     `${formatColumn(milliseconds(atUs))}  ${text}`,
-    ...consequences.flatMap((line) => formatLine(line, (us) => `+${milliseconds(us - atUs)}`)),
+    ...formatLines(consequences, (us) => `+${milliseconds(us - atUs)}`),
   ])
-  const others = otherHarms.flatMap((line) => formatLine(line, milliseconds))
+  const others = formatLines(otherHarms, milliseconds)
   return others.length === 0 ? listed : [...listed, `${' '.repeat(TIME_WIDTH)}  Other harm`, ...others]
 }
 
@@ -18,17 +18,11 @@ function formatColumn(time: string): string {
   return `${time} ms`.padStart(TIME_WIDTH)
 }
 
-function formatLine(line: Consequence, formatTime: (us: number) => string): readonly string[] {
-  const { text, atUs, until, causes, explanation, mechanism } = line
-  const end = until === undefined ? '' : ` (by ${formatTime(until.atUs)} ms)`
-  // Print only explanations that were derived from reruns. Those that the system supplies are already printed with the
-  // outcome.
-  const isFromReruns = causes && (causes.actions.length > 1 || causes.rules || causes.settings)
-  const details = [isFromReruns && explanation, mechanism]
-  return [
-    `${formatColumn(formatTime(atUs))}    ${text}${end}`,
-    ...details.flatMap((detail) => (detail ? `${' '.repeat(TIME_WIDTH)}      ${detail}` : [])),
-  ]
+function formatLines(lines: readonly Consequence[], formatTime: (us: number) => string): readonly string[] {
+  return lines.flatMap(({ text, atUs, until }, i) => [
+    `${formatColumn(formatTime(atUs))}    ${text}${until === undefined ? '' : ` (by ${formatTime(until.atUs)} ms)`}`,
+    ...listDetails(lines, i).map((detail) => `${' '.repeat(TIME_WIDTH)}      ${detail}`),
+  ])
 }
 
 /**

@@ -7,28 +7,19 @@ import { milliseconds } from '../../../kit/system/words.ts'
 import { type Action, isRepair } from './actions.ts'
 import type { Blame } from './blame.ts'
 import type { Horizon } from './consequences.ts'
-import {
-  type Finding,
-  type FindingLog,
-  isSafetyHarm,
-  isViolation,
-  requestHarmOf,
-  type Success,
-  type Tick,
-} from './findings.ts'
+import { type FindingLog, isSafetyHarm, isViolation, requestHarmOf, type Tick } from './findings.ts'
 import type { Consequence } from './picture.ts'
-import { describeRecovery } from './recovery.ts'
 import { SECOND_US } from './replay.ts'
 
 /**
  * How long to wait before concluding that an action caused no harm. While a request is pending, the wait is extended up
  * to `MAX_SETTLE_US`.
  */
-const SETTLE_US = 1_500_000
+export const SETTLE_US = 1_500_000
 const MAX_SETTLE_US = 8 * SECOND_US
-/** A latency change is reported only if it reaches both this factor and `MIN_LATENCY_CHANGE_US`. */
-const LATENCY_FACTOR = 2
-const MIN_LATENCY_CHANGE_US = 10_000
+/** A latency change is reported only if it reaches both the factor and the minimum difference. */
+const P50_CHANGE = { factor: 1.25, minUs: 15_000 }
+const WORST_CHANGE = { factor: 1.5, minUs: 40_000 }
 
 export interface Verdict {
   readonly line: Consequence
@@ -64,8 +55,6 @@ export function findVerdict(
   const isTooSoon = tick.seenUs - action.atUs < SECOND_US
   const knownUs = settled?.seenUs ?? next!.atUs
   const trouble = describeTrouble(blame, action, tick)
-  const restored = trouble === null && !isTooSoon ? findRestoredService(blame, action, tick) : null
-  if (restored !== null) return { line: describeRecovery(restored), isEarly: settled === undefined, knownUs }
   const text = () => (isTooSoon ? findReason(blame.log, action, tick) : describeSafety(blame, action, tick))
   const state = trouble ?? { tone: 'safe' as const, text: text() }
   if (state.text === null) return null
@@ -98,10 +87,6 @@ export function isContradicted(
     if (found === undefined || found.seenUs > (isViolation(first) ? lastUs : untilUs)) return false
     return found.row <= Math.min(playheadRow, lastRow)
   })
-}
-
-function isRequestHarm(finding: Finding): boolean {
-  return requestHarmOf(finding) !== null
 }
 
 function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
@@ -142,70 +127,43 @@ function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string |
   return safe === log.tickAt(atUs - 1)?.safe ? null : safe
 }
 
-/**
- * Checks whether the action restored service: requests succeed now, but would not without it. Returns the first
- * successful request that shows the recovery, or null.
- */
-function findRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): Success | null {
-  const { seenUs } = tick
-  const isHealthy = (each: FindingLog) => {
-    const { stuck = [], isWaiting = false } = each.tickAt(seenUs) ?? {}
-    return stuck.length === 0 && !isWaiting && each.countAll(isRequestHarm, seenUs - SECOND_US, seenUs) === 0
-  }
-  if (tick.isWaiting || isFailing(log, tick)) return null
-  const harms = [...log.topics.values()]
-    .flatMap((series) => series.between(action.atUs - MAX_SETTLE_US, seenUs))
-    .filter(isRequestHarm)
-  const lastErrorUs = harms.reduce(
-    (us, each) => (requestHarmOf(each) === 'errors' ? Math.max(us, each.seenUs) : us),
-    action.atUs,
-  )
-  const successes = log.successes.between(lastErrorUs, seenUs)
-  const unserved = listUnserved(log, harms, action)
-  const wasStuck = Boolean(log.tickAt(action.atUs - 1)?.stuck.length)
-  const first =
-    successes.find(({ client }) => unserved.has(client) || unserved.has(undefined)) ??
-    (wasStuck ? successes[0] : undefined)
-  return first === undefined || isHealthy(oracle.logWithout(action, seenUs)) ? null : first
-}
-
-/**
- * Returns the clients that were already affected before the action: those with a very recent error, or with no success
- * since an earlier problem. The set contains `undefined` if an earlier problem names no client.
- */
-function listUnserved(log: FindingLog, harms: readonly Finding[], { atUs }: Action): Set<string | undefined> {
-  const isOngoing = (harm: Finding) =>
-    harm.node === undefined ||
-    (requestHarmOf(harm) === 'errors' && atUs - harm.seenUs < SECOND_US) ||
-    log.successes.between(harm.seenUs, atUs).every(({ client }) => client !== harm.node)
-  return new Set(harms.filter((harm) => harm.seenUs <= atUs && isOngoing(harm)).map(({ node }) => node))
-}
-
-/**
- * Describes the change in p50 latency since the action, compared with a rerun without the action. Returns null if the
- * change is small.
- */
+/** Describes the change in latency since the action, compared with a rerun without it. Null if the change is small. */
 function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tick): string | null {
-  const medianUs = ({ successes }: FindingLog) => {
-    const started = successes
-      .between(action.atUs, seenUs)
-      .filter((each) => each.seenUs - each.latencyUs >= action.atUs)
-    return started.length < 2
-      ? null
-      : percentile(
-          started.map(({ latencyUs }) => latencyUs),
-          0.5,
-        )
+  const [actual, other] = pairLatencies(log, oracle.logWithout(action, seenUs), action.atUs, seenUs)
+  if (actual.length < 2) return null
+  const describeChange = (fraction: number, { factor, minUs }: typeof P50_CHANGE) => {
+    const [afterUs, beforeUs] = [percentile(actual, fraction)!, percentile(other, fraction)!]
+    const [lowUs, highUs] = [Math.min(afterUs, beforeUs), Math.max(afterUs, beforeUs)]
+    if (highUs < factor * lowUs || highUs - lowUs < minUs) return null
+    return `${afterUs > beforeUs ? 'rose' : 'fell'} from ${milliseconds(beforeUs)} ms to ${milliseconds(afterUs)} ms`
   }
-  const actualUs = medianUs(log)
-  const otherUs = actualUs === null ? null : medianUs(oracle.logWithout(action, seenUs))
-  if (actualUs === null || otherUs === null) return null
-  const [lowUs, highUs] = [Math.min(actualUs, otherUs), Math.max(actualUs, otherUs)]
-  if (highUs < LATENCY_FACTOR * lowUs || highUs - lowUs < MIN_LATENCY_CHANGE_US) return null
-  const change = `from ${milliseconds(otherUs)} ms to ${milliseconds(actualUs)} ms`
-  return actualUs > otherUs
-    ? `No request failed, but p50 latency rose ${change}`
-    : `p50 latency fell ${change}`
+  const [p50, worst] = [describeChange(0.5, P50_CHANGE), describeChange(1, WORST_CHANGE)]
+  const change = p50
+    ? `p50 latency ${p50}`
+    : worst?.startsWith('rose')
+      ? `the highest latency ${worst}`
+      : null
+  return change?.includes('rose') ? `No request failed, but ${change}` : change
+}
+
+/** Lists the latencies of the requests that started in a period, taking as many of each client from both runs. */
+function pairLatencies(
+  actual: FindingLog,
+  other: FindingLog,
+  fromUs: number,
+  untilUs: number,
+): [number[], number[]] {
+  const started = ({ successes }: FindingLog) =>
+    successes.between(fromUs, untilUs).filter(({ seenUs, latencyUs }) => seenUs - latencyUs >= fromUs)
+  const both = [started(actual), started(other)]
+  const pairs: [number[], number[]] = [[], []]
+  for (const client of new Set(both[0]!.map((each) => each.client))) {
+    const own = both.map((all) => all.filter((each) => each.client === client))
+    const length = Math.min(...own.map((each) => each.length))
+    for (const [i, list] of own.entries())
+      pairs[i]!.push(...list.slice(0, length).map(({ latencyUs }) => latencyUs))
+  }
+  return pairs
 }
 
 /** Lowercases the first word, unless it is a node name or an acronym. */

@@ -3,11 +3,12 @@
 
 import { CircleX, Undo2 } from 'lucide-react'
 import { memo, useEffect, useRef, useState } from 'react'
-import type {
-  Account,
-  AccountLine,
-  ActionAccount,
-  Consequence,
+import {
+  type Account,
+  type AccountLine,
+  type ActionAccount,
+  type Consequence,
+  listDetails,
 } from '../../../lab/explain/account/picture.ts'
 import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -176,7 +177,7 @@ function ActionEntry({ action, ...rows }: Rows & { readonly action: ActionAccoun
   )
 }
 
-function Mechanism({ text }: { readonly text: string }) {
+function Detail({ text }: { readonly text: string }) {
   const withLabels = useNodeLabels()
   return <p className="soft sandbox-explanation">{withLabels(text)}</p>
 }
@@ -206,14 +207,20 @@ function Consequences({ lines, formatTime, seenRow, reachedRow }: ConsequencesPr
           // The React key must not depend on the line's text. That text counts requests up to the playhead, so it
           // changes when "Why?" moves the playhead.
           <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
-            <Line line={line} time={formatTime(line.atUs)} reachedRow={reachedRow} />
-            {line.explanation && <p className="soft sandbox-explanation">{line.explanation}</p>}
-            {line.mechanism && <Mechanism text={line.mechanism} />}
+            <Line line={line} time={formatPeriod(line, formatTime)} reachedRow={reachedRow} />
+            {listDetails(all, i).map((text) => (
+              <Detail key={text} text={text} />
+            ))}
             {!line.isState && <Why {...line} />}
           </li>
         ))}
     </ol>
   )
+}
+
+/** A line that sums up several events shows the times of the first and the last. */
+function formatPeriod({ atUs, until }: Consequence, formatTime: (us: number) => string): string {
+  return [...new Set([atUs, until?.atUs ?? atUs].map(formatTime))].join(' to ')
 }
 
 function Miss({ line, reachedRow }: { line: Consequence; reachedRow: number }) {

@@ -28,7 +28,11 @@ async function explain(name: keyof typeof RUNS) {
 test('a recovery is listed under the crash, at the first success', async () => {
   const { about } = await explain('recoveryBeforeRestart')
   const told = about('recovery').map(({ under, atUs }) => [under, Math.floor(atUs / 1000)])
-  expect(told).toEqual([['You crashed the primary, n1', 3535]])
+  // The other client tried the crashed primary once more, so the recovery was complete only later.
+  expect(told).toEqual([
+    ['You crashed the primary, n1', 3535],
+    ['You crashed the primary, n1', 4581],
+  ])
 })
 
 test('writes that a wipe lost are listed under the wipe, although they surface at the heal', async () => {

@@ -1,0 +1,52 @@
+// Describes the part that an action played in harm that is listed elsewhere, so that no action is left without a line.
+
+import { type Action, isEndedBy, isRepair } from './actions.ts'
+import type { Blame } from './blame.ts'
+import type { Horizon } from './consequences.ts'
+import { isSafetyHarm } from './findings.ts'
+import type { Consequence } from './picture.ts'
+import type { PlacedHarm } from './placeHarms.ts'
+import { SETTLE_US } from './verdict.ts'
+
+interface Subject {
+  readonly blame: Blame
+  readonly actions: readonly Action[]
+  readonly describe: (action: Action) => string
+}
+
+/** Returns the line to add to an action's own `lines`, if there is one. */
+export function describeQuiet(
+  subject: Subject,
+  action: Action,
+  lines: readonly Consequence[],
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+  { lastUs, playheadRow }: Horizon,
+): readonly Consequence[] {
+  const isSilent = lines.every(({ row, atUs }) => row > playheadRow && atUs > action.atUs + SETTLE_US)
+  const part = findPart(subject, action, harms, isSilent)
+  if (part !== undefined) return [part]
+  const tick = subject.blame.log.tickAt(action.atUs + SETTLE_US)
+  if (!isSilent || tick === undefined || action.atUs + SETTLE_US > lastUs) return []
+  const text = `No ${isRepair(action) ? 'change for' : 'harm to'} clients was traced to this`
+  return [{ text, tone: 'event', topic: 'verdict', isState: true, row: tick.row, atUs: tick.atUs }]
+}
+
+/** A part in harm to data is always reported. A part in failed or late requests is reported if the action has no line. */
+function findPart(
+  { actions, describe }: Subject,
+  action: Action,
+  harms: ReadonlyMap<string, readonly PlacedHarm[]>,
+  isSilent: boolean,
+): Consequence | undefined {
+  const parts = actions.flatMap((other) =>
+    (other === action ? [] : (harms.get(other.id) ?? [])).flatMap(({ line, findings, faults, enablers }) => {
+      const isSafety = isSafetyHarm(findings[0]!)
+      const isCause = enablers.includes(action) || faults?.includes(action)
+      const isRevealed = isSafety && isEndedBy(other, action) && isRepair(action) && line.atUs >= action.atUs
+      if (!(isRevealed || (isCause && (isSafety || isSilent))) || line.atUs < action.atUs) return []
+      const text = `${isRevealed ? 'Afterwards, harm appeared that is' : 'This contributed to the harm'} listed under “${describe(other)}”`
+      return [{ text, tone: 'event', topic: 'part', isState: true, row: line.row, atUs: line.atUs } as const]
+    }),
+  )
+  return parts.sort((a, b) => a.row - b.row)[0]
+}
