@@ -18,6 +18,7 @@ import {
   unavailabilityReason,
   waitFor,
 } from '../../src/kit/index.ts'
+import { explainHarm, failure, resolution } from './account/requests.ts'
 import { parseOrder } from './orders.ts'
 import { outcome, replyOf } from './outcome.ts'
 import { statementOf } from './protocol/client.ts'
@@ -51,7 +52,7 @@ export const account: AccountWords<System> = {
     aborted: ({ xid, why }, node) =>
       why === 'connectionLost'
         ? {
-            text: `${node} rolled back T${xid}, whose session it had lost`,
+            text: `${node} rolled back T${xid}, whose session it had lost, and released its locks`,
             repeats: (count) => `${pluralize(count, 'more transaction')} ${were(count)} rolled back`,
           }
         : null,
@@ -77,6 +78,9 @@ export const account: AccountWords<System> = {
     return waiter ? `T${waiter.xid} waited for T${waiter.holder}’s row lock on ${key}` : null
   },
   reply,
+  failure,
+  resolution,
+  explainHarm,
   harms: {
     lostWrites: (n) => `${pluralize(n, 'acknowledged commit')} ${were(n)} lost`,
     lostUpdates: (n) => `${pluralize(n, 'update')} ${were(n)} lost`,
@@ -131,8 +135,8 @@ function reply(operation: Operation): string {
   const abort = ABORTS[error]
   if (abort !== undefined)
     return `${xid === 0 ? 'The transaction' : `T${xid}`} ${abort}${isRetried ? `. ${client} retried it` : ''}`
-  const failure = error === 'timeout' ? `${client} timed out` : `${client} had lost its connection`
-  return outcome === 'unknown' ? `${failure}: T${xid} may or may not have committed` : failure
+  const cause = error === 'timeout' ? `${client} timed out` : `${client} had lost its connection`
+  return outcome === 'unknown' ? `${cause}: T${xid} may or may not have committed` : cause
 }
 
 function describeSuccess({ verb, key }: Statement, { rows }: Reply): string {

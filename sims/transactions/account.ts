@@ -18,7 +18,11 @@ import {
   unavailabilityReason,
   waitFor,
 } from '../../src/kit/index.ts'
-import { isSagaIn, isSite } from './protocol/state.ts'
+import { explainHarm } from './account/harms.ts'
+import { failure, resolution } from './account/requests.ts'
+import { openSpans, requestOf } from './observer/truth.ts'
+import { majorityOf } from './protocol/paxosCommit/acceptorGroup.ts'
+import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 import { findAbsentParty, findSilentParticipant } from './view/blockers.ts'
 import { rowName } from './view/names.ts'
@@ -30,6 +34,8 @@ const NORMAL_DOUBT_US = 200_000
 /** How many records at the end of a log are searched for unfinished sagas. */
 const RECENT_RECORDS = 50
 const MAX_NAMED = 3
+/** The release of a participant's locks is reported if it was in doubt for at least this long. */
+const LONG_DOUBT_US = 700_000
 
 const owner = (account: unknown) => rowName(String(account))
 
@@ -50,6 +56,10 @@ const ABORT_REASONS: Readonly<Record<string, string>> = {
   noStep: 'a step got no response',
   unheard: 'the outcome of the charge was unknown',
   restarted: 'the coordinator had restarted',
+  unknownHere: 'a participant had lost its work',
+  changed: 'a row that it read had changed',
+  locked: 'another transaction had locked a row',
+  held: 'another saga had reserved a row',
 }
 
 const were = (count: number) => (count === 1 ? 'was' : 'were')
@@ -70,13 +80,17 @@ export const account: AccountWords<TransactionsSystem> = {
     }),
     decides: ({ tx, outcome }, node) =>
       outcome === 'abort' ? { text: `${node} decided to abort transaction ${tx}` } : null,
+    commits: ({ tx }, node, view) => describeRelease(view, node, tx, 'commit'),
+    aborts: ({ tx }, node, view) => describeRelease(view, node, tx, 'abort'),
     givesUp: (_, node) => ({ subject: node, text: 'timed out before voting and rolled back' }),
     recovers: ({ inDoubt, open }, node, view) =>
       inDoubt + open === 0
         ? null
         : {
             topic: `recovers ${node}`,
-            text: `${node} found ${pluralize(inDoubt + open, 'unfinished transaction')} in its log${nameUnfinished(view, node)}`,
+            text:
+              describeResend(view, node) ??
+              `${node} found ${pluralize(inDoubt + open, 'unfinished transaction')} in its log${nameUnfinished(view, node)}`,
           },
     presumes: ({ tx, outcome }, node) => ({
       text: `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
@@ -87,8 +101,12 @@ export const account: AccountWords<TransactionsSystem> = {
     tellsPeer: ({ from, tx, outcome }, node) => ({
       text: `${node} told ${from} that ${tx} had ${pastTense(outcome)}`,
     }),
-    abortsAlone: ({ tx }, node) => ({ text: `${node} aborted ${tx} on its own, despite its yes vote` }),
+    abortsAlone: ({ tx }, node) => ({
+      topic: `abortsAlone ${node}`,
+      text: `${node} aborted ${tx} on its own, despite its yes vote`,
+    }),
     finishesAlone: ({ tx, outcome }, node) => ({
+      topic: `finishesAlone ${node}`,
       text: `${node} ${pastTense(outcome)} ${tx} without the coordinator`,
     }),
     takesOver: ({ tx }, node) => ({ text: `${node} took over transaction ${tx}` }),
@@ -111,6 +129,7 @@ export const account: AccountWords<TransactionsSystem> = {
       ...findOpenSagas(view),
       ...findWaitingClients(view),
       ...findWaitingCoordinators(view),
+      ...findMissingMajorities(view),
     ].slice(0, 1),
   role(node, view) {
     const coordinators = nodesRunning(view.nodes, 'coordinator')
@@ -122,6 +141,9 @@ export const account: AccountWords<TransactionsSystem> = {
   },
   order: (order) => ORDERS[order.name]?.(order) ?? null,
   reply,
+  failure,
+  resolution,
+  explainHarm,
   harms: {
     inconsistentOutcomes: (n) =>
       `${pluralize(n, 'transaction')} committed at one participant and aborted at another`,
@@ -132,6 +154,25 @@ export const account: AccountWords<TransactionsSystem> = {
     oversold: (n) => `${pluralize(n, 'item')} ${were(n)} oversold`,
     partialResults: (n) => `${pluralize(n, 'audit')} saw a wrong total`,
   },
+}
+
+/** Reports the end of a long wait for a transaction's outcome. */
+function describeRelease(view: View, node: NodeId, tx: string, outcome: string): AccountEvent | null {
+  const doubt = [...view.truth.past, ...openSpans(view.truth, node)].findLast(
+    (span) => span.kind === 'doubts' && span.node === node && span.tx === tx,
+  )
+  if (doubt === undefined || view.nowUs - doubt.fromUs < LONG_DOUBT_US) return null
+  const text = `learned that ${tx} had ${pastTense(outcome)} and released the locks`
+  return { topic: `released ${tx}`, subject: node, text }
+}
+
+/** Describes the recovery of a coordinator that has decided all of its unfinished transactions; otherwise null. */
+function describeResend(view: View, node: NodeId): string | null {
+  const { tasks = {}, deals = {}, sagas = {} } = memoryOf(view, node) ?? {}
+  const isDecided = Object.values(deals).every(({ phase }) => phase === 'tells')
+  if (!isDecided || Object.keys(deals).length === 0 || Object.keys({ ...tasks, ...sagas }).length > 0)
+    return null
+  return `${node} recovered its decision on ${listNodes(Object.keys(deals))} from its log and sent it to the participants`
 }
 
 /** A suffix that lists the node's unfinished transactions. Empty if there are none or too many to name. */
@@ -206,10 +247,10 @@ function findOpenSagas(view: View): readonly Condition[] {
     stuck('openSaga', `Saga ${tx} [is|was] unfinished and [waits|waited] for ${describeAbsent(view, [site])}`)
   return view.nodes.filter(isSite).flatMap(({ id, disk, memory }) => {
     if (haltedStatusOf(view, id) === null)
-      return Object.values(memory!.sagas).flatMap(({ tx, parts, step }) => {
-        const site = parts[step]?.site
-        return site === undefined || canTalk(view, id, site) ? [] : [waiting(tx, site)]
-      })
+      return [
+        ...Object.values(memory!.sagas).map(({ tx, parts, step }) => ({ tx, site: parts[step]?.site })),
+        ...Object.values(memory!.outbox).map(({ event, to }) => ({ tx: event.tx, site: to })),
+      ].flatMap(({ tx, site }) => (site === undefined || canTalk(view, id, site) ? [] : [waiting(tx, site)]))
     const records = disk.log.slice(-RECENT_RECORDS).filter(({ role }) => role === 'saga')
     const open = records.find(({ tx }) => !records.some((each) => each.tx === tx && each.kind === 'ended'))
     return open === undefined ? [] : [waiting(open.tx, id)]
@@ -223,8 +264,22 @@ function findWaitingCoordinators(view: View): readonly Condition[] {
     Object.values(memory?.deals ?? {}).flatMap((transaction) => {
       const absent = findSilentParticipant(view, id, transaction)
       if (absent === null) return []
-      const text = `${id} [cannot|could not] commit ${transaction.tx} without ${describeAbsent(view, [absent])}`
+      const text = `${id} [cannot|could not] commit ${requestOf(transaction.tx)} without ${describeAbsent(view, [absent])}`
       return [stuck('participant', text)]
+    }),
+  )
+}
+
+/** Finds Paxos Commit leaders that cannot reach a majority of the acceptors. */
+function findMissingMajorities(view: View): readonly Condition[] {
+  const sites = view.nodes.filter(isSite).filter(({ id }) => haltedStatusOf(view, id) === null)
+  return sites.flatMap(({ id, memory }) =>
+    Object.values(memory?.deals ?? {}).flatMap(({ council, outcome }) => {
+      if (council === undefined || outcome !== null) return []
+      const absent = council.acceptors.filter((acceptor) => !canTalk(view, id, acceptor))
+      if (council.acceptors.length - absent.length >= majorityOf(council)) return []
+      const text = `${id} [has|had] no majority of acceptors without ${describeAbsent(view, absent)}`
+      return [stuck('acceptors', text)]
     }),
   )
 }

@@ -1,12 +1,16 @@
 // Checks the replies that clients received: records acknowledged events, and compares each read with the events
 // acknowledged before it began.
 
-import { nodeNamed, type Operation } from '../../../src/kit/index.ts'
+import { canTalk, nodeNamed, nodesRunning, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
-import { balanceIn, effectOf, eventAt } from '../protocol/log.ts'
+import { balanceIn, type Event, effectOf, eventAt } from '../protocol/log.ts'
+import { isAtStop } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
+import type { ReadSource } from './ledger.ts'
 import { checkShown, expectedBalances, logIn } from './modelChecks.ts'
 import type { ClientMemo, Truth } from './truth.ts'
+
+const MAX_BAD_READS = 200
 
 export function watchClient(truth: Truth, world: WorldView, view: NodeView<'client'>, report: Report): void {
   const { memory } = view
@@ -34,7 +38,7 @@ function onEnded(
   if (operation.f === 'read') {
     if (operation.outcome !== 'ok') return
     onReadServed(truth, world, operation, offset, from, report)
-    judgeRead(truth, world, operation, offset, memo, report)
+    judgeRead(truth, world, operation, { offset, from }, memo, report)
   } else if (offset > 0) onAcknowledged(truth, world, offset, memo, report)
 }
 
@@ -78,7 +82,7 @@ function judgeRead(
   truth: Truth,
   world: WorldView,
   operation: Operation,
-  upTo: number,
+  { offset: upTo, from }: Pick<Finished, 'offset' | 'from'>,
   memo: ClientMemo,
   report: Report,
 ): void {
@@ -89,6 +93,7 @@ function judgeRead(
   const right = balanceIn(expectedBalances(world, upTo), key)
   if (value !== right) {
     truth.wrong.push({ operation: id, word: 'wrong', truth: `${key}=${right}` })
+    recordSource(truth, world, client, from, null)
     report.note('wrongRead', client, key, value, right)
     return
   }
@@ -99,7 +104,35 @@ function judgeRead(
   const now = `${key}=${balanceIn(truth.balances, key)}`
   const own = logIn(world)[first - 1]!.client === client ? { against: 'read your writes' } : {}
   truth.wrong.push({ operation: id, word: 'stale', truth: now, versions: missing.length, behindUs, ...own })
+  recordSource(truth, world, client, from, logIn(world)[first - 1]!)
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
+}
+
+function recordSource(
+  truth: Truth,
+  world: WorldView,
+  client: string,
+  server: string,
+  missed: Event | null,
+): void {
+  const { badReads } = truth.ledger
+  const cause = missed === null ? findDefect(truth, server) : findDelay(world, server)
+  badReads.push(Object.freeze({ row: world.row, client, server, missed, cause }))
+  if (badReads.length > MAX_BAD_READS) badReads.shift()
+}
+
+function findDefect({ models }: Truth, server: string): ReadSource['cause'] {
+  const { hasOrphans = false, lost = 0, twice = 0 } = models[server] ?? {}
+  if (hasOrphans) return 'orphans'
+  if (lost > 0) return 'skipped'
+  return twice > 0 ? 'repeated' : 'corrupt'
+}
+
+function findDelay(world: WorldView, server: string): ReadSource['cause'] {
+  const disk = nodesRunning(world.nodes, 'projector').find(({ id }) => id === server)?.disk
+  if (disk !== undefined && isAtStop(disk)) return 'stopped'
+  if (!canTalk(world, server, nodesRunning(world.nodes, 'writer')[0]!.id)) return 'writerAway'
+  return disk?.isRebuilding ? 'rebuilding' : 'lag'
 }
 
 /**

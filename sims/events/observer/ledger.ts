@@ -1,6 +1,6 @@
 // Records when each anomaly first occurred, and the command that was sent for each client operation.
 
-import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
+import type { EventRef, NodeId, NodeView, WorldView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import type { Event } from '../protocol/log.ts'
 import type { WriterDisk } from '../protocol/writer.ts'
@@ -10,7 +10,27 @@ export interface StampedEvent extends EventRef {
   readonly event: Event
 }
 
+/** Which server answered a stale or wrong read, and what state that server was in. */
+export interface ReadSource {
+  readonly row: number
+  readonly client: NodeId
+  readonly server: NodeId
+  /** The first acknowledged event that a stale read missed. Null for a wrong read. */
+  readonly missed: Event | null
+  readonly cause:
+    | 'stopped'
+    | 'rebuilding'
+    | 'writerAway'
+    | 'lag'
+    | 'orphans'
+    | 'skipped'
+    | 'repeated'
+    | 'corrupt'
+}
+
 export interface Ledger {
+  /** The most recent stale and wrong reads. */
+  readonly badReads: ReadSource[]
   /** The writer's log, with the trace row and time at which each event was appended. */
   readonly log: StampedEvent[]
   /** Events that a crash removed from the log, with the trace row and time of that crash. */
@@ -26,7 +46,7 @@ export interface Ledger {
 }
 
 export function emptyLedger(): Ledger {
-  return { log: [], dropped: [], requestNumbers: [], skippedSince: null, repeatedSince: null }
+  return { badReads: [], log: [], dropped: [], requestNumbers: [], skippedSince: null, repeatedSince: null }
 }
 
 export function updateLedger(

@@ -26,6 +26,7 @@ export const observer: Observer = {
         .filter((node) => node.process === 'client')
         .map(({ id }) => [id, { bornUs: -1, operation: -1, finished: -1, own: 0, floor: 0 }]),
     ),
+    restarts: {},
     reads: 0,
     wrong: [],
     nextLookUs: 0,
@@ -36,6 +37,9 @@ export const observer: Observer = {
     if (view.process === 'writer') watchWriter(truth, world, view, report)
     else if (view.process === 'projector') watchModel(truth, world, view, report)
     else watchClient(truth, world, view, report)
+    const isDown = view.memory === null
+    if (isDown !== (truth.restarts[view.id]?.isDown ?? false))
+      truth.restarts[view.id] = Object.freeze({ isDown, atUs: world.nowUs })
     updateLedger(truth, world, view)
     checkLiveness(truth, world, report)
   },

@@ -58,6 +58,8 @@ interface BadRead extends WrongAnswer {
 }
 
 export interface Truth {
+  /** Each node's latest crash or restart. */
+  readonly restarts: Record<NodeId, { readonly isDown: boolean; readonly atUs: number }>
   readonly ledger: Ledger
   /**
    * `length` is the length of the log, and `balances` is the result of replaying the log. `commands` maps each command,

@@ -56,6 +56,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
     const m = message as EventsMessage
     return m.type !== 'Fetch' && m.type !== 'Events' && m.n === n
   }
+  if (haltText(view, client) !== null) return [`${client} is paused and cannot process a reply`]
   if (isMessageInFlight(view, server, client, isIts)) return [`${server}’s response is in flight`]
   const node = view.nodes.find(({ id }) => id === server)
   const halt = haltText(view, server)
@@ -65,13 +66,26 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
   const parked = projector?.memory?.reads.find((read) => read.client === client && read.n === n)
   if (projector !== undefined && parked !== undefined)
     return [
-      `${client} must see event ${parked.after}, and ${server} is only at ${servedModelOf(projector.disk).upTo}`,
+      `${client} must see event ${parked.after}, and ${server} is only at ${servedModelOf(projector.disk).upTo}${explainStandstill(view, projector)}`,
       'Terry et al. 1994',
     ]
   if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}`]
+  const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
+  if ((view.truth.restarts[server]?.atUs ?? -1) > sentUs)
+    return [`${server} was down and never answered the request, so ${client} waits for its timeout`]
   if (node.unsyncedWrites > 0)
     return [`${server} answers when the event is on its disk`, 'write ahead, then answer']
   return [`${client}’s request or ${server}’s response was lost, and ${client} cannot tell which`]
+}
+
+/** A suffix that says why a read model does not advance. Empty if nothing blocks it. */
+function explainStandstill(view: PictureView, { id, disk }: Projector): string {
+  if (isAtStop(disk)) return ', where it was told to stop'
+  const writer = view.nodes.find((node) => node.process === 'writer')!.id
+  const halt = haltText(view, writer)
+  if (halt !== null) return `, because ${writer} ${halt}`
+  if (isDisconnected(view, id, writer)) return `, because it is cut off from ${writer}`
+  return disk.isRebuilding ? ', because it is rebuilding' : ''
 }
 
 // Events missing from a read model.

@@ -77,6 +77,7 @@ export interface Truth {
   readonly lost: (EventRef & Commit & { readonly isOnLostDisk: boolean })[]
   /** The COMMIT statements whose success produced an isolation anomaly. */
   readonly wrong: {
+    readonly row: number
     readonly operation: number
     readonly word: string
     readonly truth: string
@@ -329,6 +330,7 @@ function onAnomaly(
   recordIncident(truth.anomalies[kind], world, cause)
   truth.wrong.push(
     Object.freeze({
+      row: world.row,
       operation: commit!.operation,
       word: kind,
       truth: `missed a write of T${other}`,

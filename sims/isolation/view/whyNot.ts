@@ -1,14 +1,17 @@
 // Explains why a statement has no reply yet: it is blocked by a row lock, a commit's fsync, or a fault.
 
 import {
+  canTalk,
   haltText,
   isDisconnected,
   isMessageInFlight,
   type Message,
   noAnswerQuestions,
   type Operation,
+  unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
+import { findTransaction } from '../protocol/store/mvcc.ts'
 import type { PictureView } from '../system.ts'
 import { findBlocker, findDatabase } from './picture.ts'
 
@@ -24,17 +27,32 @@ function explain(view: PictureView, operation: Operation): [say: string, isProgr
   const server = findDatabase(view)
   const isIts = (message: Message) => 'n' in message && message.n === id
   if (abandonedUs !== undefined) return [`${client} crashed and no longer waits`, false]
+  if (haltText(view, client) !== null) return [`${client} ${haltText(view, client)}`, false]
   const holder = findBlocker(server.memory?.store, operation)
-  if (holder !== undefined)
-    return [`T${holder} holds the row lock on ${key} until it commits or aborts`, false]
+  if (holder !== undefined && !server.paused) return [explainLock(view, holder, key), false]
   if (isMessageInFlight(view, server.id, client, isIts))
     return [`The reply from ${server.id} is in flight`, true]
-  const halted = [server.id, client].find((node) => haltText(view, node) !== null)
-  if (halted !== undefined) return [`${halted} ${haltText(view, halted)}`, false]
+  const halt = haltText(view, server.id)
+  if (halt !== null) return [`${server.id} ${halt}`, false]
   if (server.memory!.store.active.some(({ request, isCommitting }) => request === id && isCommitting))
     return [`${server.id} replies when the commit record is on disk`, true]
   if (isDisconnected(view, client, server.id)) return [`${client} is cut off from ${server.id}`, false]
   if (isMessageInFlight(view, client, server.id, isIts))
     return [`The statement is on its way to ${server.id}`, true]
+  const sentUs = view.nodes.find((node) => node.id === client)!.timers.retry?.setUs ?? view.nowUs
+  if (server.memory!.bootUs > sentUs)
+    return [
+      `${server.id} was down and never answered the statement, so ${client} waits for its timeout`,
+      false,
+    ]
   return ['The statement or its reply was lost, so the client will retransmit it', false]
+}
+
+function explainLock(view: PictureView, holder: number, key: string): string {
+  const { id, memory } = findDatabase(view)
+  const session = findTransaction(memory!.store, holder)?.session ?? id
+  const lock = `T${holder} holds the row lock on ${key}`
+  return canTalk(view, id, session)
+    ? `${lock} until it commits or aborts`
+    : `${lock} until its session times out, because its client, ${session}, is ${unavailabilityReason(view, session)}`
 }

@@ -5,6 +5,7 @@ import {
   type EventRef,
   type Incidents,
   incidentsAt,
+  type NodeId,
   type Operation,
   type OutcomeView,
 } from '../../../src/kit/index.ts'
@@ -26,6 +27,7 @@ interface Logged extends LogChange {
 
 /** The effect that a request had at one of its sites. */
 interface Effect {
+  readonly site: NodeId
   /** The events that applied this part: commits, and saga steps that were not compensated. */
   readonly applied: readonly EventRef[]
   /** True if the site has durably prepared its part of the transaction, so that part can still commit. */
@@ -76,6 +78,15 @@ export function auditRequests(
     abortedButApplied: incidentsAt(aborted),
     overwrites: incidentsAt(overwrites),
   }
+}
+
+/** For each part of a request that writes, whether the part is currently in effect at its site. */
+export function listAppliedParts(
+  operation: Operation,
+  view: OutcomeView<Truth>,
+): readonly { readonly site: NodeId; readonly isApplied: boolean }[] {
+  const effects = effectsOf(operation, indexOf(view.truth.ledger.changes), view)
+  return effects.map(({ site, applied }) => ({ site, isApplied: applied.length > 0 }))
 }
 
 function nthApplication(effects: readonly Effect[], nth: number): EventRef | undefined {
@@ -131,6 +142,7 @@ function effectOf(records: readonly Logged[], part: Part, step: number): Effect 
     if (kind === 'undone' && effects.length > 0) applied.pop()
   }
   return {
+    site: part.site,
     applied,
     overwrites: applied.filter((each) => isOverwrite(each, part)),
     isInDoubt: prepared.size > 0,

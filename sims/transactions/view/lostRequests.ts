@@ -44,6 +44,15 @@ export function isRequestLost(tx: string, id: NodeId, view: PictureView): boolea
   )
 }
 
+/** Whether a message about this transaction or request is in flight between the two nodes, in either direction. */
+export function isExchangeInFlight(view: PictureView, a: NodeId, b: NodeId, name: string): boolean {
+  return view.inFlight.some(
+    ({ from, to, message }) =>
+      ((from === a && to === b) || (from === b && to === a)) &&
+      (isAbout(message, name) || ('request' in message && message.request === name)),
+  )
+}
+
 function hasWorkedOn(tx: string, id: NodeId, { truth, nodes }: PictureView): boolean {
   return (
     nodes.some((node) => node.id === id && node.process === 'participant' && node.memory?.tasks[tx]) ||

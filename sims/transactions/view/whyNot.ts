@@ -1,6 +1,7 @@
 // Uses the current state to explain why a client has no reply, and why a participant cannot release its locks.
 
 import {
+  canTalk,
   type Fact,
   haltText,
   isDisconnected,
@@ -13,12 +14,16 @@ import {
   unavailabilityReason,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
+import { listSilent } from '../observer/setbacks.ts'
 import { requestOf } from '../observer/truth.ts'
 import type { AcceptorGroup } from '../protocol/messages.ts'
+import { isAccount } from '../protocol/requests.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
-import { memoryOf, type Task, type Transaction } from '../protocol/state.ts'
+import { isSite, memoryOf, type Task, type Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { findAbsentParty } from './blockers.ts'
+import { isExchangeInFlight, isRequestLost } from './lostRequests.ts'
+import { rowName } from './names.ts'
 import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
 import { sagaAnswer } from './whyNotSaga.ts'
 
@@ -86,6 +91,8 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
       `${client} ${memory === null ? (haltText(view, client) ?? 'is down') : 'has restarted'} and is no longer waiting`,
     )
   const { request, coordinator } = memory
+  if (haltText(view, client) !== null)
+    return singleFactAnswer(`${client} is paused and cannot process a reply`)
   const halt = haltText(view, coordinator)
   if (halt !== null) return singleFactAnswer(`${coordinator}, which it asked, ${halt}`)
   if (isDisconnected(view, client, coordinator))
@@ -94,13 +101,23 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
     ({ tx }) => requestOf(tx) === request,
   )
   if (transaction === undefined)
-    return (
-      sagaAnswer(view, coordinator, request) ??
-      singleFactAnswer(
-        `${coordinator} is not working on ${request}: the request or the response is in flight, or was lost`,
-      )
-    )
+    return sagaAnswer(view, coordinator, request) ?? messageAnswer(view, client, coordinator, request)
+  if (transaction.phase === 'tells') return messageAnswer(view, client, coordinator, request)
   return transactionAnswer(view, coordinator, transaction)
+}
+
+/** Explains a wait for a request that the coordinator has either not received or already finished. */
+function messageAnswer(view: PictureView, client: NodeId, coordinator: NodeId, request: string): Answer {
+  if (isExchangeInFlight(view, client, coordinator, request))
+    return singleFactAnswer(`The request to ${coordinator} or its response is in flight`, true)
+  const { outages } = view.truth.ledger.setbacks
+  const sentUs = nodeNamed(view, client, 'client').timers.retry?.setUs ?? view.nowUs
+  const timeout = `so ${client} waits for its timeout`
+  if ((outages[coordinator]?.untilUs ?? -1) > sentUs)
+    return singleFactAnswer(`${coordinator} was down and never answered the request, ${timeout}`)
+  if (memoryOf(view, coordinator)!.pending > 0)
+    return singleFactAnswer(`${coordinator} sends its responses only after its disk sync`, true)
+  return singleFactAnswer(`The request to ${coordinator} or its response was dropped, ${timeout}`)
 }
 
 function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: Transaction): Answer {
@@ -108,8 +125,6 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
     return singleFactAnswer(`${coordinator} waits until the Raft cluster has decided`, true)
   if (transaction.phase === 'decides')
     return singleFactAnswer(`${coordinator} has decided, and answers when its disk has it`, true)
-  if (transaction.phase === 'tells')
-    return singleFactAnswer(`${coordinator}’s response is in flight, or was lost`, true)
   if (transaction.phase === 'precommits')
     return singleFactAnswer(`${coordinator} waits until all have the pre-commit`, true)
   if (transaction.phase === 'asks')
@@ -119,8 +134,9 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
     return openAtLeader(view, coordinator, transaction, council)
   const heard = transaction.phase === 'works' ? transaction.worked : transaction.votes
   const silent = transaction.parts.map(({ site }) => site).filter((site) => heard[site] === undefined)
-  const facts = silent.map((site) => silentFact(view, coordinator, site, transaction.tx))
-  const blocked = facts.find(({ holds }) => !holds)
+  const facts = silent.map((site) => silentFact(view, coordinator, site, transaction))
+  const blocked =
+    facts.find((_, i) => !canTalk(view, coordinator, silent[i]!)) ?? facts.find(({ holds }) => !holds)
   const what = transaction.phase === 'works' ? 'has not finished its part' : 'has not voted'
   return { say: blocked?.text ?? `${silent[0]} ${what} yet`, facts, rule: null }
 }
@@ -130,17 +146,69 @@ function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boo
   return phase !== 'votes' || members.every((site) => votes[site] !== undefined)
 }
 
-function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, tx: string): Fact {
+function silentFact(view: PictureView, coordinator: NodeId, site: NodeId, transaction: Transaction): Fact {
+  const { tx } = transaction
   const halt = haltText(view, site)
-  if (halt !== null) return { holds: false, text: `${site} ${halt}` }
+  if (halt !== null) return { holds: false, text: `${coordinator} waits for ${site}, which ${halt}` }
   if (isDisconnected(view, coordinator, site))
     return { holds: false, text: `${coordinator} waits for ${site}, which it cannot reach` }
   const wait = waitsIn(memoryOf(view, site)?.locks ?? {}).find((each) => each.tx === tx)
-  if (wait === undefined) return { holds: true, text: `${site} has been asked` }
-  const absent = findAbsentParty(view, site, wait.on)
-  const cause =
-    absent === null ? '' : ` and waits for ${absent}, which is ${unavailabilityReason(view, absent)}`
-  return { holds: false, text: `${site} waits: ${wait.on} has locked ${wait.key}${cause}` }
+  if (wait === undefined) return messageFact(view, coordinator, site, transaction)
+  const other = view.nodes
+    .filter(isSite)
+    .find(({ memory }) => waitsIn(memory?.locks ?? {}).some((each) => each.tx === wait.on && each.on === tx))
+  if (other !== undefined && other.id !== site)
+    return {
+      holds: false,
+      text: `${tx} and ${wait.on} are in a deadlock: each waits for the other’s lock, at ${site} and ${other.id}`,
+    }
+  const cause = explainHolder(view, site, wait.on)
+  return { holds: false, text: `${site} waits: ${wait.on} has locked ${nameLocked(wait.key)}${cause}` }
+}
+
+function nameLocked(key: string): string {
+  return isAccount(key) ? `${rowName(key)}’s account` : key
+}
+
+/** Explains the silence of a participant that is reachable and is not waiting for a lock. */
+function messageFact(view: PictureView, coordinator: NodeId, site: NodeId, transaction: Transaction): Fact {
+  const { tx, phase } = transaction
+  const timeout = `so ${coordinator} waits for its timeout`
+  if (isRequestLost(tx, site, view))
+    return { holds: false, text: `${site} was down when ${coordinator}’s request arrived, ${timeout}` }
+  if (!isDropped(view, coordinator, site, transaction)) return { holds: true, text: `${site} has been asked` }
+  const reply = phase === 'works' ? 'reply' : 'vote'
+  return {
+    holds: false,
+    text: `${coordinator}’s request to ${site} or its ${reply} was lost and is not resent, ${timeout}`,
+  }
+}
+
+function isDropped(view: PictureView, coordinator: NodeId, site: NodeId, transaction: Transaction): boolean {
+  const { tx, phase } = transaction
+  const isAsked =
+    phase !== 'works' || view.settings.workOrder !== 'inOrder' || listSilent(transaction)[0] === site
+  const isBusy =
+    memoryOf(view, site)?.holds[tx] !== undefined ||
+    [coordinator, site].some((id) => memoryOf(view, id)!.pending > 0)
+  return isAsked && !isBusy && site !== coordinator && !isExchangeInFlight(view, coordinator, site, tx)
+}
+
+/** A suffix that says why the transaction that holds a lock at `site` does not finish. Empty if nothing blocks it. */
+function explainHolder(view: PictureView, site: NodeId, tx: string): string {
+  const absent = findAbsentParty(view, site, tx)
+  if (absent !== null) return ` and waits for ${absent}, which is ${unavailabilityReason(view, absent)}`
+  const task = memoryOf(view, site)?.tasks[tx]
+  if (task === undefined || isExchangeInFlight(view, task.coordinator, site, tx)) return ''
+  const transaction = memoryOf(view, task.coordinator)?.deals[tx]
+  if (transaction === undefined || transaction.phase === 'tells')
+    return `, and ${site} has not received its outcome`
+  if (transaction.phase !== 'works' && transaction.phase !== 'votes') return ''
+  const silent = listSilent(transaction).find(
+    (id) =>
+      memoryOf(view, id)?.tasks[tx]?.phase !== 'waits' && isDropped(view, task.coordinator, id, transaction),
+  )
+  return silent === undefined ? '' : ` and waits for ${silent}, after a message to or from it was lost`
 }
 
 function singleFactAnswer(say: string, holds = false): Answer {

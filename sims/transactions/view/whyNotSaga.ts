@@ -14,6 +14,7 @@ import { waitsIn } from '../protocol/site/locks.ts'
 import { stepName } from '../protocol/site/step.ts'
 import { isProvider, isSite, memoryOf, type Outgoing, type Saga } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
+import { isExchangeInFlight } from './lostRequests.ts'
 
 type Answer = WhyNotQuestion['answer']
 
@@ -43,7 +44,12 @@ function explainOrchestratedSaga(
   const name = stepName(tx, step)
   const what = direction === 'forward' ? `step ${step + 1}` : `the compensation of step ${step + 1}`
   const pendingStep = direction === 'forward' ? name : `${name} undo`
-  const { say, facts } = atSite(view, site, pendingStep, `${what} at ${site}`)
+  const obstacle = findObstacle(view, coordinator, site, tx, pendingStep)
+  const text = `${coordinator} waits for ${what} at ${site}${obstacle}`
+  const { say, facts } =
+    obstacle === null
+      ? atSite(view, site, pendingStep, `${what} at ${site}`)
+      : { say: text, facts: [{ holds: false, text }] }
   const again = timeUntilTimerText(view, coordinator, 'tick')
   const retry: Fact[] = again === null ? [] : [{ holds: true, text: `${coordinator} retries ${again}` }]
   const tries: Fact = {
@@ -51,6 +57,25 @@ function explainOrchestratedSaga(
     text: `${coordinator} waits for ${what}, for the ${ordinal(attempts)} time`,
   }
   return { say, facts: [tries, ...facts, ...retry], rule: 'Garcia-Molina and Salem 1987' }
+}
+
+/** A suffix that says why the orchestrator's current attempt at a step cannot get a reply; null if it still can. */
+function findObstacle(
+  view: PictureView,
+  coordinator: NodeId,
+  site: NodeId,
+  tx: string,
+  step: string,
+): string | null {
+  const halt = haltText(view, site)
+  if (halt !== null) return `, which ${halt}`
+  if (isDisconnected(view, coordinator, site)) return ', which it cannot reach'
+  const isRunning =
+    site === coordinator ||
+    step in memoryOf(view, site)!.errands ||
+    [coordinator, site].some((id) => memoryOf(view, id)!.pending > 0) ||
+    isExchangeInFlight(view, coordinator, site, tx)
+  return isRunning ? null : ': the last attempt was lost or hit a lock, and the retry is not due yet'
 }
 
 function atSite(view: PictureView, site: NodeId, pendingStep: string, what: string): Omit<Answer, 'rule'> {
@@ -93,7 +118,7 @@ function explainUnackedEvent(view: PictureView, id: NodeId, { to }: Outgoing): A
       ? `${id} has finished its step, and the next participant ${to} ${halt}`
       : isDisconnected(view, id, to)
         ? `${id} has finished its step, and is cut off from the next participant ${to}`
-        : `${id} has finished its step, and the event for ${to} is in flight`
+        : `${id} has finished its step, and ${to} has not acknowledged the event yet`
   return {
     say: text,
     facts: [{ holds: halt === null && !isDisconnected(view, id, to), text }],

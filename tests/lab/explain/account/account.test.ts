@@ -92,7 +92,7 @@ describe('each system', () => {
       [
         "You placed an order → c1 got no reply within its timeout → The transaction committed",
         "You crashed the coordinator, k1 → stock, card and courier held their locks and waited for k1’s decision → 1 request waited past the client timeout → Outcome of c1’s interrupted request: the transaction committed",
-        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → Requests succeeded again",
+        "You restarted the coordinator, k1 → k1 had no record of transaction c1.1, so it presumed abort → card, stock and courier learned that c1.1 had aborted and released the locks → Requests succeeded again",
       ]
     `)
   })
@@ -104,7 +104,7 @@ describe('each system', () => {
     ).toMatchInlineSnapshot(`
       [
         "You deposited 50 in x → The writer appended it to the log",
-        "You crashed r1 → 1 event was skipped by a read model",
+        "You crashed r1 → 1 event was skipped by a read model → r1 contains a gap from a skipped event. Only a rebuild repairs that",
       ]
     `)
   })

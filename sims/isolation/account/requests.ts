@@ -1,0 +1,76 @@
+// Explains failed statements, commits with an unknown outcome, lost commits and isolation anomalies.
+
+import { type AccountView, listNodes, nodesRunning, type Operation } from '../../../src/kit/index.ts'
+import { replyOf } from '../outcome.ts'
+import { statementOf } from '../protocol/client.ts'
+import { isWrite } from '../protocol/sql.ts'
+import type { System } from '../system.ts'
+
+type View = AccountView<System>
+
+const ANOMALY_TOPICS: readonly string[] = [
+  'lostUpdates',
+  'nonRepeatableReads',
+  'phantomReads',
+  'readSkews',
+  'writeSkews',
+  'snapshotIsolation',
+  'serializable',
+]
+
+function listStatements({ history }: View, { client }: Operation, xid: number): readonly Operation[] {
+  return history.filter(
+    (each) => each.client === client && each.outcome === 'ok' && replyOf(each)?.xid === xid,
+  )
+}
+
+export function failure(operation: Operation, view: View): string | null {
+  const reply = replyOf(operation)
+  if (reply?.error !== 'connectionLost') return null
+  const { id, memory } = nodesRunning(view.nodes, 'database')[0]!
+  const begin = listStatements(view, operation, reply.xid).findLast(({ f }) => f === 'begin')
+  if (begin === undefined || memory === null) return null
+  if (begin.completedUs! <= memory.bootUs)
+    return `${id} had crashed and restarted since T${reply.xid} began, which ended the session`
+  return hasCommitted(operation, view)
+    ? null
+    : `${id} had heard nothing from ${operation.client} within the session timeout, and rolled back T${reply.xid}`
+}
+
+function hasCommitted({ id }: Operation, { truth }: View): boolean {
+  return truth.applied.includes(id) || truth.commits.some(({ operation }) => operation === id)
+}
+
+export function resolution(operation: Operation, view: View): string | null {
+  const xid = replyOf(operation)?.xid
+  const { open, lost } = view.truth
+  if (xid === undefined || open.some((each) => each.xid === xid)) return null
+  if (lost.some((each) => each.operation === operation.id)) return `left no effect: the crash erased T${xid}`
+  if (!listStatements(view, operation, xid).some((each) => isWrite(statementOf(each).verb)))
+    return `changed nothing: T${xid} was read-only`
+  return hasCommitted(operation, view)
+    ? `took effect: T${xid} committed`
+    : `never took effect: T${xid} was rolled back`
+}
+
+export function explainHarm(topic: string, row: number, view: View): string | null {
+  if (topic === 'lostWrites' || topic === 'durability') return explainLoss(row, view)
+  if (!ANOMALY_TOPICS.includes(topic)) return null
+  const anomaly = view.truth.wrong.findLast((each) => each.row === row)
+  return anomaly === undefined ? null : `${anomaly.explanation}.`
+}
+
+function explainLoss(row: number, { truth, history, faults, nodes }: View): string | null {
+  const earlier = truth.lost.filter((each) => each.row <= row)
+  const lost = earlier.filter((each) => each.row === earlier.at(-1)!.row)
+  if (lost.length === 0) return null
+  const { id } = nodesRunning(nodes, 'database')[0]!
+  const names = listNodes(lost.map(({ xid, operation }) => `${history[operation]!.client}’s T${xid}`))
+  if (faults.some(({ command }) => command.kind === 'crash' && command.node === id && command.loseDisk))
+    return `The wiped disk held the only copy of ${names}.`
+  if (faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id))
+    return `${id}’s disk ignored fsync, so the crash erased ${names} from the WAL.`
+  return lost.some(({ isOnLostDisk }) => isOnLostDisk)
+    ? `The crash erased ${names} from the WAL.`
+    : `${id} acknowledged ${names} before flushing the WAL, and crashed before the flush.`
+}

@@ -1,0 +1,70 @@
+// Explains why a request was aborted, and what became of a request whose client gave up.
+
+import { type AccountView, joinWithAnd, type NodeId, type Operation } from '../../../src/kit/index.ts'
+import { listAppliedParts } from '../observer/effects.ts'
+import type { Setback } from '../observer/setbacks.ts'
+import { requestOf } from '../observer/truth.ts'
+import { isSagaIn, isSite } from '../protocol/state.ts'
+import type { SiteView, TransactionsSystem } from '../system.ts'
+
+type View = AccountView<TransactionsSystem>
+
+/** The aborts that need no wait, so that there is no "Why not?" answer to explain them. */
+const IMMEDIATE_ABORTS: Readonly<Record<string, string>> = {
+  unknownHere: 'a participant no longer had its work, after a crash or a timeout, and voted no',
+  restarted: 'its coordinator had restarted before deciding, and aborted it',
+  deadlock: 'it was aborted to break a deadlock',
+  changed: 'validation found that another transaction had changed a row that it read',
+  locked: 'validation found that another transaction had locked one of its rows',
+}
+
+export function failure({ id, outcome, result }: Operation, view: View): string | null {
+  if (outcome !== 'fail') return null
+  if (result !== 'tooSlow' && result !== 'noVote') return IMMEDIATE_ABORTS[String(result)] ?? null
+  const { requests, setbacks } = view.truth.ledger
+  const setback = setbacks.latest.findLast(({ request }) => request === requests[id]?.request)
+  return setback === undefined ? null : explainTimeout(setback, view)
+}
+
+function explainTimeout({ coordinator, silent, phase, sentUs, atUs }: Setback, view: View): string | null {
+  const wasDown = (site: NodeId) => {
+    const outage = view.truth.ledger.setbacks.outages[site]
+    return outage !== undefined && outage.fromUs < atUs && (outage.untilUs ?? atUs) > sentUs
+  }
+  const site = silent.find(wasDown)
+  if (site === undefined) return null
+  const awaited = phase === 'votes' ? 'vote' : 'reply'
+  return `${site} had crashed, so ${coordinator} timed out waiting for its ${awaited} and aborted the transaction`
+}
+
+export function resolution(operation: Operation, view: View): string | null {
+  const request = view.truth.ledger.requests[operation.id]?.request
+  if (request === undefined || operation.f === 'audit') return null
+  const parts = listAppliedParts(operation, view)
+  const applied = [...new Set(parts.filter(({ isApplied }) => isApplied).map(({ site }) => site))]
+  const isWhole = parts.every(({ isApplied }) => isApplied)
+  const isSaga = isSagaIn(view.settings)
+  if (isWhole && !isSaga) return `took effect: ${joinWithAnd(applied)} committed it`
+  if (isInProgress(request, view)) return null
+  if (isWhole) return 'took effect: its saga completed'
+  if (applied.length > 0) return `took effect only at ${joinWithAnd(applied)}`
+  const isUndone = Object.keys(view.truth.sagas[request]?.undone ?? {}).length > 0
+  return isUndone ? 'left no effect: its saga was compensated' : 'left no effect at any participant'
+}
+
+function isInProgress(request: string, view: View): boolean {
+  const isIts = (name: unknown) => requestOf(String(name).split('/')[0]!) === request
+  const isInFlight = (view.inFlight?.() ?? []).some(
+    ({ message }) =>
+      ('tx' in message && isIts(message.tx)) || ('request' in message && isIts(message.request)),
+  )
+  return isInFlight || view.nodes.filter(isSite).some((site) => site.paused || listOpen(site).some(isIts))
+}
+
+/** The transactions that a site is working on. A site that is down may resume any transaction in its log. */
+function listOpen({ disk, memory }: SiteView): readonly string[] {
+  if (memory === null) return disk.log.map(({ tx }) => tx)
+  const { tasks, deals, sagas, errands, outbox } = memory
+  const unsent = Object.values(outbox).map(({ event }) => event.tx)
+  return [...Object.keys({ ...tasks, ...deals, ...sagas, ...errands }), ...unsent]
+}

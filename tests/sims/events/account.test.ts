@@ -1,0 +1,24 @@
+// The mechanisms that "What happened" gives for harm in the events sandbox.
+
+import { expect, test } from 'vitest'
+import { accountText } from '../accountText.ts'
+
+test('a stale read names its read model, the missed event and the cause', async () => {
+  const text = await accountText('events', '2000 r1 stop; 8000', { seed: '6' })
+  expect(text).toContain('r1 served c1’s read without event 4 (x+20), because it had been told to stop')
+})
+
+test('a read model stays wrong after the log is wiped, until it is rebuilt', async () => {
+  const text = await accountText('events', '3000 wipe w; 4000 restart w; 7000 r1 rebuild; 12000', {
+    seed: '2',
+  })
+  expect(text).toContain('w’s crash erased events 1 to 4 from the log')
+  expect(text).toContain('It still held events that the writer’s crash had erased')
+  expect(text).toContain('r2 contains events that the log no longer has')
+})
+
+test('a read model catches up after a partition heals', async () => {
+  const text = await accountText('events', '2000 sever r2,w; 6000 heal; 9000', { seed: '6' })
+  expect(text).toContain('r2 could not fetch events from the writer')
+  expect(text).toContain('r2 caught up with the log')
+})

@@ -1,0 +1,25 @@
+// The mechanisms that "What happened" gives for harm in the isolation sandbox.
+
+import { expect, test } from 'vitest'
+import { accountText } from '../accountText.ts'
+
+const MANUAL = { settings: { workloadEveryUs: 0 } }
+const UPDATE = '2000 Alice begin; 2200 Alice update key=a add=1'
+
+test.each([
+  ['2500 cut Alice; 9000 heal', 'db had heard nothing from Alice within the session timeout'],
+  ['2500 crash db; 3000 restart db', 'db had crashed and restarted since T101 began'],
+])('a COMMIT after "%s" says why it failed, and that it was rolled back', async (faults, reason) => {
+  const text = await accountText('isolation', `${UPDATE}; ${faults}; 9500 Alice commit; 11000`, MANUAL)
+  expect(text).toContain(reason)
+  expect(text).toContain('never took effect: T101 was rolled back')
+})
+
+test('a lost update names both transactions', async () => {
+  const reads = '2000 Alice begin; 2000 Bob begin; 2200 Alice select key=a; 2200 Bob select key=a'
+  const writes =
+    '2400 Alice update key=a value=1; 2600 Alice commit; 2800 Bob update key=a value=2; 3000 Bob commit'
+  const settings = { ...MANUAL.settings, isolation: 'read-committed' }
+  const text = await accountText('isolation', `${reads}; ${writes}; 5000`, { settings })
+  expect(text).toMatch(/T\d+ overwrote T\d+’s update without having read it/)
+})

@@ -1,0 +1,34 @@
+// The mechanisms that "What happened" gives for harm in the transactions sandbox.
+
+import { expect, test } from 'vitest'
+import { accountText } from '../accountText.ts'
+
+test('a wrong total after a wipe is traced to the wiped participant', async () => {
+  const text = await accountText('transactions', '3000 wipe BankA; 4000 restart BankA; 6000 c1 audit; 9000')
+  expect(text).toContain('The wipe erased every row and commit at BankA')
+})
+
+test('a wrong total under sagas is traced to the half-finished transfer', async () => {
+  const script =
+    '2000 crash BankB; 2300 c1 transfer from=a1 to=a2 amount=10; 3000 c2 audit; 5000 restart BankB; 9000'
+  const text = await accountText('transactions', script, {
+    seed: '3',
+    settings: { protocol: 'orchestrated' },
+  })
+  expect(text).toContain('c1.2 had applied only one side (Alice −$10)')
+})
+
+test('a request that the client gave up on is followed until its saga completes', async () => {
+  const setup = { seed: '3', settings: { protocol: 'choreographed' } }
+  expect(await accountText('transactions', '2000 pause BankB; 6900', setup)).not.toMatch(
+    /took effect|no effect/,
+  )
+  const text = await accountText('transactions', '2000 pause BankB; 7000 resume BankB; 9000', setup)
+  expect(text).toContain('request took effect: its saga completed')
+})
+
+test('participants that were in doubt release their locks after the coordinator restarts', async () => {
+  const text = await accountText('transactions', '2160 crash k1; 7000 restart k1; 10000', { seed: '3' })
+  expect(text).toMatch(/BankA and BankB learned that \S+ had aborted and released the locks/)
+  expect(text).toContain('k1 was down and never answered the request')
+})
