@@ -20,7 +20,7 @@ import {
 } from '../../src/kit/index.ts'
 import { explainHarm } from './account/harms.ts'
 import { failure, resolution } from './account/requests.ts'
-import { openSpans, requestOf } from './observer/truth.ts'
+import { requestOf } from './observer/truth.ts'
 import { majorityOf } from './protocol/paxosCommit/acceptorGroup.ts'
 import { isSagaIn, isSite, memoryOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
@@ -158,7 +158,7 @@ export const account: AccountWords<TransactionsSystem> = {
 
 /** Reports the end of a long wait for a transaction's outcome. */
 function describeRelease(view: View, node: NodeId, tx: string, outcome: string): AccountEvent | null {
-  const doubt = [...view.truth.past, ...openSpans(view.truth, node)].findLast(
+  const doubt = view.truth.past.findLast(
     (span) => span.kind === 'doubts' && span.node === node && span.tx === tx,
   )
   if (doubt === undefined || view.nowUs - doubt.fromUs < LONG_DOUBT_US) return null

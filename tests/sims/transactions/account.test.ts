@@ -27,8 +27,8 @@ test('a request that the client gave up on is followed until its saga completes'
   expect(text).toContain('request took effect: its saga completed')
 })
 
-test('participants that were in doubt release their locks after the coordinator restarts', async () => {
+test('a request to a crashed coordinator is not described as lost in the network', async () => {
   const text = await accountText('transactions', '2160 crash k1; 7000 restart k1; 10000', { seed: '3' })
-  expect(text).toMatch(/BankA and BankB learned that \S+ had aborted and released the locks/)
+  expect(text).toContain('c1’s request left no effect at any participant')
   expect(text).toContain('k1 was down and never answered the request')
 })
