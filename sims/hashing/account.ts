@@ -18,6 +18,7 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
+import { explainHarm, resolveWrite } from './account/harms.ts'
 import {
   type View as ClusterMap,
   copiesIn,
@@ -29,7 +30,7 @@ import {
 } from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
-import { findOutage } from './view/availability.ts'
+import { findOutage, quorumOf } from './view/availability.ts'
 
 type View = AccountView<HashingSystem>
 
@@ -66,7 +67,19 @@ export const account: AccountWords<HashingSystem> = {
       text: `${node} published a new cluster map`,
       isMinor: true,
     }),
-    settles: (_, __, view) => (hasCaches(view) ? null : describeMove(view)),
+    settles: (_, __, view) => {
+      const move = hasCaches(view) ? null : describeMove(view)
+      return move && { ...move, text: `Rebalancing finished. ${move.text}` }
+    },
+    letsIn: ({ member }, _, { truth }) =>
+      truth.departures[member]?.hasAsked === false
+        ? { topic: `rejoined ${member}`, text: `${member} learned that it had been removed and rejoined` }
+        : null,
+    mends: ({ key, owner }) => ({
+      topic: `repair ${owner}`,
+      text: `Read repair copied ${key} to ${owner}`,
+      isMinor: true,
+    }),
     changesHands: (_, __, view) => (hasCaches(view) ? describeMove(view) : null),
     leavesHint: ({ owner }, node) => ({
       topic: `hint for ${owner}`,
@@ -80,6 +93,13 @@ export const account: AccountWords<HashingSystem> = {
       nowUs > 0 ? { subject: node, text: 'came back with an empty cache' } : null,
   },
   conditions,
+  explainHarm,
+  resolution: resolveWrite,
+  reply({ f, outcome, client, result }, { nodes }) {
+    if (f !== 'query' || outcome !== 'ok') return null
+    const { shards } = nodesRunning(nodes, 'client').find(({ id }) => id === client)!.memory!
+    return `${client} queried ${pluralize(shards, 'node')} and counted ${pluralize(Number(result), 'matching post')}`
+  },
   role(node, { nodes }) {
     const { process } = nodes.find(({ id }) => id === node)!
     return process === 'directory' || process === 'database' ? `the ${process}` : null
@@ -107,12 +127,12 @@ function describeMove(view: View): AccountEvent | null {
   const [sources, targets] = [before, layout].map((each) => [
     ...new Set(moved.map((key) => ownersOf(each, key)[0]!)),
   ])
-  const topic = `moved ${layout.members.map(({ id, weight }) => `${id}:${weight}`)} ${layout.scheme} ${moved.length}`
+  const topic = `moved ${listMembers(layout)} ${layout.scheme} ${moved.length}`
   if (moved.length === 0) {
     // If a layout change reverses an unfinished rebalancing, there is no net movement, although keys changed owner in
     // between.
     const text =
-      view.truth.totalMoved > 0
+      view.truth.totalMoved > 0 && listMembers(before) === listMembers(layout)
         ? 'Every key ends up with its owner from before this rebalancing'
         : 'No key changed its owner'
     return { topic, text }
@@ -126,6 +146,10 @@ function describeMove(view: View): AccountEvent | null {
     topic,
     text: `${formatThousands(moved.length)} of ${pluralize(keys.length, 'key')} ${where === '' ? 'changed owner' : `moved${where}`}${also}`,
   }
+}
+
+function listMembers({ members }: Layout): string {
+  return members.map(({ id, weight }) => `${id}:${weight}`).join()
 }
 
 function conditions(view: View): readonly Condition[] {
@@ -175,7 +199,8 @@ function checkMovingKeys(view: View, map: ClusterMap): readonly Condition[] {
   if (outage === null) return []
   const keys = `${formatThousands(outage.keys.size)} of ${pluralize(keysOf(map.now).length, 'key')}`
   const verb = outage.keys.size === 1 ? '[is|was]' : '[are|were]'
-  return [stuck('movingKeysUnavailable', `${keys} ${verb} unavailable ${outage.reason}`)]
+  const topic = outage.reason.includes('migrating') ? 'movingKeysUnavailable' : 'keysUnavailable'
+  return [stuck(topic, `${keys} ${verb} unavailable ${outage.reason}`)]
 }
 
 /**
@@ -221,5 +246,6 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const absent = members.filter((id) => !entries.includes(id))
   const keys = `${formatThousands(Math.max(unreadable, unwritable))} of ${pluralize(reached.length, 'key')}`
   const reason = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the partition'
-  return [stuck('keysUnavailable', `${keys} [cannot|could not] be ${what} ${reason}`)]
+  const quorum = copies === 1 ? '' : ` (each needs ${quorumOf(layout)} of ${copies} replicas)`
+  return [stuck('keysUnavailable', `${keys} [cannot|could not] be ${what} ${reason}${quorum}`)]
 }

@@ -79,7 +79,11 @@ const memberActions: readonly ActionSpec[] = [
     id: 'remove',
     title: 'Remove from the cluster',
     // This action is offered even if the node is down, because removal is the only useful action for a failed node.
-    appliesTo: (node) => node.process === 'cache' || layoutOf(node) !== null,
+    // A node whose disk was wiped has no cluster map, but the directory may still list it as a member.
+    appliesTo: (node) =>
+      node.process === 'cache' ||
+      layoutOf(node) !== null ||
+      (node.process === 'store' && !node.up && node.disk.born < 0),
     to: 'directory',
     order: ({ id }) => ({ name: 'remove', node: id }),
   },

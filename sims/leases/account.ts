@@ -15,6 +15,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
+import { explainHarm, resolveJob } from './account/harms.ts'
 import { workerOf } from './protocol/client.ts'
 import type { Phase } from './protocol/worker.ts'
 import type { LeasesSystem } from './system.ts'
@@ -27,8 +28,8 @@ function fenced({ worker, token }: { readonly worker: NodeId; readonly token: nu
 
 export const account: AccountWords<LeasesSystem> = {
   events: {
-    runsOut: ({ worker }) => ({
-      text: `${worker}’s lease expired`,
+    runsOut: ({ worker }, _, { truth }) => ({
+      text: `${worker}’s lease expired${truth.grants.findLast((grant) => grant.worker === worker)?.isLetGo ? ', because its release had not reached the lock server' : ''}`,
       repeats: (count) => `${count} more ${count === 1 ? 'lease' : 'leases'} expired`,
     }),
     holds({ token }, node, { nodes, truth }) {
@@ -56,6 +57,8 @@ export const account: AccountWords<LeasesSystem> = {
     startsFree: () => ({ text: 'The lock server had forgotten the holder and treated the lock as free' }),
   },
   conditions,
+  explainHarm,
+  resolution: resolveJob,
   role(node, { nodes }) {
     const lock = nodesRunning(nodes, 'lock')[0]!
     if (lock.id === node) return 'the lock server'
@@ -85,10 +88,11 @@ function conditions(view: View): readonly Condition[] {
     nodesRunning(view.nodes, 'worker').some(({ id, memory }) => id === worker && memory?.held)
   const next = inPhase('asks').filter((id) => canTalk(view, id, lock.id))
   const isHolderGone = holder !== undefined && next.length > 0 && !canTalk(view, holder, lock.id)
+  const awaited = view.broken?.noTtl ? 'lock, which never expires' : 'lease to expire'
   return [
     ...blocked(inPhase('asks'), lock.id, 'the lock server'),
     ...blocked(inPhase('reads', 'writes'), storage.id, 'the storage'),
-    ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${holder}’s lease to expire`)] : []),
+    ...(isHolderGone ? [stuck('lease', `${waitFor(next)} ${holder}’s ${awaited}`)] : []),
     ...nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
       const worker = workerOf(view.nodes, id)
       const isWaiting =

@@ -3,24 +3,25 @@
 import { boxPlan } from '../../src/design/plan.ts'
 import { failedRequest } from '../../src/kit/account/words.ts'
 import {
-  type AccountView,
   type AccountWords,
   type Condition,
   canTalk,
   haltedStatusOf,
+  listNodes,
+  milliseconds,
   pluralize,
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { describeRole, describeShards } from './database/account.ts'
+import { explainFailure, explainLateReplies } from './account/failures.ts'
+import { LONG_QUEUE, type View } from './account/waits.ts'
+import { describeMembers, describeRole, describeShards } from './database/account.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isQueue, isServer } from './parts/roles.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
-type View = AccountView<LoadSystem>
-
-/** A queue is reported once it reaches this length. Shorter queues are normal in a healthy system. */
-const LONG_QUEUE = 10
+/** A restart is reported by the first check of the conditions that follows it. */
+const RESTART_SHOWN_US = 250_000
 
 const REJECTIONS: Readonly<Record<string, string>> = {
   limit: 'rejected requests over the rate limit',
@@ -30,7 +31,18 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 
 export const account: AccountWords<LoadSystem> = {
   events: {
-    gaveUp: () => failedRequest(),
+    gaveUp: (failure, node, view) =>
+      failedRequest(
+        `Requests ${failure.why === 'timeout' ? 'timed out' : 'failed'}: ${explainFailure(view, node, failure)}.`,
+      ),
+    orderedSucceeds: ({ waitUs }, _, { nowUs }) => ({
+      topic: `request at ${nowUs - waitUs}`,
+      text: `The request succeeded in ${milliseconds(waitUs)} ms`,
+    }),
+    orderedFails: (failure, node, view) => ({
+      topic: `request at ${view.nowUs - failure.waitUs}`,
+      text: `The request failed after ${milliseconds(failure.waitUs)} ms: ${explainFailure(view, node, failure)}`,
+    }),
     timedOut: ({ server }, node, view) =>
       isAtFault(view, node, server)
         ? { subject: server, text: 'did not answer in time', isMinor: true }
@@ -42,10 +54,9 @@ export const account: AccountWords<LoadSystem> = {
       text: REJECTIONS[why] ?? 'rejected requests',
     }),
     expired: (_, node) => ({ subject: node, text: 'dropped requests that were past their deadline' }),
-    bypasses: ({ box }, node) => ({
+    bypasses: ({ box }) => ({
       topic: `bypasses ${box}`,
-      subject: node,
-      text: `bypassed ${box} and went to the origin`,
+      text: `Requests bypassed ${box} and went to the origin`,
     }),
     noBudget: (_, node) => ({ subject: node, text: 'ran out of retry budget' }),
     uncounted: (_, node) => ({
@@ -82,6 +93,7 @@ export const account: AccountWords<LoadSystem> = {
             text: `${primary} was promoted`,
             repeats: (count) => `${pluralize(count, 'more failover')} followed`,
           },
+    'replication keeps': ({ members }, node, view) => describeMembers(view, node, members.split(' ')),
     'replication dropped': (_, node) => ({
       subject: node,
       text: 'discarded writes that the new primary did not have',
@@ -100,7 +112,14 @@ export const account: AccountWords<LoadSystem> = {
       text: `${node} scaled down from ${before} to ${pluralize(servers, 'server')}`,
     }),
   },
-  conditions: (view) => [...findOutages(view), ...describeShards(view), ...view.nodes.flatMap(findQueue)],
+  conditions: (view) => [
+    ...findOutages(view),
+    ...describeShards(view),
+    ...view.nodes.flatMap(findQueue),
+    ...findColdCaches(view),
+    ...view.nodes.flatMap(findPanic),
+  ],
+  explainHarm: (topic, _, view) => (topic === 'slow' ? explainLateReplies(view) : null),
   role: describeRole,
   order: ({ name, isBroken }, node) =>
     name === 'promote'
@@ -126,6 +145,27 @@ function isAtFault(view: View, caller: string, server: string): boolean {
   const { calls, hangs } = boxPlan(node)
   return (
     !canTalk(view, caller, server) || hangs || Object.keys(calls).length === 0 || findQueue(node).length > 0
+  )
+}
+
+/** Reports that a caller routes to unhealthy servers again, because too few healthy ones remain. */
+function findPanic(node: NodeView): readonly Condition[] {
+  return (node.memory?.calls ?? []).flatMap(({ box, servers, usable }) => {
+    const { to } = boxPlan(node).calls[box]!
+    const unhealthy = usable
+      .filter((i) => servers[i]!.isDown || servers[i]!.outUntilUs > 0)
+      .map((i) => to[i]!)
+    if (unhealthy.length === 0) return []
+    const text = `Too few ${box} servers were healthy, so ${node.id} routed to the unhealthy ${listNodes(unhealthy)} anyway (panic mode)`
+    return [{ topic: `panic ${box}`, tone: 'event', text }]
+  })
+}
+
+function findColdCaches({ nodes, nowUs }: View): readonly Condition[] {
+  return nodes.flatMap(({ id, process, memory }) =>
+    process === 'cache' && memory !== null && memory.sinceUs > 0 && nowUs - memory.sinceUs < RESTART_SHOWN_US
+      ? [{ topic: 'cold', tone: 'event', subject: id, text: 'came back empty, so reads missed at first' }]
+      : [],
   )
 }
 

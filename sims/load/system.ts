@@ -40,7 +40,7 @@ export interface Fields
 
 /** The notes that this system reads from the replication protocols that run inside its databases. */
 type ProtocolNotes = Record<
-  'replication promotes(primary, epoch, members, previous)' | 'replication dropped',
+  `replication ${'promotes' | 'keeps'}(primary, epoch, members, previous)` | 'replication dropped',
   string
 >
 

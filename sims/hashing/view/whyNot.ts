@@ -1,6 +1,7 @@
 // "Why not" explanations. Each lists facts from the current state, and the protocol rule that applies.
 
 import {
+  canTalk,
   type Fact,
   haltText,
   isDisconnected,
@@ -15,8 +16,9 @@ import {
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
-import { allOwners, isMember, quorumSizeOf, type View } from '../protocol/layout.ts'
+import { allOwners, isMember, ownersOf, quorumSizeOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
+import { targetOf } from '../protocol/routing.ts'
 import { maxSilentSources } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
 import { isDataNode, viewIn } from './picture.ts'
@@ -44,10 +46,72 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
   }
   if (memory.view === null)
     return one(`${client} has no cluster map yet, so it does not know which node to ask`, false, null)
-  const facts = [...nodeFacts(view, memory, task), ...retryFact(view, client, task)]
+  const facts = [
+    ...routeFacts(view, client, memory, task),
+    ...nodeFacts(view, memory, task),
+    ...retryFact(view, client, task),
+  ]
   const blocked = facts.find(({ holds }) => !holds)
-  const say = blocked?.text ?? `Its request or the answer is on the way`
+  const say = blocked?.text ?? explainTransit(view, client, task)
   return { say, facts, rule: task.step === 'scan' ? 'a query waits for its slowest shard' : 'r + w > n' }
+}
+
+/** Returns what blocks a request apart from its replicas' own state: the lookup, the quorum or a transfer. */
+function routeFacts(view: PictureView, client: NodeId, memory: ClientMemory, task: Task): readonly Fact[] {
+  const key = task.names[0]
+  if (key === undefined) return []
+  const blocked = (text: string) => [{ holds: false, text }]
+  const target = targetOf(memory, key, task)
+  const directory = directoryIn(view)
+  if (target === null)
+    return canTalk(view, client, directory)
+      ? []
+      : blocked(
+          `${client} must look up ${key} at ${directory}, which ${haltText(view, directory) ?? 'is cut off'}`,
+        )
+  const { now, was } = viewIn(view) ?? memory.view!
+  if (!view.nodes.some(({ process }) => process === 'store')) return databaseFacts(view, target)
+  for (const layout of was === null ? [now] : [now, was]) {
+    const owners = ownersOf(layout, key)
+    const needed = quorumSizeOf(task.step === 'put' ? layout.writes : layout.reads, owners.length)
+    const from = canTalk(view, client, target) ? target : client
+    const absent = owners.filter((id) => !canTalk(view, from, id))
+    if (owners.length - absent.length >= needed || (owners.length === 1 && was === null)) continue
+    const states = absent.map((id) => `${id} ${haltText(view, id) ?? `is cut off from ${from}`}`)
+    const kind = was === null ? '' : layout === now ? 'new ' : 'old '
+    const quorum =
+      owners.length === 1 ? `its ${kind}owner` : `${needed} of its ${owners.length} ${kind}replicas`
+    return blocked(
+      `${was === null ? '' : 'During rebalancing, '}${key} needs ${quorum}, but ${joinWithAnd(states)}`,
+    )
+  }
+  const isHeld = nodeNamed(view, target, 'store').memory?.waiting.some(
+    ({ message }) => message.client === client,
+  )
+  return isHeld ? blocked(`${target} holds the request until ${key} has moved to it`) : []
+}
+
+function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
+  const database = view.nodes.find(({ process }) => process === 'database')?.id
+  if (database === undefined || haltText(view, cache) !== null || canTalk(view, cache, database)) return []
+  return [
+    {
+      holds: false,
+      text: `${cache} waits for ${database}, which ${haltText(view, database) ?? 'is cut off'}`,
+    },
+  ]
+}
+
+/** Explains a wait during which every node that the request needs is up and reachable. */
+function explainTransit(view: PictureView, client: NodeId, { f, names }: Task): string {
+  const isMoving = view.inFlight.some(
+    ({ message }) => isAbout(message, names[0] ?? '') || message.type === 'Scan',
+  )
+  const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
+  if (!isMoving && (has('loss') || view.settings.lossProbability > 0))
+    return `The network dropped a message of this request, so ${client} waits for its timeout`
+  if (!isMoving || !has('latency')) return 'Its request or the answer is on the way'
+  return `The network is slow${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
 }
 
 function one(say: string, holds: boolean, rule: string | null): Answer {
@@ -84,7 +148,8 @@ function replicasForTask(latest: View, { names }: Task): readonly NodeId[] {
 function nodeFact(view: PictureView, id: NodeId, { names, operation }: Task): Fact {
   const client = view.history[operation]!.client
   const halt = haltText(view, id)
-  if (halt !== null) return { holds: false, text: `${id}, which has ${names[0] ?? 'some of it'}, ${halt}` }
+  if (halt !== null)
+    return { holds: false, text: `${id}, which has ${names[0] ?? 'a shard that the query needs'}, ${halt}` }
   if (isDisconnected(view, client, id)) return { holds: false, text: `${client} is cut off from ${id}` }
   const isIts = (message: Message) => isAbout(message, names[0] ?? '')
   if (isMessageInFlight(view, id, client, isIts))

@@ -114,7 +114,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
   if (lease !== null) {
     const halt = haltText(view, lease.worker)
     const who = lease.worker === id ? `${id} itself, before it restarted or gave up` : lease.worker
-    const say = `The lock is held by ${who}, with token ${lease.token}`
+    const say = `The lock is held by ${who}, with token ${lease.token}${explainHolder(view, server, lease)}`
     const state =
       halt === null ? [] : [{ holds: false, text: `${lease.worker} ${halt}, and ${server} cannot know` }]
     return {
@@ -137,6 +137,34 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
     facts: [{ holds: false, text: say }, ...runsOut, ...again],
     rule: 'Gray and Cheriton 1989, §2',
   }
+}
+
+/** Says why the holder does not release the lock, as a suffix that is empty if nothing stops it. */
+function explainHolder(
+  view: PictureView,
+  server: NodeId,
+  { worker, token }: { readonly worker: NodeId; readonly token: number },
+): string {
+  const halt = haltText(view, worker)
+  if (halt !== null) return `, and ${worker} ${halt}`
+  if (isDisconnected(view, worker, server)) return `, and ${worker} is cut off from ${server}`
+  const file = idOf(view, 'storage')
+  const fileHalt = haltText(view, file) ?? (isDisconnected(view, worker, file) ? 'it cannot reach' : null)
+  if (fileHalt !== null) return `, and ${worker} waits for ${file}, which ${fileHalt}`
+  const isReleased = view.truth.grants.findLast((grant) => grant.token === token)?.isLetGo
+  return isReleased ? `, and its release has not reached ${server}` : ''
+}
+
+/** Says why an exchange between two running, connected nodes takes long, as a suffix that may be empty. */
+function explainDelay(view: PictureView, from: NodeId, to: NodeId): string {
+  const isInFlight = view.inFlight.some(
+    (each) => [from, to].includes(each.from) && [from, to].includes(each.to),
+  )
+  const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
+  if (view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === to))
+    return `, and ${to}’s disk is slow`
+  if (isInFlight) return has('latency') ? ', and every round trip of the job crosses the slow network' : ''
+  return has('loss') || view.settings.lossProbability > 0 ? ', and the network is dropping messages' : ''
 }
 
 // Explanations of why a client is still waiting for a reply.
@@ -163,5 +191,5 @@ function clientAnswer(view: PictureView, client: NodeId): Answer {
   const fileHalt = haltText(view, file)
   if (fileHalt !== null) return singleFactAnswer(`${id} waits for ${file}, which ${fileHalt}`)
   if (isDisconnected(view, id, file)) return singleFactAnswer(`${id} is cut off from ${file}`)
-  return singleFactAnswer(`${id} waits for ${file}’s response`, true)
+  return singleFactAnswer(`${id} waits for ${file}’s response${explainDelay(view, id, file)}`, true)
 }

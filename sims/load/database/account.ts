@@ -3,17 +3,27 @@
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
 import {
+  type AccountEvent,
   type AccountView,
   type Condition,
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  listNodes,
+  type NodeId,
   safe,
   stuck,
 } from '../../../src/kit/index.ts'
 import type { LoadSystem } from '../system.ts'
 import { PROTOCOLS } from './protocols.ts'
-import { countNeeded, leaderTitle, listShards, type Server, type ShardStatus } from './status.ts'
+import {
+  countNeeded,
+  leaderTitle,
+  listOutOfSync,
+  listShards,
+  type Server,
+  type ShardStatus,
+} from './status.ts'
 
 type View = AccountView<LoadSystem>
 
@@ -52,6 +62,12 @@ function describeShard(view: View, { name, plan, leader }: ShardStatus): Conditi
   const isVacant = leader === null || haltedStatusOf(view, leader.id) !== null
   if (settings.failover === 'byHand' && isVacant)
     return stuck(topic, `Writes to ${name} [wait|waited] for you to promote a replica`)
+  if (leader !== null && settings.acks === 'all' && !isVacant) {
+    const dropped = listOutOfSync(view.nodes, plan)
+    const awaited = members.filter((id) => !dropped.includes(id) && !canTalk(view, leader.id, id))
+    if (awaited.length > 0)
+      return stuck(topic, `Sync writes [wait|waited] for ${describeAbsent(view, awaited)}`)
+  }
   if (connected === members.length) return null
   if (protocol === 'replication')
     return settings.acks === 'all' && !isVacant
@@ -66,6 +82,23 @@ function isFailoverBlocked({ nodes, nowUs }: View, { protocol, manager }: ShardP
     memory !== null &&
     PROTOCOLS[protocol].isFailoverBlocked!({ disk, memory: memory.protocol } as never, nowUs)
   )
+}
+
+/** Describes how the failover manager's new configuration, `members`, differs from the one in effect. */
+export function describeMembers(
+  view: View,
+  manager: NodeId,
+  members: readonly NodeId[],
+): AccountEvent | null {
+  const { plan } = listShards(view.nodes).find((each) => each.plan.manager === manager)!
+  const outside = listOutOfSync(view.nodes, plan)
+  const added = members.filter((id) => outside.includes(id))
+  const removed = plan.members.filter((id) => !members.includes(id) && !outside.includes(id))
+  const set = plan.settings.acks === 'none' ? 'replica set' : 'in-sync set'
+  if (removed.length > 0)
+    return { topic: `removed ${removed}`, text: `${manager} removed ${listNodes(removed)} from the ${set}` }
+  if (added.length === 0) return null
+  return { topic: `added ${added}`, text: `${manager} added ${listNodes(added)} back to the ${set}` }
 }
 
 export function describeRole(id: string, view: View): string | null {

@@ -47,6 +47,9 @@ export const notes = {
     '{node} times out waiting for {server} on attempt {attempt} of request {request}',
   'again(request, server, attempt)': '{node} retries request {request} on {server} (attempt {attempt})',
   'gaveUp(request, why, waitUs)': 'Request {request} fails after {waitUs:ms}: {why:reason}',
+  'orderedSucceeds(request, waitUs)':
+    'Request {request}, which was sent manually, succeeds after {waitUs:ms}',
+  'orderedFails(request, why, waitUs)': 'Request {request} was sent manually',
   'noBudget(box)': '{node} does not retry: its retry budget for {box} is exhausted',
   'breaker(box, state)': 'For calls from {node} to {box}, {state:reason}',
   'ejected(server, errors, ejectUs)':

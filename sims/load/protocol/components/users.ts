@@ -39,6 +39,8 @@ export interface UsersMemory extends CallerMemory {
   /** The latest request sampled for the client history. At most one request is sampled every `KEEP_EVERY_US`. */
   kept: { job: number; operation: number; sinceUs: number }
   receipts: Receipts<UserReceipt>
+  /** The numbers of the pending requests that were sent by a command. */
+  ordered: number[]
 }
 
 type State = NodeState<Versions, UsersMemory>
@@ -74,6 +76,7 @@ export const users: Process<Versions, UsersMemory> = {
       latencies: noLatencies(),
       kept: { job: -1, operation: -1, sinceUs: -KEEP_EVERY_US },
       receipts: noReceipts(),
+      ordered: [],
     }
     waitForNext(memory, ctx)
     for (let person = 0; person < usersPlan(ctx).people; person++) think(memory, ctx)
@@ -89,11 +92,12 @@ export const users: Process<Versions, UsersMemory> = {
   },
 
   onOrder(state, order, ctx) {
-    if (order.name === 'ask')
-      startRequest(state.memory, ctx, {
-        isBroken: order.isBroken === true,
-        manyJobs: Number(order.jobs ?? 0),
-      })
+    if (order.name !== 'ask') return
+    state.memory.ordered.push(state.memory.n + 1)
+    startRequest(state.memory, ctx, {
+      isBroken: order.isBroken === true,
+      manyJobs: Number(order.jobs ?? 0),
+    })
   },
 
   onPlan: onUsersPlanChange,
@@ -167,6 +171,11 @@ function completeRequest(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   else {
     memory.failed++
     ctx.note('gaveUp', n, why, waitedUs)
+  }
+  if (memory.ordered.includes(n)) {
+    memory.ordered = memory.ordered.filter((each) => each !== n)
+    if (why === '') ctx.note('orderedSucceeds', n, waitedUs)
+    else ctx.note('orderedFails', n, why, waitedUs)
   }
   if (memory.kept.job === at) {
     ctx.complete(memory.kept.operation, why === '' ? 'ok' : 'fail', why === '' ? waitedUs : why)

@@ -1,0 +1,122 @@
+// Explains why a user's request failed. An error reply does not name the server that raised it, so the server is
+// inferred from the state in which the reply arrives.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { listNodes, type NodeId } from '../../../src/kit/index.ts'
+import type { FailureReason } from '../parts/messages.ts'
+import { isReplicated, isServer } from '../parts/roles.ts'
+import type { Call } from '../protocol/call/callState.ts'
+import type { NodeView } from '../system.ts'
+import { REASONS } from '../view/words.ts'
+import { countQueued, explainBacklog, explainShard, explainTimeout, LONG_QUEUE, type View } from './waits.ts'
+
+interface Failure {
+  readonly request: number
+  readonly why: FailureReason
+  readonly waitUs: number
+}
+
+/** A queue may drain a little while its rejection travels to the user. */
+const NEARLY_FULL = 0.7
+
+/** Returns the reason for a failure as a clause. */
+export function explainFailure(view: View, id: NodeId, { request, why, waitUs }: Failure): string {
+  if (why !== 'timeout') return explainError(view, why) ?? REASONS[why]!
+  const users = view.nodes.find((node) => node.id === id)!
+  return explainTimeout(view, users, request, waitUs) ?? 'no reply arrived within the timeout'
+}
+
+function explainError(view: View, why: FailureReason): string | null {
+  const servers = view.nodes.filter(isServer).filter(({ memory, paused }) => memory !== null && !paused)
+  const named = (nodes: readonly NodeView[], text: string) =>
+    nodes.length === 0 ? null : `${listNodes(nodes.map(({ id }) => id))} ${text}`
+  switch (why) {
+    case 'full':
+      return explainFull(
+        view,
+        servers.filter(({ memory }) => memory!.refused > 0),
+      )
+    case 'expired': {
+      const late = servers.filter((node) => node.memory!.expired > 0 && countQueued(node) >= LONG_QUEUE)
+      return late.length === 1
+        ? `the deadline passed in ${late[0]!.id}’s queue, because ${explainBacklog(view, late[0]!)}`
+        : 'the deadline passed before a server could do the work'
+    }
+    case 'error':
+      return named(
+        servers.filter((node) => boxPlan(node).errors > 0),
+        'returned errors',
+      )
+    case 'limit':
+      return named(
+        servers.filter((node) => boxPlan(node).limit > 0 && node.memory!.refused > 0),
+        'enforced the rate limit',
+      )
+    case 'open':
+      return describeCall(view, 'the circuit breaker for calls to', 'was open', ({ breakers }) =>
+        breakers.some(({ state }) => state !== 'closed'),
+      )
+    case 'pool':
+      return describeCall(view, 'the connection pool for', 'was exhausted', ({ box, active }, node) => {
+        const { pool } = boxPlan(node).calls[box]!
+        return pool > 0 && active >= pool
+      })
+    case 'nobody':
+      return describeCall(view, 'no server of', 'was in the rotation', ({ usable }) => usable.length === 0)
+    case 'noLeader':
+    case 'noQuorum':
+      return (
+        servers
+          .filter(isReplicated)
+          .map(({ id }) => explainShard(view, id))
+          .find(Boolean) ?? null
+      )
+    default:
+      return null
+  }
+}
+
+function explainFull(view: View, servers: readonly NodeView[]): string | null {
+  const full = servers.filter(
+    (node) => countQueued(node) >= NEARLY_FULL * boxPlan(node).places && isRoutedTo(view, node),
+  )
+  const [first] = full
+  if (first === undefined) return null
+  const reason = explainBacklog(view, first)
+  if (full.length === 1) return `${first.id}’s queue was full, because ${reason}`
+  const ids = listNodes(full.map(({ id }) => id))
+  const hung = full.filter((node) => boxPlan(node).hangs).map(({ id }) => id)
+  return `the queues of ${ids} were full, because ${hung.length > 0 ? `${listNodes(hung)} had stopped serving and ` : ''}requests arrived faster than they were served`
+}
+
+function isRoutedTo({ nodes }: View, server: NodeView): boolean {
+  const { box } = boxPlan(server)
+  const isSkipped = (node: NodeView) => (call: Call) =>
+    call.box === box && !call.usable.includes(boxPlan(node).calls[box]!.to.indexOf(server.id))
+  const callers = nodes.filter(({ memory }) => memory?.calls.some((call) => call.box === box))
+  return callers.length === 0 || callers.some((node) => !node.memory!.calls.some(isSkipped(node)))
+}
+
+function describeCall(
+  { nodes }: View,
+  before: string,
+  after: string,
+  isMeant: (call: Call, node: NodeView) => boolean,
+): string | null {
+  const boxes = nodes.flatMap((node) =>
+    (node.memory?.calls ?? [])
+      .filter((call) => boxPlan(node).calls[call.box]!.cache === undefined && isMeant(call, node))
+      .map(({ box }) => box),
+  )
+  return boxes.length === 0 ? null : `${before} ${[...new Set(boxes)].join(' or ')} ${after}`
+}
+
+/** Explains how requests could succeed although they took longer than the client timeout. */
+export function explainLateReplies({ nodes }: View): string | null {
+  const users = nodes.filter(({ process }) => process === 'users')
+  if (users.some(({ memory }) => memory?.calls.some(({ again }) => again > 0)))
+    return 'Their first attempts failed or timed out, and they succeeded only on a retry.'
+  return users.every((node) => Object.values(boxPlan(node).calls).every(({ tries }) => tries === 1))
+    ? 'The users were paused or slowed down, so they handled the replies late.'
+    : null
+}

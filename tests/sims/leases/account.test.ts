@@ -1,0 +1,18 @@
+// The account of the distributed lock says how updates and tokens were lost.
+
+import { expect, test } from 'vitest'
+import { open, play, type Setup } from '../../lab/explain/account/runs.ts'
+
+async function tell(script: string, setup: Setup = {}): Promise<string> {
+  const { actions } = await play(open('leases', setup), script).account()
+  const lines = actions.flatMap(({ consequences }) => consequences)
+  return lines.map(({ text, mechanism }) => `${text} ${mechanism ?? ''}`).join('\n')
+}
+
+test('a reissued token is traced to the lock server’s disk', async () => {
+  expect(await tell('2000 wipe lock; 3000 restart lock; 6000')).toContain('lost its latest token number')
+})
+
+test('lost updates are traced to the storage’s disk', async () => {
+  expect(await tell('3000 wipe file; 4000')).toContain('held the only copy of these writes')
+})

@@ -1,0 +1,33 @@
+// The account of a design says where its requests failed, and follows the user's own request.
+
+import { expect, test } from 'vitest'
+import { open, play, type Setup } from '../../lab/explain/account/runs.ts'
+
+async function tell(script: string, setup: Setup = {}): Promise<string> {
+  const { actions } = await play(open('load', setup), script).account()
+  const lines = actions.flatMap(({ consequences }) => consequences)
+  return lines.map(({ text, mechanism }) => `${text} ${mechanism ?? ''}`).join('\n')
+}
+
+const line = 'users (50 req/s) -> lb -> api x3'
+
+test('a timeout names the call that got no reply', async () => {
+  expect(await tell('1000 crash api2; 3000', { line })).toContain('lb waited for api2, which was down')
+})
+
+test('an error names the server that returned it', async () => {
+  expect(await tell('1000 degrade api3 errors=1; 2000', { line })).toContain('api3 returned errors')
+})
+
+test('panic mode is reported', async () => {
+  expect(await tell('1000 crash api1,api2; 5000', { line })).toContain(
+    'routed to the unhealthy api1 and api2',
+  )
+})
+
+test('a request that the user sends gets its result', async () => {
+  expect(await tell('1010 users ask; 2000', { line })).toMatch(/The request succeeded in [\d.]+ ms/)
+  expect(await tell('1000 crash lb; 1010 users ask; 3000', { line })).toMatch(
+    /The request failed after .* users waited for lb, which was down/,
+  )
+})
