@@ -34,6 +34,9 @@ import { findOutage, quorumOf } from './view/availability.ts'
 
 type View = AccountView<HashingSystem>
 
+/** A join counts as a rejoin if the node found itself removed at most this long before. */
+const REJOIN_US = 1_000_000
+
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string>> = {
   join: (_, node) => `added ${node}`,
   leave: (_, node) => `asked ${node} to leave the cluster`,
@@ -71,8 +74,8 @@ export const account: AccountWords<HashingSystem> = {
       const move = hasCaches(view) ? null : describeMove(view)
       return move && { ...move, text: `Rebalancing finished. ${move.text}` }
     },
-    letsIn: ({ member }, _, { truth }) =>
-      truth.departures[member]?.hasAsked === false
+    letsIn: ({ member }, _, { truth, nowUs }) =>
+      nowUs - (truth.rejoinUs[member] ?? Number.NEGATIVE_INFINITY) < REJOIN_US
         ? { topic: `rejoined ${member}`, text: `${member} learned that it had been removed and rejoined` }
         : null,
     mends: ({ key, owner }) => ({

@@ -103,13 +103,13 @@ function databaseFacts(view: PictureView, cache: NodeId): readonly Fact[] {
 }
 
 /** Explains a wait during which every node that the request needs is up and reachable. */
-function explainTransit(view: PictureView, client: NodeId, { f, names }: Task): string {
+function explainTransit(view: PictureView, client: NodeId, { f, names, attempts }: Task): string {
   const isMoving = view.inFlight.some(
     ({ message }) => isAbout(message, names[0] ?? '') || message.type === 'Scan',
   )
   const has = (kind: string) => view.faults.some(({ command }) => command.kind === kind)
-  if (!isMoving && (has('loss') || view.settings.lossProbability > 0))
-    return `The network dropped a message of this request, so ${client} waits for its timeout`
+  if ((!isMoving || attempts > 0) && (has('loss') || view.settings.lossProbability > 0))
+    return `The network dropped a message of this request, which costs ${client} a whole timeout`
   if (!isMoving || !has('latency')) return 'Its request or the answer is on the way'
   return `The network is slow${f === 'write' ? ', and a write needs two round trips: one for the version and one for the value' : ''}`
 }

@@ -63,7 +63,8 @@ describe('why has a client no answer', () => {
     const question = (await questionsOf(run)).find(({ ask }) => ask === ASK)!
     const texts = question.answer.facts.map(({ text }) => text)
     expect(texts).toContain('2 of 3 replicas must answer')
-    expect(question.answer.facts.filter(({ holds }) => !holds)).toHaveLength(2)
+    expect(question.answer.say).toMatch(/needs 2 of its 3 replicas, but /)
+    expect(question.answer.facts.filter(({ holds }) => !holds)).toHaveLength(3)
   })
 
   test('an answered client is not asked about', async () => {

@@ -24,7 +24,7 @@ const CUT: Intervention = { id: 'cut', atUs: 0, do: { kind: 'cut', name: 'apart'
 const crash = (node: string): Intervention => ({ id: 'x', atUs: 205_000, do: { kind: 'crash', node } })
 
 test('a lock that is not given', () => {
-  expect(said('two-holders', 300)[LOCK]).toBe('The lock is held by w1, with token 33')
+  expect(said('two-holders', 300)[LOCK]).toBe('The lock is held by w1, with token 33, and w1 is paused')
   expect(facts('two-holders', 300, LOCK)).toContain('w1 is paused, and lock cannot know')
   expect(said('two-holders', 300, { add: [CUT] })[LOCK]).toBe('w2 is cut off from lock')
   expect(said('two-holders', 300, { add: [crash('lock')] })[LOCK]).toBe(
@@ -60,7 +60,7 @@ test('a client that has no answer', () => {
   expect(said('two-holders', 300)['Why hasn’t c1 received a reply?']).toBe(
     'w1, which it has asked, is paused',
   )
-  expect(said('two-holders', 300)[c2]).toBe('The lock is held by w1, with token 33')
+  expect(said('two-holders', 300)[c2]).toBe('The lock is held by w1, with token 33, and w1 is paused')
   expect(said('two-holders', 205)[c2]).toBe('The request or its response is in flight or was lost')
   expect(said('two-holders', 550)[c2]).toBe('w2 is working on it: 0 of 1 writes are done')
   expect(said('two-holders', 1_300)[c2]).toBeUndefined()

@@ -64,10 +64,10 @@ describe('each system', () => {
     )
     expect(await told(session)).toMatchInlineSnapshot(`
       [
-        "You added n5 → dir published a new cluster map → 30 of 127 keys moved to n5 → No request failed",
+        "You added n5 → dir published a new cluster map → Rebalancing finished. 30 of 127 keys moved to n5 → No request failed",
       ]
     `)
-    expect((await told(session))[0]).toContain(`→ ${session.outcome().details.keysMoved} of `)
+    expect((await told(session))[0]).toContain(`finished. ${session.outcome().details.keysMoved} of `)
   })
 
   test('hashing: rebalancing waits for the only copy of a key', async () => {
@@ -78,7 +78,7 @@ describe('each system', () => {
       [
         "You crashed n2 → 27 of 127 keys could not be read or written without n2",
         "You removed n2 → dir published a new cluster map → Rebalancing waited for n2, which was down: keys have no replicas, so only their old owner can hand them over → 27 of 127 keys were unavailable without n2 (a migrating key needs its old and new owners)",
-        "You restarted n2 → dir published a new cluster map → Every key ends up with its owner from before this rebalancing → No client was affected",
+        "You restarted n2 → n2 learned that it had been removed and rejoined → dir published a new cluster map → Rebalancing finished. Every key ends up with its owner from before this rebalancing → No client was affected",
       ]
     `)
   })
