@@ -20,8 +20,8 @@ test('an error names the server that returned it', async () => {
 })
 
 test('panic mode is reported', async () => {
-  expect(await tell('1000 crash api1,api2; 5000', { line })).toContain(
-    'routed to the unhealthy api1 and api2',
+  expect(await tell('1000 crash api1,api2,api3; 5000', { line })).toContain(
+    'routed to the unhealthy api1, api2 and api3',
   )
 })
 
