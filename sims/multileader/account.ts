@@ -9,6 +9,7 @@ import {
   haltedStatusOf,
   joinWithAnd,
   listNodes,
+  mayStillArrive,
   type NodeId,
   nodesRunning,
   type Operation,
@@ -16,6 +17,7 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
+import { explainHarm, regionOf } from './account/harms.ts'
 import type { RegionRecord } from './observer/truth.ts'
 import { isConflict } from './protocol/resolution.ts'
 import { formatValue } from './protocol/text.ts'
@@ -56,6 +58,8 @@ export const account: AccountWords<System> = {
     view.settings.withdrawals === 'home' && node === view.truth.regions[0]!.id ? 'the home region' : null,
   namesClient: true,
   reply,
+  resolution,
+  explainHarm,
   findHarmed,
   harms: {
     resurrectedItems: (n) => `${pluralize(n, 'removed item')} returned to the cart`,
@@ -141,8 +145,20 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
   // If the write was lost, do not say which regions had a copy. `holders` lists the regions that have seen the write,
   // and they may no longer store it.
   if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
-  if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
-  return `${verb} while only ${listNodes(holders)} had it`
+  const balance =
+    key === BALANCE ? `. It left a balance of ${formatValue(key, write.value)} in ${regionOf(write)}` : ''
+  if (holders.length === truth.regions.length) return `${verb} with a copy in every region${balance}`
+  return `${verb} while only ${listNodes(holders)} had it${balance}`
+}
+
+function resolution({ id }: Operation, view: View): string | null {
+  const write = view.truth.lineage[id]?.write
+  if (write !== undefined && view.truth.regions.some(({ counts }) => hasSeen(counts, write)))
+    return `took effect anyway: ${regionOf(write)} had accepted it`
+  const isCarrier = (message: object) =>
+    ('id' in message && message.id === id) || (write !== undefined && 'writes' in message)
+  if (mayStillArrive(view, isCarrier)) return null
+  return write === undefined ? 'never took effect: no region accepted it' : 'left no copy in any region'
 }
 
 /** Describes a cart in words. `value` is a formatted cart, such as "jam+tea". */

@@ -14,8 +14,11 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
+import { explainHarm } from './account/harms.ts'
+import { failure, resolution } from './account/requests.ts'
 import { preferenceList } from './protocol/ring.ts'
 import { quorumSizesOf, versionsAt } from './protocol/state.ts'
+import { valueText } from './protocol/versions.ts'
 import type { QuorumSystem } from './system.ts'
 
 type View = AccountView<QuorumSystem>
@@ -53,7 +56,14 @@ export const account: AccountWords<QuorumSystem> = {
     merges: ({ key, count }, node) => ({ text: `${node} merged ${count} conflicting values of ${key}` }),
   },
   conditions,
+  order({ name, key, value = null, level = 'default' }) {
+    if (level === 'default') return null
+    return `${name === 'read' ? `read ${key}` : `wrote ${key}=${valueText(value)}`} at level “${level}”`
+  },
   reply,
+  failure,
+  resolution,
+  explainHarm,
 }
 
 function pendingOperationOf(client: NodeId, { nodes }: View): string {

@@ -17,6 +17,8 @@ import {
   stuck,
   unavailabilityReason,
 } from '../../src/kit/index.ts'
+import { describeRestored, explainHarm } from './account/harms.ts'
+import { describeBulkChange, failure, resolution } from './account/requests.ts'
 import { findPrimary } from './actions.ts'
 import { explainBlockedFailover } from './diskLoss.ts'
 import { fenceRepliesNeeded } from './protocol/failover.ts'
@@ -24,7 +26,7 @@ import { currentOf, isForcing } from './protocol/master.ts'
 import type { Change } from './protocol/masterState.ts'
 import type { Configuration } from './protocol/messages.ts'
 import { hasSlowLink } from './replicas.ts'
-import type { NodeView, ReplicationSystem } from './system.ts'
+import type { NodeView, Reason, ReplicationSystem } from './system.ts'
 
 type View = AccountView<ReplicationSystem>
 
@@ -47,23 +49,25 @@ const RESOLUTIONS = {
 
 export const account: AccountWords<ReplicationSystem> = {
   events: {
-    fences: ({ why, replica }, node) =>
-      why === 'primarySilent'
-        ? { text: `${node} stopped hearing from ${replica} and began a failover` }
-        : null,
+    fences: ({ why, replica }, node) => describeFence(why, replica, node),
     asksForPromotion(_, node, view) {
       const { id } = managerIn(view)
       if (canTalk(view, node, id)) return null
       return { text: `Only ${id} can promote ${node}, and it was ${unavailabilityReason(view, id)}` }
     },
     wanted: ({ replica }, _, view) => describeRefusal(replica, view),
-    promotes: ({ primary, epoch }, node, view) =>
-      epoch === 1
-        ? null
-        : (describePassedOver(view) ?? {
-            text: `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`,
-            repeats: (count) => `${pluralize(count, 'more failover')} followed`,
-          }),
+    promotes({ primary, epoch }, node, view) {
+      if (epoch === 1) return null
+      const text = `${node} promoted ${primary} to ${groupIn(view)?.shape === 'chain' ? 'head' : 'primary'}`
+      const restored = describeRestored(primary, view)
+      if (restored !== null) return { topic: 'restored', text: `${text}: ${restored}` }
+      return (
+        describePassedOver(view) ?? {
+          text,
+          repeats: (count) => `${pluralize(count, 'more failover')} followed`,
+        }
+      )
+    },
     keeps(_, node, view) {
       const passedOver = describePassedOver(view)
       if (passedOver !== null) return passedOver
@@ -102,10 +106,30 @@ export const account: AccountWords<ReplicationSystem> = {
       return group.shape === 'chain' ? 'the head' : 'the primary'
     return group?.shape === 'chain' && group.members.at(-1) === node ? 'the tail' : null
   },
-  order: ({ name }, node) => (name in PROMOTIONS ? `${PROMOTIONS[name]} ${node}` : (REQUESTS[name] ?? null)),
+  order({ name, key, level }, node) {
+    if (name === 'read' && level === 'eventual') return `read ${key} at the nearest replica`
+    return name in PROMOTIONS ? `${PROMOTIONS[name]} ${node}` : (REQUESTS[name] ?? null)
+  },
   reply,
+  failure,
+  resolution,
+  explainHarm,
   contactOf: ({ client }, { nodes }) =>
     nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
+}
+
+function describeFence(why: Reason, replica: NodeId, manager: NodeId): AccountEvent | null {
+  const topic = `fences ${why}`
+  const start = `${manager} began a reconfiguration, because`
+  if (why === 'primarySilent')
+    return { text: `${manager} stopped hearing from ${replica} and began a failover` }
+  if (why === 'unreachable') return { topic, text: `${start} ${replica} had stopped acknowledging writes` }
+  if (why === 'restarted')
+    return { topic, text: `${start} ${replica} cannot resume its role after a restart` }
+  if (why === 'wiped') return { topic, text: `${start} ${replica} had lost its disk` }
+  return why === 'neverReady'
+    ? { topic, text: `${manager} started over, because ${replica} had not brought the new group in sync` }
+    : null
 }
 
 function managerIn({ nodes }: View): NodeView<'master'> {
@@ -206,6 +230,10 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
   if (noMember !== null) return noMember
   if (failover === 'byHand' && silent.includes(group.members[0]!) && manager.memory!.wanted === null)
     return `Failover is manual: ${manager.id} [waits|waited] for you to promote a replica`
+  const defiant = silent.filter((id) => replicaNamed(view, id).memory?.isDefiant)
+  if (defiant.length > 0) return `Failover [is|was] blocked: ${listNodes(defiant)} ignored the fence`
+  if (silent.length > 0 && !silent.includes(group.members[0]!))
+    return `${manager.id} fenced ${group.members[0]} and [renews|renewed] no lease while it [waits|waited] for ${silent.join(' or ')}`
   return silent.length === 0
     ? null
     : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`
@@ -222,8 +250,10 @@ function describeMissingMembers(base: Configuration | null, { fenced }: Change):
   return `Failover [waits|waited] for ${awaited}, because ${listNodes(spares)} ${spares.length === 1 ? '[is|was]' : '[are|were]'} not in the group and [may lack|may have lacked] acknowledged writes`
 }
 
-function reply({ id: operation, client, f, outcome }: Operation, view: View): string | null {
-  if (f !== 'write' || outcome !== 'ok') return null
+function reply(request: Operation, view: View): string | null {
+  const { id: operation, client, f, outcome } = request
+  if (outcome !== 'ok' || f === 'read') return null
+  if (f !== 'write' && f !== 'append') return describeBulkChange(request, view)
   const replicas = nodesRunning(view.nodes, 'replica')
   const sender = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory
   if (sender?.finished !== operation) return null

@@ -54,6 +54,7 @@ export { drawOperation, scheduleNextOperation, uniqueWriteValue } from './client
 export type { ClusterNode } from './cluster/cluster.ts'
 export { type ClusterProblem, ofKind, optionOf } from './cluster/nodes.ts'
 export { CLIENT_KIND, nodeKind, type OwnCluster, withOwn } from './cluster/own.ts'
+export { explainSilence, isLossy, mayStillArrive, slownessText } from './explain/delivery.ts'
 export {
   haltText,
   isCut,

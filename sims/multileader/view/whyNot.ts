@@ -27,6 +27,10 @@ function findObstacle(view: PictureView, a: kit.NodeId, b: kit.NodeId): Answer |
   return kit.isDisconnected(view, a, b) ? toAnswer(false, `${a} is cut off from ${b}`) : null
 }
 
+function withContext(obstacle: Answer | null, context: string): Answer | null {
+  return obstacle && { ...obstacle, say: `${context}, and ${obstacle.say}` }
+}
+
 function findSync(view: PictureView, id: kit.NodeId): Answer | null {
   return kit.nodeNamed(view, id).unsyncedWrites > 0
     ? toAnswer(true, `${id} is waiting for its disk sync`)
@@ -39,11 +43,11 @@ function explainWait(view: PictureView, { id, client }: kit.Operation): Answer {
   const server = memory.isForHome ? view.truth.regions[0]!.id : memory.region
   const flight = view.inFlight.find(({ message }) => 'id' in message && message.id === id)
   return (
-    findObstacle(view, client, memory.region) ??
-    findObstacle(view, memory.region, server) ??
+    withContext(findObstacle(view, client, memory.region), `${client} uses only its own region`) ??
+    withContext(findObstacle(view, memory.region, server), 'The home region must approve withdrawals') ??
     (flight && toAnswer(true, `The ${flight.message.type.toLowerCase()} is on its way to ${flight.to}`)) ??
     findSync(view, server) ??
-    toAnswer(false, 'The request or its reply was lost')
+    toAnswer(false, kit.explainSilence(view, client, memory.region))
   )
 }
 

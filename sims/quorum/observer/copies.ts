@@ -11,7 +11,6 @@ import {
   replaces,
   type Version,
   valueText,
-  versionName,
   versionsText,
 } from '../protocol/versions.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -137,7 +136,12 @@ function judgeLoss(
   if (winner !== undefined && conflictsSince(truth, put.sinceRow) === 'lww')
     return checkLwwWinner(truth, world, put, winner, text, report)
   markVanished(truth, world, put, text)
-  report.violate('noLostWrite', text, winner === undefined ? 'nothing' : versionName(winner), put.operation)
+  report.violate(
+    'noLostWrite',
+    text,
+    winner === undefined ? 'nothing' : `${put.key}=${valueText(winner.value)}`,
+    put.operation,
+  )
 }
 
 /**
@@ -168,7 +172,7 @@ function checkLwwWinner(
     truth: `${put.key}=${valueText(winner.value)} in its place`,
   }
   markWrong(truth, world, answer, 'Last write wins discards the write with the lower timestamp.')
-  if (isMet) report.violate('noLostWrite', text, versionName(winner), put.operation)
+  if (isMet) report.violate('noLostWrite', text, `${put.key}=${valueText(winner.value)}`, put.operation)
 }
 
 /** Whether the later write read its causal context from a full quorum that overlaps the earlier write's quorum. */

@@ -4,6 +4,7 @@
 import type { Operation } from '../../engine/observer.ts'
 import type { Message } from '../../engine/process.ts'
 import type { PictureView, Sim } from '../system/sim.ts'
+import { explainSilence } from './delivery.ts'
 import { haltText, isDisconnected, isMessageInFlight, timeUntilTimerText } from './obstacles.ts'
 import type { Fact, WhyNotQuestion } from './question.ts'
 import { noAnswerQuestions } from './question.ts'
@@ -46,5 +47,5 @@ function diagnoseRequest(view: PictureView, client: string, n: number, serverPro
   if (isDisconnected(view, client, id)) return blockedFinding(`${client} is cut off from ${id}`)
   if (server.unsyncedWrites > 0)
     return progressFinding(`${id} answers when the write is on its disk`, 'write ahead, then answer')
-  return blockedFinding('The request or the answer was lost on the way')
+  return blockedFinding(explainSilence(view, client, id))
 }

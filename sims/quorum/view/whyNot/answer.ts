@@ -3,14 +3,18 @@
 // will do then.
 
 import {
+  explainSilence,
   type Fact,
   haltText,
   isDisconnected,
+  isLossy,
   isMessageInFlight,
+  listNodes,
   type Message,
   noAnswerQuestions,
   nodesRunning,
   type Operation,
+  slownessText,
   timeUntilTimerText,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
@@ -70,7 +74,7 @@ function explainClientLink(scene: Scene, coordinator: Replica, client: string, m
   if (isMessageInFlight(view, client, id, (message) => isForCurrentRequest(message, memory)))
     return `${client}’s request is in flight to ${id}`
   if (isDisconnected(view, client, id)) return `${client} is cut off from ${id}, which it asked`
-  return `${client}’s request to ${id}, or the answer, was lost in the network`
+  return explainSilence(view, client, id)
 }
 
 function explainQuorumWait(
@@ -94,12 +98,22 @@ function explainQuorumWait(
       ? 'checks which replicas do not respond'
       : 'asks fallback nodes'
   return {
-    say: `${id} waits until ${need} home replicas of ${request.key} have ${isReading ? 'answered' : 'stored it'}, and ${has === 0 ? 'none has' : `only ${has} has`}`,
+    say: `${id} ${needs.isStrict ? 'needs' : 'waits for'} ${need} ${isReading ? 'read' : 'write'} ${need === 1 ? 'reply' : 'replies'} and has ${has}${describeObstacle(scene, id, request)}`,
     facts: [
       ...request.asked.map((node) => factOf(scene, id, request, node, what)),
       ...(due === null ? [] : [{ holds: !needs.isStrict, text: `${id} ${then} ${due}` }]),
     ],
   }
+}
+
+/** Names a fault that keeps the coordinator's replicas from replying, as a suffix. Empty if there is none. */
+function describeObstacle({ view }: Scene, id: string, { asked, stage, heard, stored }: Request): string {
+  const silent = asked.filter((node) => !Object.hasOwn(stage === 'reading' ? heard : stored, node)).sort()
+  const reasonOf = (node: string) => unreachableReason(view, id, node) ?? slownessText(view, node)
+  const blocked = silent.filter((node) => reasonOf(node) !== null)
+  if (blocked.length > 0)
+    return `: ${listNodes(blocked.slice(0, 2).map((node) => `${node} ${reasonOf(node)}`))}`
+  return silent.some((node) => isLossy(view, id, node)) ? ': the network drops messages' : ''
 }
 
 function factOf({ view }: Scene, id: string, request: Request, node: string, what: string): Fact {

@@ -2,9 +2,17 @@
 // number of replicas have it or, in a chain, once it reaches the tail. The entry becomes visible once the replica has
 // received it, has learned that it is committed, and has waited out the apply delay.
 
-import { type Fact, haltText, isDisconnected, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import {
+  type Fact,
+  haltText,
+  isDisconnected,
+  isLossy,
+  joinWithAnd,
+  slownessText,
+  type WhyNotQuestion,
+} from '../../../../src/kit/index.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
-import { type LiveReplica, lagOf } from '../../replicas.ts'
+import { hasSlowLink, type LiveReplica, lagOf } from '../../replicas.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 
@@ -14,7 +22,7 @@ export function uncommittedQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const index = chief.memory.commitIndex + 1
   const entry = chief.disk.log[index - 1]
   if (entry === undefined) return []
-  const [say, rule = null] = explainPendingEntry(chief, index)
+  const [say, rule = null] = explainPendingEntry(scene, chief, index)
   return [
     {
       id: `done ${index}`,
@@ -27,30 +35,47 @@ export function uncommittedQuestions(scene: Scene): readonly WhyNotQuestion[] {
 
 /** Explains what the entry at `index` of the replica's log is still waiting for. */
 export function explainPendingEntry(
+  scene: Scene,
   replica: LiveReplica,
   index: number,
 ): readonly [say: string, rule?: string] {
   const { id, memory } = replica
   const configuration = configurationOf(replica)
   if (index <= memory.commitIndex)
-    return [`Entry ${index} is committed, but its answer was lost, or no replica may send it`]
-  if (configuration === null) return [`${id} has it, but its epoch is over`, 'Lamport, Malkhi and Zhou 2009']
+    return [`The write is committed, but ${id}’s reply was lost or withheld for lack of a lease`]
+  if (configuration === null)
+    return [`${id} has the write, but was fenced before it could commit it`, 'Lamport, Malkhi and Zhou 2009']
   if (!memory.isActive)
-    return [`${id} has it, but its configuration is not active yet`, 'Lamport, Malkhi and Zhou 2009']
+    return [`${id} has the write, but the new group is not active yet`, 'Lamport, Malkhi and Zhou 2009']
   if (configuration.shape === 'chain') {
     const tail = configuration.members.at(-1)!
+    const { members } = configuration
+    const obstacles = members.slice(1).flatMap((to, i) => describeObstacle(scene, members[i]!, to))
     return [
-      `Entry ${index} is committed when it is on the disk of the tail ${tail}`,
+      `The write must pass down the chain to the tail, ${tail}${but(obstacles.slice(0, 1))}`,
       'van Renesse and Schneider 2004, §3',
     ]
   }
-  if (memory.isAsync || configuration.acks === 0)
-    return [`Entry ${index} is committed when it is on ${id}’s disk`]
-  const have = membersAfter(configuration, id).filter((to) => (memory.hops[to]?.match ?? 0) >= index).length
-  return [
-    `${have} of ${configuration.acks} other replicas that must have entry ${index} have acknowledged it`,
-    'Alsberg and Day 1976',
-  ]
+  if (memory.isAsync || configuration.acks === 0) return [`${id} waits until the write is on its own disk`]
+  const backups = membersAfter(configuration, id)
+  const awaited = backups.filter((to) => (memory.hops[to]?.match ?? 0) < index)
+  const needed = configuration.acks - (backups.length - awaited.length)
+  if (needed <= 0) return [`${id} waits until the write is on its own disk`]
+  const names = awaited.join(needed < awaited.length ? ' or ' : ' and ')
+  const obstacles = awaited.flatMap((to) => describeObstacle(scene, id, to))
+  return [`${id} waits for ${names} to confirm the write${but(obstacles)}`, 'Alsberg and Day 1976']
+}
+
+/** Describes the fault that delays replication between two replicas. The list is empty if there is none. */
+function describeObstacle({ view }: Scene, from: string, to: string): readonly string[] {
+  const state = haltText(view, to) ?? (isDisconnected(view, from, to) ? 'is cut off' : slownessText(view, to))
+  if (state !== null) return [`${to} ${state}`]
+  if (hasSlowLink(view, from, to) || hasSlowLink(view, to, from)) return [`the link to ${to} is slow`]
+  return isLossy(view, from, to) ? ['the network drops messages'] : []
+}
+
+function but(obstacles: readonly string[]): string {
+  return obstacles.length === 0 ? '' : `, but ${joinWithAnd([...new Set(obstacles)].slice(0, 3))}`
 }
 
 function copyFacts({ view, replicas }: Scene, chief: LiveReplica, index: number): readonly Fact[] {

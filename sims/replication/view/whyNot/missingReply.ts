@@ -3,6 +3,7 @@
 // lost.
 
 import {
+  explainSilence,
   type Fact,
   haltText,
   isDisconnected,
@@ -15,7 +16,7 @@ import {
 } from '../../../../src/kit/index.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import type { Reply, Request } from '../../protocol/messages.ts'
-import { isCutOffAt } from '../../replicas.ts'
+import { explainUnavailability } from '../../unavailability.ts'
 import { explainPendingEntry } from './entries.ts'
 import type { Scene } from './scene.ts'
 
@@ -59,6 +60,12 @@ function explainMissingReply(
   const isRequest = (m: unknown) =>
     (m as Request).type === 'Request' && (m as Request).sequenceNum === sequenceNum
   const answering = replicas.find(({ id }) => isMessageInFlight(view, id, client, isReply))
+  const isAccepted = (m: unknown) => isReply(m) && (m as Reply).status === 'OK'
+  const isRejected = answering
+    ? !isMessageInFlight(view, answering.id, client, isAccepted)
+    : memory.isBackingOff
+  const outage = explainUnavailability(view, view.history[memory.operation]!, 'present')
+  if (isRejected && outage !== null) return [`No replica accepts the request, because ${outage}`]
   if (answering !== undefined) return [`The reply from ${answering.id} is in flight`]
   if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
   const halt = haltText(view, server)
@@ -73,9 +80,10 @@ function explainMissingReply(
     ]
   const index =
     asked.disk.log.findLastIndex((e) => e.clientId === clientId && e.sequenceNum === sequenceNum) + 1
-  if (index > 0) return explainPendingEntry({ ...asked, memory: asked.memory }, index)
-  if (isCutOffAt(asked))
-    return [`${client} asked ${server}, which is cut off from the failover manager`, 'Gilbert and Lynch 2002']
-  if (isDisconnected(view, client, server)) return [`${client} is cut off from ${server}, which it asked`]
-  return [`${client}’s request to ${server}, or the answer, was lost in the network`]
+  if (isDisconnected(view, client, server)) {
+    const cut = `${client} is cut off from ${server}, which it asked`
+    return [scene.chief?.id === server ? `${client} is cut off from the primary, ${server}` : cut]
+  }
+  if (index > 0) return explainPendingEntry(scene, { ...asked, memory: asked.memory }, index)
+  return [explainSilence(view, client, server)]
 }

@@ -1,0 +1,80 @@
+// Explains how a particular write was lost, or how a particular read came to be stale.
+
+import {
+  type AccountView,
+  ALL_COPIES_LOST,
+  haltedStatusOf,
+  isCut,
+  type NodeId,
+  nodesRunning,
+  type WrongOperation,
+} from '../../../src/kit/index.ts'
+import { isLastWriteWins } from '../protocol/resolution.ts'
+import { formatTask } from '../protocol/text.ts'
+import { hasSeen, type Write } from '../protocol/writes.ts'
+import type { System } from '../system.ts'
+
+type View = AccountView<System>
+
+export function explainHarm(topic: string, row: number, view: View): string | null {
+  const word = topic === 'staleReads' ? 'stale' : topic === 'lostWrites' ? 'lost' : null
+  const wrong = view.truth.wrong.find((each) => each.incident.row === row && each.word === word)
+  if (wrong === undefined) return null
+  return word === 'stale' ? explainStaleRead(wrong, view) : explainLoss(wrong, view)
+}
+
+export function regionOf({ actor }: Write): NodeId {
+  return actor.split('@')[0]!
+}
+
+function nameOf(write: Write): string {
+  return write.op === 'write' ? formatTask(write) : `“${formatTask(write)}”`
+}
+
+function writesIn({ truth }: View): readonly Write[] {
+  return truth.lineage.flatMap((each) => (each ? [each.write] : []))
+}
+
+function explainStaleRead({ operation, truth, incident }: WrongOperation, view: View): string | null {
+  const { client, invokedRow } = view.history[operation]!
+  const region = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.region
+  if (region === undefined) return null
+  const missed = writesIn(view).findLast(
+    (write) =>
+      formatTask(write) === truth &&
+      write.actor !== view.truth.regions.find(({ id }) => id === region)!.actor &&
+      (view.history[write.id]!.completedRow ?? invokedRow) < invokedRow,
+  )
+  if (missed === undefined) return null
+  const source = regionOf(missed)
+  if (source === region)
+    return `${region} answered ${client} without ${nameOf(missed)}, which it had lost with its disk.`
+  const answer = `${region} answered ${client} before it had ${nameOf(missed)} from ${source}`
+  const then = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= incident.atUs) }
+  if (isCut(then, source, region)) return `${answer}, because the link between them was cut.`
+  const halt = haltedStatusOf(then, source)
+  return halt === null ? `${answer}.` : `${answer}, which was ${halt}.`
+}
+
+function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {
+  const lost = view.truth.lineage[operation]!.write
+  const { resolution } = view.settings
+  const accepted = `${regionOf(lost)} accepted ${nameOf(lost)}`
+  if (incident.explanation === ALL_COPIES_LOST)
+    return `${accepted} and lost it before any other region kept a copy.`
+  if (!isLastWriteWins(resolution)) return null
+  const stampOf = (write: Write) => (resolution === 'wallClock' ? write.wallUs : write.lamport)
+  const rivals = writesIn(view).filter(
+    (write) =>
+      write.key === lost.key &&
+      view.history[write.id]!.invokedRow < incident.row &&
+      !hasSeen(write.vector, lost) &&
+      stampOf(write) >= stampOf(lost),
+  )
+  const older = rivals.findLast((write) => hasSeen(lost.vector, write))
+  if (older !== undefined)
+    return `${accepted} after ${nameOf(older)} from ${regionOf(older)}, but gave it a lower timestamp.`
+  const rival = rivals.find((write) => stampOf(write) > stampOf(lost)) ?? rivals[0]
+  if (rival === undefined) return null
+  return `${accepted} and ${regionOf(rival)} accepted ${nameOf(rival)}, each without seeing the other write.`
+}

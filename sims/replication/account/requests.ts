@@ -1,0 +1,96 @@
+// Describes how a request ended: why it failed, what became of an unacknowledged write, and what a bulk change did.
+
+import {
+  type AccountView,
+  type Json,
+  joinWithAnd,
+  mayStillArrive,
+  nodesRunning,
+  type Operation,
+  pluralize,
+} from '../../../src/kit/index.ts'
+import { type Truth, versionNumber, versionsOf, type WriteRecord } from '../observer/truth.ts'
+import { REFUSED } from '../protocol/client.ts'
+import { idOf } from '../protocol/log.ts'
+import { displayValue } from '../protocol/machine.ts'
+import type { ReplicationMessage } from '../protocol/messages.ts'
+import type { ReplicationSystem } from '../system.ts'
+import { explainUnavailability } from '../unavailability.ts'
+
+type View = AccountView<ReplicationSystem>
+
+export function findWrite({ writes }: Truth, operation: number): WriteRecord | undefined {
+  return Object.values(writes).findLast((write) => write.operation === operation)
+}
+
+/** The replicas that have the write on disk, either in the log or as an unreplicated write. */
+export function findHolders({ nodes }: View, id: string): readonly string[] {
+  return nodesRunning(nodes, 'replica')
+    .filter(
+      ({ disk }) =>
+        disk.log.some((entry) => idOf(entry) === id || entry.takes?.includes(id)) ||
+        disk.alone.some((write) => idOf(write) === id),
+    )
+    .map((node) => node.id)
+}
+
+export function failure(operation: Operation, view: View): string | null {
+  const cause = explainUnavailability(view, operation, 'past')
+  if (operation.result === REFUSED)
+    return cause === null
+      ? 'a replica without a lease rejected it, and no retry succeeded'
+      : `it was rejected for lack of a lease, and ${cause}`
+  return cause && `its retries ran out, and ${cause}`
+}
+
+export function resolution({ id }: Operation, view: View): string | null {
+  const write = findWrite(view.truth, id)
+  if (write === undefined) return null
+  const holders = findHolders(view, write.id)
+  if (holders.length > 0)
+    return write.sinceUs >= 0 && !write.isLost ? `took effect anyway, on ${joinWithAnd(holders)}` : null
+  const isCarrier = (message: ReplicationMessage) =>
+    message.type === 'Request'
+      ? idOf(message) === write.id
+      : 'entries' in message && message.entries.some((entry) => idOf(entry) === write.id)
+  if (mayStillArrive(view, (message) => isCarrier(message as ReplicationMessage))) return null
+  return write.sinceUs < 0 ? 'never took effect: no replica has it' : 'took effect, but was then lost'
+}
+
+/** Describes what an acknowledged backup, restore or "delete everything" did. Null for any other request. */
+export function describeBulkChange(operation: Operation, view: View): string | null {
+  const { truth } = view
+  if (operation.f === 'snapshot') {
+    const saved = Object.entries(truth.snapshot).map(
+      ([key, version]) => [key, version?.value ?? null] as const,
+    )
+    return `The backup saved ${listValues(saved)}`
+  }
+  const write = findWrite(truth, operation.id)
+  if (write === undefined || (operation.f !== 'wipe' && operation.f !== 'restore')) return null
+  const valuesAt = (offset: number) =>
+    Object.keys(truth.versions).map((key) => {
+      const version = versionsOf(truth, key)[versionNumber(truth, key, write.id) - 1 + offset]
+      return [key, version?.value ?? null] as const
+    })
+  const before = listValues(valuesAt(-1))
+  if (operation.f === 'wipe') return `The delete removed ${before}. Replicas copy it like any other write`
+  const backup = view.history.findLast(({ f, id }) => f === 'snapshot' && findWrite(truth, id)?.index)
+  if (backup === undefined) return `There was no backup, so the restore deleted ${before}`
+  const undone = countWritesBetween(view, findWrite(truth, backup.id)!.index, write.index)
+  const cost = undone === 0 ? '' : `, undoing ${pluralize(undone, 'write')} acknowledged since the backup`
+  return `The restore replaced ${before} with ${listValues(valuesAt(0))}${cost}`
+}
+
+function countWritesBetween({ truth, history }: View, after: number, before: number): number {
+  return Object.values(truth.writes).filter(
+    ({ index, isAcknowledged, isLost, operation }) =>
+      index > after && index < before && isAcknowledged && !isLost && history[operation]!.value !== null,
+  ).length
+}
+
+function listValues(values: readonly (readonly [string, Json])[]): string {
+  const texts = values.flatMap(([key, value]) => (value === null ? [] : [`${key}=${displayValue(value)}`]))
+  if (texts.length > 3) return pluralize(texts.length, 'key')
+  return joinWithAnd(texts) || 'an empty store'
+}

@@ -1,0 +1,49 @@
+// Explains why a message has not been handled although both nodes are running and connected.
+
+import type { ActiveFault } from '../../engine/intervention.ts'
+import type { WorldView } from '../../engine/observer.ts'
+import type { Message, NodeId } from '../../engine/process.ts'
+
+interface Network {
+  readonly faults: readonly Pick<ActiveFault, 'command'>[]
+  readonly settings: object
+}
+
+/** Describes a fault that slows the node down, such as "has a slow disk"; null if there is none. */
+export function slownessText({ faults }: Network, id: NodeId): string | null {
+  const has = (kind: string) =>
+    faults.some(({ command }) => command.kind === kind && 'node' in command && command.node === id)
+  if (has('slow')) return 'is slow'
+  return has('slowDisk') ? 'has a slow disk' : null
+}
+
+/** True if a fault or a setting randomly drops messages between the two nodes. */
+export function isLossy({ faults, settings }: Network, a: NodeId, b: NodeId): boolean {
+  if ('lossProbability' in settings && Number(settings.lossProbability) > 0) return true
+  return faults.some(
+    ({ command }) =>
+      command.kind === 'loss' &&
+      (command.links === 'all' || command.links.some((link) => link.includes(a) && link.includes(b))),
+  )
+}
+
+/**
+ * Explains the silence of a server that is running and reachable, when no request or reply is in flight. The network is
+ * blamed only if it is lossy, because a crash or partition that has since ended also drops messages.
+ */
+export function explainSilence(view: Network, client: NodeId, server: NodeId): string {
+  const slowness = slownessText(view, server)
+  if (slowness !== null) return `${client} waits for ${server}, which ${slowness}`
+  return isLossy(view, client, server)
+    ? `${client}’s request to ${server}, or the reply, was lost in the network`
+    : `${server} is reachable now, but ${client}’s request or the reply was dropped earlier`
+}
+
+/** True if a matching message is in flight, or could be queued at a paused or slow node or on a held link. */
+export function mayStillArrive(
+  view: Pick<WorldView, 'faults' | 'inFlight'>,
+  isMeant: (message: Message) => boolean,
+): boolean {
+  if (view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind))) return true
+  return view.inFlight?.().some(({ message }) => isMeant(message)) ?? true
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { open, play } from '../../lab/explain/account/runs.ts'
+import { explained } from '../explained.ts'
+
+test('a rejected write names the missing replica, and is not rolled back', async () => {
+  const session = open('quorum', { settings: { w: 3, workloadEveryUs: 0 } })
+  const text = await explained(play(session, '2000 crash n3; 2500 c1 write key=x value=77; 5000'))
+  expect(text).toContain('n1 needed 3 of 3 replicas, but n3 was down')
+  expect(text).toContain('It was stored on n1 and n2 anyway')
+})
+
+test('a request to a crashed coordinator is not called lost in the network', async () => {
+  const session = open('quorum', { settings: { workloadEveryUs: 0 } })
+  const text = await explained(play(session, '2000 crash n1; 2100 c1 read key=x; 2200 restart n1; 5000'))
+  expect(text).toContain('n1 is reachable now, but c1’s request or the reply was dropped earlier')
+})
+
+test('a stale read names the replicas that had the write', async () => {
+  const session = open('quorum', { line: 'quorum 3 nodes, 2 clients', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
+  const script = '2000 cut n1,c1; 2500 c1 write key=x value=77; 3000 c2 read key=x; 5000'
+  expect(await explained(play(session, script))).toContain('x=77 was acknowledged while only n1 had it')
+})

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { open, play } from '../../lab/explain/account/runs.ts'
+import { explained } from '../explained.ts'
+
+test('a forced promotion under synchronous replication names the writes that it loses', async () => {
+  const session = open('replication', { settings: { acks: 'all' } })
+  const script =
+    '2000 crash n2; 3500 c1 write key=x value=77; 4400 crash n1,n3; 4500 restart n2; 5000 n2 forcePromote; 8000'
+  expect(await explained(play(session, script))).toMatch(
+    /forced the promotion of n2.*n2 took over without .*x=77/,
+  )
+})
+
+test('a backup, a delete and a restore say what they did', async () => {
+  const script =
+    '2000 c1 write key=x value=7; 2500 c1 snapshot key=*; 3000 c1 write key=x value=8; 3500 c1 wipe key=*; 4000 c1 restore key=*; 5000'
+  const text = await explained(play(open('replication', { settings: { workloadEveryUs: 0 } }), script))
+  expect(text).toContain('The backup saved x=7')
+  expect(text).toContain('The delete removed x=8')
+  expect(text).toContain('with x=7, undoing 1 write acknowledged since the backup')
+})
+
+test('a write that is rejected while the failover manager is down is followed to its end', async () => {
+  const text = await explained(play(open('replication'), '2000 crash m; 3500 c1 write key=x value=77; 9000'))
+  expect(text).toContain('the primary, n1, could not renew its lease while m was down')
+  expect(text).toContain('It never took effect')
+})
+
+test('a late synchronous write names the replica that it waits for', async () => {
+  const session = open('replication', { settings: { acks: 'all' } })
+  expect(await explained(play(session, '2000 crash n2; 2100 c1 write key=x value=77; 5000'))).toContain(
+    'n1 waits for n2 to confirm the write, but n2 has crashed',
+  )
+})
