@@ -56,8 +56,7 @@ export const invariants = defineGuarantees([
       'Durability: only a write that knew of it replaces an acknowledged write. Under last write wins, one of two concurrent writes may be dropped.',
     paper: 'Dynamo §4.4, §4.6',
     fields: ['write', 'other', 'operation'],
-    broken:
-      'The acknowledged write {write} is lost: {other} replaced it, although its writer had not seen it',
+    broken: 'The acknowledged write {write} is lost: the replicas now have {other}',
     unless: (settings: QuorumSettings) => {
       const { conflicts, whenCutOff } = settings
       if (conflicts !== 'lww') return null

@@ -5,6 +5,7 @@ import {
   ALL_COPIES_LOST,
   haltedStatusOf,
   isCut,
+  milliseconds,
   type NodeId,
   nodesRunning,
   type WrongOperation,
@@ -53,7 +54,9 @@ function explainStaleRead({ operation, truth, incident }: WrongOperation, view: 
   const then = { faults: view.faults.filter(({ sinceUs }) => sinceUs <= incident.atUs) }
   if (isCut(then, source, region)) return `${answer}, because the link between them was cut.`
   const halt = haltedStatusOf(then, source)
-  return halt === null ? `${answer}.` : `${answer}, which was ${halt}.`
+  if (halt !== null) return `${answer}, which was ${halt}.`
+  const ageUs = incident.atUs - view.history[missed.id]!.completedUs!
+  return `${answer}, which had acknowledged that write ${milliseconds(ageUs)} ms earlier.`
 }
 
 function explainLoss({ operation, incident }: WrongOperation, view: View): string | null {

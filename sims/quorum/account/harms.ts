@@ -22,7 +22,8 @@ function nameOf({ key, version }: WriteRecord): string {
 }
 
 function describeCopies(put: WriteRecord): string {
-  const where = put.heldAt.length === 0 ? 'no replica had it yet' : `only ${listNodes(put.heldAt)} had it`
+  const only = put.heldAt.length < put.copies ? 'only ' : ''
+  const where = put.heldAt.length === 0 ? 'no replica had it yet' : `${only}${listNodes(put.heldAt)} had it`
   return `${nameOf(put)} was acknowledged while ${where}`
 }
 

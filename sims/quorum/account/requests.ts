@@ -11,12 +11,13 @@ import {
   type NodeId,
   nodesRunning,
   type Operation,
+  pluralize,
   unavailabilityReason,
 } from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { LEVELS } from '../protocol/messages.ts'
 import { preferenceList } from '../protocol/ring.ts'
-import { quorumSizesOf, versionsAt } from '../protocol/state.ts'
+import { type QuorumSizes, quorumSizesOf, versionsAt } from '../protocol/state.ts'
 import { isSameWrite, type Version } from '../protocol/versions.ts'
 import type { QuorumSystem } from '../system.ts'
 
@@ -30,22 +31,29 @@ export function failure(operation: Operation, view: View): string | null {
   const { coordinator } = memory
   if (result === REFUSED) return explainRejection(operation, coordinator, view)
   return canTalk(view, client, coordinator)
-    ? null
+    ? explainSloppyTimeout(operation, coordinator, view)
     : `its coordinator, ${coordinator}, was ${unavailabilityReason(view, coordinator)}, and clients do not retry elsewhere`
 }
 
-function explainRejection(
-  { f, key, level, outcome }: Operation,
-  coordinator: NodeId,
-  view: View,
-): string | null {
+interface Quorum extends QuorumSizes {
+  readonly home: readonly NodeId[]
+  /** The home replicas that the coordinator cannot reach. */
+  readonly absent: readonly NodeId[]
+  readonly reached: number
+}
+
+function quorumOf({ key, level }: Operation, coordinator: NodeId, view: View): Quorum {
   const ring = nodesRunning(view.nodes, 'replica').map(({ id }) => id)
-  const known = LEVELS.find((each) => each === level) ?? 'default'
-  const { copies, r, w, isStrict } = quorumSizesOf(known, ring.length, view.settings)
-  if (!isStrict) return null
-  const home = preferenceList(ring, key, copies)
+  const sizes = quorumSizesOf(LEVELS.find((each) => each === level) ?? 'default', ring.length, view.settings)
+  const home = preferenceList(ring, key, sizes.copies)
   const absent = home.filter((id) => !canTalk(view, coordinator, id)).sort()
-  const reached = copies - absent.length
+  return { home, absent, reached: home.length - absent.length, ...sizes }
+}
+
+function explainRejection(operation: Operation, coordinator: NodeId, view: View): string | null {
+  const { f, outcome } = operation
+  const { copies, r, w, isStrict, home, absent, reached } = quorumOf(operation, coordinator, view)
+  if (!isStrict) return null
   const isWriteBack = f === 'read' && view.settings.writeBack && reached >= r && reached < w
   const need = outcome === 'unknown' || isWriteBack ? w : r
   const purpose = isWriteBack
@@ -57,7 +65,16 @@ function explainRejection(
     return home.some((id) => isLossy(view, coordinator, id))
       ? `${coordinator} got too few replies for a quorum while the network was dropping messages`
       : null
-  return `${coordinator} needed ${need} of ${copies} replicas${purpose}, but ${describeStates(absent, view)}`
+  return `${coordinator} needed ${need} of ${pluralize(copies, 'replica')}${purpose}, but ${describeStates(absent, view)}`
+}
+
+/** Explains a sloppy write that timed out because each of its two phases first waited for unreachable replicas. */
+function explainSloppyTimeout(operation: Operation, coordinator: NodeId, view: View): string | null {
+  const { isStrict, r, w, reached, absent } = quorumOf(operation, coordinator, view)
+  const hasTwoPhases =
+    operation.outcome === 'unknown' && !view.broken?.trustsClock && view.settings.conflicts !== 'client'
+  if (isStrict || !hasTwoPhases || reached >= Math.min(r, w)) return null
+  return `${describeStates(absent, view)}. ${coordinator} waited twice before using a sloppy quorum, to read the version and to write, which outlasted the client timeout`
 }
 
 function describeStates(ids: readonly NodeId[], view: View): string {

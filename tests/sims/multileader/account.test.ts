@@ -1,3 +1,5 @@
+// Checks that "What happened" gives the mechanism of each harm in the multileader system.
+
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { explained } from '../explained.ts'
@@ -7,7 +9,7 @@ const explain = (script: string) =>
 
 test('a stale read and a lost write name the regions involved', async () => {
   const text = await explain(
-    '2000 cut n1,c1; 2500 c1 write key=x value=7; 3000 c2 read key=x; 3500 c2 write key=x value=8; 4000 heal; 6000',
+    '2000 cut n1,c1; 2500 c1 write key=x value=7; 3000 c2 read key=x; 3500 c2 write key=x value=8; 5000 heal; 7000',
   )
   expect(text).toContain('n2 answered c2 before it had x=7 from n1, because the link between them was cut')
   expect(text).toContain('n1 accepted x=7 and n2 accepted x=8, each without seeing the other write')

@@ -1,3 +1,5 @@
+// Checks that "What happened" gives the mechanism of each harm in the quorum system.
+
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { explained } from '../explained.ts'
@@ -16,7 +18,7 @@ test('a request to a crashed coordinator is not called lost in the network', asy
 })
 
 test('a stale read names the replicas that had the write', async () => {
-  const session = open('quorum', { line: 'quorum 3 nodes, 2 clients', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
+  const session = open('quorum', { line: 'n*3 + c*2', settings: { r: 1, w: 1, workloadEveryUs: 0 } })
   const script = '2000 cut n1,c1; 2500 c1 write key=x value=77; 3000 c2 read key=x; 5000'
   expect(await explained(play(session, script))).toContain('x=77 was acknowledged while only n1 had it')
 })

@@ -1,3 +1,5 @@
+// Checks that "What happened" gives the mechanism of each harm in the replication system.
+
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { explained } from '../explained.ts'

@@ -111,6 +111,8 @@ function describeObstacle({ view }: Scene, id: string, { asked, stage, heard, st
   const silent = asked.filter((node) => !Object.hasOwn(stage === 'reading' ? heard : stored, node)).sort()
   const reasonOf = (node: string) => unreachableReason(view, id, node) ?? slownessText(view, node)
   const blocked = silent.filter((node) => reasonOf(node) !== null)
+  if (blocked.length > 1 && blocked.every((node) => reasonOf(node) === reasonOf(blocked[0]!)))
+    return `: ${listNodes(blocked)} ${reasonOf(blocked[0]!)!.replace(/^is/, 'are').replace(/^has/, 'have')}`
   if (blocked.length > 0)
     return `: ${listNodes(blocked.slice(0, 2).map((node) => `${node} ${reasonOf(node)}`))}`
   return silent.some((node) => isLossy(view, id, node)) ? ': the network drops messages' : ''

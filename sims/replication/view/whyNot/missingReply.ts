@@ -69,6 +69,15 @@ function explainMissingReply(
   if (answering !== undefined) return [`The reply from ${answering.id} is in flight`]
   if (memory.isBackingOff) return [`${server} refused, so ${client} waits before it asks the next replica`]
   const halt = haltText(view, server)
+  const { chief, promotedUs } = view.truth
+  if (
+    halt !== null &&
+    promotedUs >= 0 &&
+    chief !== server &&
+    memory.level !== 'eventual' &&
+    memory.writer === server
+  )
+    return [`${client} asked ${server}, which ${halt}. Clients are not told that ${chief} took over`]
   if (halt !== null || asked?.memory == null) return [`${client} asked ${server}, which ${halt ?? 'is down'}`]
   if (isMessageInFlight(view, client, server, isRequest))
     return [`${client}’s request is in flight to ${server}`]

@@ -30,7 +30,8 @@ test.each(['raft', 'replication', 'quorum', 'hashing', 'transactions', 'paxos', 
     const lines = (await session.account()).actions.flatMap(({ consequences }) => consequences)
     const mechanisms = lines.flatMap(({ mechanism }) => mechanism ?? [])
     expect(mechanisms).not.toEqual([])
-    for (const text of mechanisms) expect(text).toMatch(/^Why c1 had no reply at .*(cut off|reach)/)
+    for (const text of mechanisms)
+      expect(text).toMatch(/^Why c1( had no reply at|’s .* failed:) .*(cut off|reach)/)
   },
 )
 
