@@ -8,6 +8,7 @@ import {
   canTalk,
   describeAbsent,
   haltedStatusOf,
+  isLossy,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -21,6 +22,9 @@ import { awaitedBy } from './protocol/client.ts'
 import type { System } from './system.ts'
 
 type View = AccountView<System>
+
+/** A split after a heal, or a stale cache, is reported only if it lasts this long. */
+const NOTABLE_US = 1_000_000
 
 export const account: AccountWords<System> = {
   events: {
@@ -37,7 +41,13 @@ export const account: AccountWords<System> = {
             text: `All ${total} remaining members listed ${member} as dead`,
           }
         : null,
-    refutes(_, node, { nodes }) {
+    discovers: describeRefresh,
+    refutes(_, node, { nodes, broken }) {
+      if (broken?.keepsIncarnation)
+        return {
+          subject: node,
+          text: 'tried to refute without a higher incarnation number, which overrides nothing',
+        }
       const isDead = nodesRunning(nodes, 'member').some(
         ({ memory }) => memory?.members[node]?.status === 'dead',
       )
@@ -45,12 +55,16 @@ export const account: AccountWords<System> = {
         ? { topic: 'rejoins', subject: node, text: 'rejoined with a higher incarnation number' }
         : { subject: node, text: 'refuted a suspicion' }
     },
-    ackedIndirectly: ({ member, from }, node) => ({
-      text: `${node} reached ${member} with an indirect probe through ${from}`,
+    ackedIndirectly: ({ member, from }, node, { broken }) => ({
+      text: broken?.acksForTarget
+        ? `${from} acked ${node}’s indirect probe of ${member} without pinging ${member}`
+        : `${node} reached ${member} with an indirect probe through ${from}`,
     }),
   },
   conditions,
   reply,
+  explainHarm: (topic, row, { truth }) =>
+    topic === 'falsePositives' ? (truth.falseAlarms.find((each) => each.row === row)?.text ?? null) : null,
   harms: {
     misroutedRequests: (n) => `${pluralize(n, 'request')} went to a crashed instance`,
     falsePositives: (n) =>
@@ -78,12 +92,74 @@ function describeDeath({ member }: { readonly member: NodeId }, node: NodeId, vi
     : { topic: `dead ${member}`, text }
 }
 
+function describeRefresh(
+  { from }: { readonly from: NodeId },
+  client: NodeId,
+  { truth }: View,
+): AccountEvent | null {
+  const { instances, previous } = truth.clients[client]!
+  const dropped = previous.filter((id) => !instances.includes(id))
+  const added = instances.filter((id) => !previous.includes(id))
+  if (previous.length === 0 || dropped.length + added.length === 0) return null
+  const change = dropped.length > 0 ? `stopped using ${listNodes(dropped)}` : `used ${listNodes(added)} again`
+  return { topic: change, subject: client, text: `refreshed its list from ${from} and ${change}` }
+}
+
+/** Reports running members that stay listed as dead although no fault keeps the correction from spreading. */
+function findLastingDeaths(view: View, running: readonly NodeId[]): readonly Condition[] {
+  if (isLossy(view) || view.faults.some(({ command }) => command.kind !== 'crash')) return []
+  const members = nodesRunning(view.nodes, 'member')
+  const accuses = (a: NodeId, b: NodeId) =>
+    members.find(({ id }) => id === a)!.memory?.members[b]?.status === 'dead'
+  const accused = running.filter((id) => running.some((other) => accuses(other, id)))
+  if (accused.length === 0) return []
+  const side = running.filter((id) => !accuses(running[0]!, id))
+  const rest = running.filter((id) => !side.includes(id))
+  const isSplit = rest.length > 0 && side.every((a) => rest.every((b) => accuses(a, b) && accuses(b, a)))
+  const isLasting = view.broken?.neverContactsDead || view.nowUs - view.disturbedUs >= NOTABLE_US
+  if (isSplit && isLasting) {
+    const reason = view.broken?.neverContactsDead
+      ? 'members never contact a dead member'
+      : 'only a full sync contacts a dead member'
+    return [
+      stuck('split', `${listNodes(rest)} [stay|stayed] split from ${listNodes(side)}, because ${reason}`),
+    ]
+  }
+  return view.broken?.keepsIncarnation
+    ? [stuck('staysDead', `Other members still [list|listed] ${listNodes(accused)} as dead`)]
+    : []
+}
+
+/** Reports clients whose unexpired cache holds a crashed instance that their registry already lists as dead. */
+function findStaleCaches(view: View): readonly Condition[] {
+  const members = nodesRunning(view.nodes, 'member')
+  return nodesRunning(view.nodes, 'client').flatMap(({ id, memory }) => {
+    if (memory?.fetchedUs == null || memory.fetchedUs + view.settings.cacheTtlUs - view.nowUs < NOTABLE_US)
+      return []
+    const listed = members.find((each) => each.id === memory.registry)?.memory?.members
+    return memory.instances
+      .filter((each) => listed?.[each]?.status === 'dead' && haltedStatusOf(view, each) === 'down')
+      .map(
+        (each): Condition => ({
+          topic: `cached ${each}`,
+          tone: 'event',
+          text: `${id} still [has|had] ${each} in its cached list, although ${each} was declared dead`,
+        }),
+      )
+  })
+}
+
 function conditions(view: View): readonly Condition[] {
   const members = membersIn(view)
   const running = members.filter((id) => haltedStatusOf(view, id) === null)
   if (running.length === 0) return [stuck('noMembers', 'No member [is|was] running')]
   const reason = findReason(view, running)
-  return [...strandedClients(view, members, 'any member'), ...(reason === null ? [] : [safe(reason)])]
+  return [
+    ...strandedClients(view, members, 'any member'),
+    ...findLastingDeaths(view, running),
+    ...findStaleCaches(view),
+    ...(reason === null ? [] : [safe(reason)]),
+  ]
 }
 
 function findReason(view: View, running: readonly NodeId[]): string | null {

@@ -15,6 +15,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
+import { explainHarm, resolution } from './account/registers.ts'
 import { quorumSize } from './protocol/proposer.ts'
 import type { LogRecord, System } from './system.ts'
 
@@ -37,6 +38,14 @@ export const account: AccountWords<System> = {
       text: `${node} became the leader with ballot ${ballot}`,
       repeats: (count) => `A leader was elected ${pluralize(count, 'more time')}`,
     }),
+    preempted: ({ ballot }, node, view) =>
+      view.settings.stableLeader
+        ? {
+            subject: node,
+            text: `gave up ballot ${ballot}: an acceptor had promised a higher one`,
+            isMinor: true,
+          }
+        : null,
     // Report an adopted value only if its original proposer is unreachable. Adopting the value of a reachable
     // competitor is routine.
     adopts({ key, value, earlier }, node, view) {
@@ -55,6 +64,8 @@ export const account: AccountWords<System> = {
   conditions,
   role: (node, view) => (findLeader(view) === node ? 'the leader' : null),
   reply,
+  resolution,
+  explainHarm,
   harms: { conflicts: (n) => `Two different values were chosen for ${pluralize(n, 'register')}` },
 }
 

@@ -1,10 +1,12 @@
 // Raft-specific text for "What happened".
 
 import {
+  type AccountEvent,
   type AccountView,
   type AccountWords,
   type Condition,
   canTalk,
+  describeAbsent,
   haltedStatusOf,
   isCut,
   listNodes,
@@ -17,11 +19,13 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
+import { describeStepDown } from './account/elections.ts'
+import { explainHarm, resolution } from './account/writes.ts'
 import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
 import { isRunning } from './protocol/state.ts'
 import type { RaftSystem, ServerView } from './system.ts'
-import { configurationOf, latestConfiguration, latestLog, serversIn } from './view/members.ts'
+import { configurationOf, isDiskFull, latestConfiguration, latestLog, serversIn } from './view/members.ts'
 import { operationReasons } from './view/operationWords.ts'
 
 type View = AccountView<RaftSystem>
@@ -56,19 +60,34 @@ export const account: AccountWords<RaftSystem> = {
         isRepeatImportant: true,
       }
     },
-    steppedDown: (_, node) => ({ subject: node, text: 'stepped down as leader' }),
+    steppedDown: describeStepDown,
+    appended({ index, count }, node, { truth: { committed } }) {
+      const hasCaughtUp = index < committed.length && index + count > committed.length
+      return hasCaughtUp ? { subject: node, text: 'caught up with the leader’s log', isMinor: true } : null
+    },
+    sessionLost: (_, node) => ({ text: `${node}’s session had expired, so the leader rejected its write` }),
     truncated: ({ count }, node) => ({
       text: `${node} discarded ${count} log ${count === 1 ? 'entry' : 'entries'} that the leader did not have`,
     }),
-    restarted: ({ term }, node) =>
-      term > 0 ? { subject: node, text: 'recovered from disk', isMinor: true } : null,
+    restarted: describeRestart,
+    newTerm: ({ ownTerm }, node, { nodes }) =>
+      ownTerm === 0 && serversIn(nodes).find(({ id }) => id === node)!.disk.isReplacement
+        ? { topic: 'wiped', subject: node, text: 'rejoined with an empty log and no record of past votes' }
+        : null,
+    writeRejected(_, node, view) {
+      const target = leadersIn(view).find(({ id }) => id === node)?.memory?.transfer?.target
+      if (target === undefined || canTalk(view, node, target)) return null
+      return {
+        text: `${node} rejected writes during the transfer and sent clients to ${describeAbsent(view, [target])}`,
+      }
+    },
     barred: (_, node) => ({ text: `${node} could not rejoin: it lost its votes and log with its disk` }),
     snapshotInstalled: (_, node) => ({ subject: node, text: 'caught up from a snapshot' }),
     compacted: ({ index }, node) => ({
       text: `${node} compacted its log up to entry ${index}`,
       isMinor: true,
     }),
-    diskFull: (_, node) => ({ text: `${node} could not store new entries` }),
+    diskFull: (_, node) => ({ topic: `diskFull ${node}`, text: `${node} could not store new entries` }),
     transferAbandoned: ({ target }, node) => ({ text: `${node} aborted the transfer to ${target}` }),
     operatorDone: ({ op, servers }, _, { nodes }) => {
       const { voters, learners } = latestConfiguration(serversIn(nodes))
@@ -97,8 +116,23 @@ export const account: AccountWords<RaftSystem> = {
   commands: Object.keys(OPERATOR_ORDERS),
   reply,
   fate,
+  resolution,
+  explainHarm,
   contactOf: ({ client }, { nodes }) =>
     nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.server,
+}
+
+function describeRestart(_: unknown, node: NodeId, { nodes, truth, broken }: View): AccountEvent {
+  const { disk } = serversIn(nodes).find(({ id }) => id === node)!
+  const crash = truth.servers[nodes.findIndex(({ id }) => id === node)]?.crash
+  if (broken?.forgetsLog) return { topic: 'lostLog', subject: node, text: 'restarted with an empty log' }
+  return crash && crash.lastIndex > lastLogIndex(disk)
+    ? {
+        topic: 'lostTail',
+        subject: node,
+        text: 'restarted without the log entries that were not yet durable',
+      }
+    : { subject: node, text: 'recovered from disk', isMinor: true }
 }
 
 /** The running servers that consider themselves the leader, highest term first. */
@@ -124,6 +158,15 @@ function conditions(view: View): readonly Condition[] {
         : `No node [can|could] reach a majority${outgoing.length > 0 ? ' of both the old and the new voters' : ''}`
     return [stuck('noMajority', `${reason}, so nothing [can|could] commit`)]
   }
+  const full = servers.filter((each) => voters.includes(each.id) && isDiskFull(each)).map(({ id }) => id)
+  const canStore = (hub: NodeId) => isQuorum(members, (id) => reaches(hub)(id) && !full.includes(id), broken)
+  if (!hubs.some(canStore))
+    return [
+      stuck(
+        'fullDisks',
+        `With no disk space on ${listNodes(full)}, no majority [can|could] store a new write`,
+      ),
+    ]
   const [leader, ...deposed] = leadersIn(view)
   if (leader !== undefined && !hubs.includes(leader.id) && blocksElections(view, leader, hubs))
     return [stuck('deafLeader', describeDeafLeader(leader.id))]
@@ -173,10 +216,11 @@ function fate({ f, key, value }: Operation, view: View): string | null {
 }
 
 function reply(operation: Operation, view: View): string | null {
-  const { f, key, value, outcome } = operation
+  const { f, key, value, outcome, client } = operation
   if (f !== 'write' || outcome !== 'ok') return null
   const servers = serversIn(view.nodes)
-  const source = latestLog(servers)
+  const writer = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory?.writer
+  const source = servers.find(({ id }) => id === writer) ?? latestLog(servers)
   const isIt = ({ disk }: ServerView, index: number) =>
     index <= lastLogIndex(disk) && entryAt(disk, index).key === key && entryAt(disk, index).value === value
   let index = lastLogIndex(source.disk)

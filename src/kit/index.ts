@@ -63,6 +63,7 @@ export {
   timeUntilTimerText,
 } from './explain/obstacles.ts'
 export { type Fact, noAnswerQuestions, type WhyNotQuestion } from './explain/question.ts'
+export { explainSilence, explainTransit, isLossy, isSlow } from './explain/silence.ts'
 export { whyNoReply } from './explain/whyNoReply.ts'
 export { count, duration, harm, type Metric, percentile, share } from './metrics/metric.ts'
 export {

@@ -5,6 +5,7 @@ import * as kit from '../../../src/kit/index.ts'
 import { overrides } from '../protocol/membership.ts'
 import type { ClientMemory, Entry, MemberMemory, Report, System, World } from '../system.ts'
 import { type Claim, type Source, traceEntry } from './claims.ts'
+import { explainFalseAlarm } from './falseAlarms.ts'
 import { checkLiveness } from './liveness.ts'
 
 /** The observer's last snapshot of a running member. */
@@ -29,15 +30,22 @@ interface Crash {
   spreadAfterUs: number | null
 }
 
+interface SeenClient extends Pick<ClientMemory, 'requestCount' | 'lookupCount' | 'instances'> {
+  /** The client's list of instances before its latest event. */
+  readonly previous: readonly kit.NodeId[]
+}
+
 export interface Truth {
   members: Record<kit.NodeId, Seen>
-  clients: Record<kit.NodeId, Pick<ClientMemory, 'requestCount' | 'lookupCount'>>
+  clients: Record<kit.NodeId, SeenClient>
   latestCrash: Crash | null
   /** Maps each member to its highest incarnation that has been declared dead, so that each death is counted once. */
   declared: Record<kit.NodeId, number>
   /** Maps each accused member to the latest claims against it, at most one per incarnation. */
   claims: Record<kit.NodeId, readonly Claim[]>
   falsePositives: kit.Incidents
+  /** How the most recent false positives came about. */
+  falseAlarms: { readonly row: number; readonly text: string | null }[]
   misrouted: kit.Incidents
   messages: number
   periods: number
@@ -46,6 +54,8 @@ export interface Truth {
   detectionLimitUs: number
   recoveryLimitUs: number
 }
+
+const MAX_FALSE_ALARMS = 32
 
 const NO_ACCURACY = 'A failure detector cannot tell a slow or unreachable member from a crashed one.'
 const STALE_LIST =
@@ -59,6 +69,7 @@ export const observer: kit.Observer<Truth, System> = {
     declared: {},
     claims: {},
     falsePositives: kit.noIncidents(),
+    falseAlarms: [],
     misrouted: kit.noIncidents(),
     messages: 0,
     periods: 0,
@@ -137,6 +148,8 @@ function countDeath(
   truth.declared[member] = incarnation
   if (!(member in truth.members)) return
   kit.recordIncident(truth.falsePositives, world, NO_ACCURACY)
+  const alarm = { row: world.row, text: explainFalseAlarm(world, observer, member) }
+  truth.falseAlarms = [...truth.falseAlarms.slice(1 - MAX_FALSE_ALARMS), alarm]
   report.note('falsePositive', observer, member)
 }
 
@@ -158,9 +171,9 @@ function observeClient(
   memory: ClientMemory | null,
   report: Report,
 ): void {
-  const { requestCount = 0, lookupCount = 0, target = null } = memory ?? {}
-  const seen = truth.clients[id] ?? { requestCount, lookupCount }
-  truth.clients[id] = { requestCount, lookupCount }
+  const { requestCount = 0, lookupCount = 0, target = null, instances = [] } = memory ?? {}
+  const seen = truth.clients[id] ?? { requestCount, lookupCount, instances }
+  truth.clients[id] = { requestCount, lookupCount, instances, previous: seen.instances }
   truth.lookups += Math.max(0, lookupCount - seen.lookupCount)
   if (target === null || requestCount === seen.requestCount || target in truth.members) return
   kit.recordIncident(truth.misrouted, world, STALE_LIST)

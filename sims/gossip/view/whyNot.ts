@@ -20,13 +20,17 @@ export function whyNot(view: PictureView): readonly kit.WhyNotQuestion[] {
   ]
 }
 
-function explainNoReply(view: PictureView, { id, client }: kit.Operation): Answer {
+function explainNoReply(view: PictureView, { id, client, invokedUs }: kit.Operation): Answer {
   const { memory } = kit.nodeNamed(view, client, 'client')
   if (memory?.operation !== id) return answerWith(`${client} crashed and no longer waits`, false)
+  if (kit.haltText(view, client) !== null)
+    return answerWith(`${client} is paused, so it cannot read a reply`, false)
   const member = awaitedBy(memory)
   const isThisRequest = (message: kit.Message) => 'n' in message && message.n === memory.n
+  const lookup =
+    (memory.fetchedUs ?? -1) > invokedUs ? `; ${client} first spent a round trip on refreshing its list` : ''
   if (kit.isMessageInFlight(view, member, client, isThisRequest))
-    return answerWith(`The reply from ${member} is in flight`, true)
+    return answerWith(`The reply from ${member} is in flight${lookup}`, true)
   const halt = kit.haltText(view, member)
   const chosen = memory.isLookingUp
     ? `${client} asked ${member} for the list`
@@ -34,8 +38,11 @@ function explainNoReply(view: PictureView, { id, client }: kit.Operation): Answe
   if (halt !== null) return answerWith(`${chosen}, but ${member} ${halt}`, false)
   if (kit.isDisconnected(view, client, member)) return answerWith(`${chosen}, but is cut off from it`, false)
   if (kit.isMessageInFlight(view, client, member, isThisRequest))
-    return answerWith(`The request is on its way to ${member}`, true)
-  return answerWith('The request or its reply was lost', false)
+    return answerWith(
+      kit.explainTransit(view, client, member) ?? `The request is on its way to ${member}${lookup}`,
+      true,
+    )
+  return answerWith(kit.explainSilence(view, client, member), false)
 }
 
 function askStillListed(view: PictureView, crashed: kit.NodeId): kit.WhyNotQuestion[] {

@@ -17,15 +17,18 @@ export function whyNot(view: PictureView): readonly kit.WhyNotQuestion[] {
 function explain(view: PictureView, { id, client, key }: kit.Operation): kit.Fact {
   const { memory } = kit.nodeNamed(view, client, 'client')
   if (memory?.operation !== id) return obstacle(`${client} crashed and no longer waits`)
+  if (kit.haltText(view, client) !== null)
+    return obstacle(`${client} is paused, so it can neither read a reply nor retry`)
   const { proposer, n } = memory
   const isThisRequest = (message: kit.Message) =>
     'n' in message && (message as Message & { n: number }).n === n
   if (kit.isMessageInFlight(view, proposer, client, isThisRequest))
     return progress(`The reply from ${proposer} is in flight`)
-  const unreachable = obstacleBetween(view, client, proposer)
-  if (unreachable !== null) return obstacle(unreachable)
+  const halt = kit.haltText(view, proposer)
+  if (halt !== null) return obstacle(`${client} asked ${proposer}, which ${halt}`)
+  if (kit.isDisconnected(view, client, proposer)) return obstacle(`${client} is cut off from ${proposer}`)
   if (kit.isMessageInFlight(view, client, proposer, isThisRequest))
-    return progress(`The request is on its way to ${proposer}`)
+    return progress(kit.explainTransit(view, client, proposer) ?? `The request is on its way to ${proposer}`)
   return explainProposer(view, proposer, client, key)
 }
 
@@ -46,19 +49,53 @@ function explainProposer(view: PictureView, id: kit.NodeId, client: kit.NodeId, 
   const reachable = acceptors.filter((node) => obstacleBetween(view, id, node.id) === null).length
   if (reachable < quorum)
     return obstacle(`${id} can reach ${reachable} of ${acceptors.length} acceptors, and needs ${quorum}`)
-  if (attempt === undefined)
-    return client in memory.reads
-      ? progress(`${id} is asking the acceptors about ${key}`)
-      : obstacle(`The request or its reply was lost, so ${client} has to retry`)
+  if (attempt === undefined) return explainRead(view, id, client, key, quorum)
   if (attempt.rejections > 0)
     return obstacle(
       `A higher ballot has preempted ${id} ${attempt.rejections === 1 ? 'once' : `${attempt.rejections} times`}, so it had to start over`,
     )
   if (attempt.phase === 'queued') return progress(`${id} has to become the leader first`)
   const phase = attempt.phase === 'prepare' ? 1 : 2
-  return progress(
-    `${id} has ${attempt.replies.length} of the ${quorum} replies that it needs in phase ${phase}`,
+  const tally = `${id} has ${attempt.replies.length} of the ${quorum} replies that it needs in phase ${phase}`
+  const slow = acceptors
+    .map((node) => node.id)
+    .filter((each) => kit.isSlow(view, each) && !attempt.replies.includes(each))
+  if (slow.length > reachable - quorum)
+    return obstacle(
+      `${id} needs ${quorum} acceptors, and ${kit.listNodes(slow)} ${slow.length === 1 ? 'is' : 'are'} slow to reply`,
+    )
+  return isExchangeOver(view, id, key)
+    ? obstacle(`${tally}; the other messages were dropped, so it has to retransmit`)
+    : progress(tally)
+}
+
+/** Explains a request for which the proposer runs no ballot: a read, or a request that the proposer does not have. */
+function explainRead(
+  view: PictureView,
+  id: kit.NodeId,
+  client: kit.NodeId,
+  key: string,
+  quorum: number,
+): kit.Fact {
+  const read = kit.nodeNamed(view, id, 'proposer').memory!.reads[client]
+  if (read?.n !== kit.nodeNamed(view, client, 'client').memory!.n)
+    return obstacle(kit.explainSilence(view, client, id))
+  return isExchangeOver(view, id, key)
+    ? obstacle(
+        `${id}’s query for ${key} got ${read.replies.length} of the ${quorum} replies that it needs, and a proposer does not resend queries`,
+      )
+    : progress(`${id} is asking the acceptors about ${key}`)
+}
+
+/** True if no further reply about the register can reach the proposer unless it sends another message. */
+function isExchangeOver(view: PictureView, id: kit.NodeId, key: string): boolean {
+  const isBusy = view.nodes.some(
+    (node) => node.unsyncedWrites > 0 || node.paused || kit.isSlow(view, node.id),
   )
+  const isInFlight = view.inFlight.some(
+    ({ from, to, message }) => (from === id || to === id) && 'key' in message && message.key === key,
+  )
+  return !isBusy && !isInFlight
 }
 
 function obstacleBetween(view: PictureView, from: kit.NodeId, to: kit.NodeId): string | null {

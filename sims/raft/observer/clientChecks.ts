@@ -2,13 +2,22 @@
 // value, no read that begins later may return an older value. Each key is checked separately, which is sufficient for
 // linearizability of reads and writes.
 
-import { type Json, markWrong, type Operation } from '../../../src/kit/index.ts'
+import {
+  isCut,
+  type Json,
+  markWrong,
+  type NodeId,
+  nodesRunning,
+  type Operation,
+} from '../../../src/kit/index.ts'
 import { toScalar } from '../protocol/apply.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import { isJsonEqual } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { recordAcked } from './durability.ts'
 import { type ClientMemo, indexForKey, type Truth } from './truth.ts'
+
+const MAX_STALE_READS = 16
 
 export function watchClient(
   state: Truth,
@@ -38,7 +47,7 @@ function onEnded(
   report: Report,
 ): void {
   if (operation.outcome !== 'ok') return
-  if (operation.f === 'read') return checkFreshRead(state, world, operation, floor, report)
+  if (operation.f === 'read') return checkFreshRead(state, world, operation, memory.reader, floor, report)
   onAcknowledged(state, operation, memory, report)
   recordAcked(state, world, operation, memory)
 }
@@ -65,6 +74,7 @@ function checkFreshRead(
   state: Truth,
   world: WorldView,
   operation: Operation,
+  server: NodeId,
   floor: number,
   report: Report,
 ): void {
@@ -84,6 +94,15 @@ function checkFreshRead(
   report.violate('freshReads', operation.id, key, toScalar(result), toScalar(valueAt(state, floor)))
   const explanation = STALE_BECAUSE[String(world.settings.reads)]
   markWrong(state, world, { operation: operation.id, word: 'stale', truth: `${key}=${truth}` }, explanation)
+  recordStaleRead(state, world, server)
+}
+
+function recordStaleRead(state: Truth, world: WorldView, server: NodeId): void {
+  const leader = state.leaders[`t${state.ledTerm}`] ?? server
+  const role = nodesRunning(world.nodes, 'server').find(({ id }) => id === server)?.memory?.role
+  const successor = role === 'leader' && leader !== server ? leader : null
+  const read = Object.freeze({ row: world.row, server, successor, isCutOff: isCut(world, leader, server) })
+  state.staleReads = [...state.staleReads.slice(1 - MAX_STALE_READS), read]
 }
 
 const STALE_BECAUSE: Readonly<Record<string, string>> = {

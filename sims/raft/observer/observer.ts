@@ -40,6 +40,7 @@ export const observer: Observer = {
     duplicates: {},
     hasDiverged: false,
     wrong: [],
+    staleReads: [],
     reignUs: 0,
     nextLookUs: 0,
     patience: { progressUs: 0, quorumUs: 0, electionUs: 0 },

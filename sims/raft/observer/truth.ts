@@ -97,6 +97,15 @@ export interface AckedWrite extends Pick<Entry, 'clientId' | 'sequenceNum'> {
   readonly index: number
 }
 
+/** The server that answered a stale read, and its situation when the client received the answer. Immutable. */
+export interface StaleRead {
+  readonly row: number
+  readonly server: NodeId
+  /** The latest leader, if the server still considered itself the leader. */
+  readonly successor: NodeId | null
+  readonly isCutOff: boolean
+}
+
 export interface Truth {
   /** Indexed like the world's nodes; null for nodes of another kind. */
   servers: (ServerMemo | null)[]
@@ -147,6 +156,8 @@ export interface Truth {
   hasDiverged: boolean
   /** Operations whose results are known to be wrong. */
   wrong: WrongOperation[]
+  /** The most recent stale reads. */
+  staleReads: StaleRead[]
   /** The last time that a server became the leader or stopped being the leader. */
   reignUs: number
   /** The time of the next liveness check, and the timeouts that the check uses. */

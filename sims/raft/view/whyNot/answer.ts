@@ -2,6 +2,8 @@
 // leader; the leader may be waiting to commit a write or to confirm its leadership for a read; or a message was lost.
 
 import {
+  explainSilence,
+  explainTransit,
   type Fact,
   haltText,
   isCut,
@@ -18,6 +20,7 @@ import { isSameEntry } from '../../observer/truth.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import { compactedIndex, entryAt } from '../../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
+import { describeShortfall, explainRefusal } from './blockers.ts'
 import {
   hasEntry,
   type Leader,
@@ -106,24 +109,45 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
   const server = servers.find(({ id }) => id === memory.server)
   if (server === undefined) return makeFinding(`There is no server ${memory.server}`)
   const { id } = server
+  const clientHalt = haltText(view, client)
+  if (clientHalt !== null)
+    return makeFinding(`${client} ${clientHalt}, so it can neither read a reply nor retry`)
+  const isRefusal = (message: Message) =>
+    isReplyTo(message, memory) && (message as ClientReply).status === 'NOT_LEADER'
+  const isRefused = memory.isBackingOff || isMessageInFlight(view, id, client, isRefusal)
+  const refusal = isRefused ? explainRefusal(scene, server, client) : null
+  if (refusal !== null) return makeFinding(refusal, '§8')
   if (memory.isBackingOff)
     return makeFinding(
       `${id} ${server.memory?.role === 'leader' ? '' : 'is not the leader and '}refused, so ${client} waits before it retries`,
       '§8',
     )
+  if (isRefused)
+    return makeFinding(`${id} refused the request, so ${client} has to look for the leader`, '§8')
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
     return makeFinding(`${id}’s reply is in flight`)
   const halt = haltText(view, id)
   if (halt !== null) return makeFinding(`${client} asked ${id}, which ${halt}`)
   if (isMessageInFlight(view, client, id, (message) => isRequest(message, memory)))
-    return makeFinding(`${client}’s request is on the way to ${id}`)
+    return makeFinding(explainPendingRequest(scene, server, request))
   const isHere = request.isRead
     ? (readAt(scene, server, request) ?? readAtFollower(scene, server, request))
     : writeAt(scene, server, request)
   if (isHere !== null) return isHere
   if (isDisconnected(view, client, id)) return makeFinding(`${client} is cut off from ${id}, which it asked`)
   if (server.unsyncedWrites > 0) return makeFinding(`${id} answers when its disk has the write`, 'Figure 2')
-  return makeFinding(`${client}’s request to ${id}, or the answer, was lost in the network`)
+  return makeFinding(explainSilence(view, client, id))
+}
+
+/** Explains a request in flight. If the server is going to refuse it, the reason for that matters more. */
+function explainPendingRequest(scene: Scene, server: Server, { client, memory, isRead }: Request): string {
+  const needsLeader = !isRead || !['local', 'follower'].includes(scene.view.settings.reads)
+  const refusal = needsLeader && memory.attempts > 1 ? explainRefusal(scene, server, client) : null
+  return (
+    refusal ??
+    explainTransit(scene.view, client, server.id) ??
+    `${client}’s request is on the way to ${server.id}`
+  )
 }
 
 const makeFinding = (text: string, rule: string | null = null): Finding => ({ text, rule })
@@ -156,7 +180,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const other = scene.committed[index - 1]?.entry
   if (other !== undefined && !isSameEntry(entry, other))
     return makeFinding(
-      `${id} has the ${what} as entry ${index}, but another entry ${index}, from term ${other.term}, is committed`,
+      `${id} cannot commit the ${what}: it does not know that the leader of term ${other.term} has replaced it and committed another entry ${index}`,
       '§5.3',
     )
   if (other !== undefined && index > server.memory.commitIndex)
@@ -175,6 +199,13 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
       `The ${what} is entry ${index} of ${id}, on ${copies.of}, but too few acknowledgements can reach ${id}`,
       '§5.3, §8',
     )
+  const { matchIndex } = server.memory
+  const shortfall = describeShortfall(scene, server, (each) => (matchIndex[each] ?? 0) >= index, true)
+  if (shortfall !== null)
+    return makeFinding(
+      `${id} cannot commit the ${what}${shortfall.endsWith('slow') ? ' yet' : ''}: ${shortfall}`,
+      '§5.3, §8',
+    )
   return makeFinding(
     `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${neededText(copies)} to answer ${client}`,
     '§5.3, §8',
@@ -189,6 +220,10 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   if (read === undefined) return null
   const { id } = server
   const leader = server as Leader
+  const hasAcknowledged = (each: string) => (leader.memory.ackedRound[each] ?? 0) >= read.round
+  const shortfall = describeShortfall(scene, server, hasAcknowledged, false)
+  if (shortfall !== null)
+    return makeFinding(`${id} must confirm its leadership before a read: ${shortfall}`, '§8')
   if (read.readIndex < 0)
     return makeFinding(
       `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,
@@ -200,7 +235,7 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
       'dissertation §6.4',
     )
   const { ids, needed, age } = limitingTally(
-    talliesOf(scene, server, (each) => each === id || (leader.memory.ackedRound[each] ?? 0) >= read.round),
+    talliesOf(scene, server, (each) => each === id || hasAcknowledged(each)),
   )
   const whose = age === '' ? '' : ` of the ${age}voters`
   return makeFinding(

@@ -1,0 +1,61 @@
+// Describes what became of a write whose client gave up, and how a register came to have two chosen values.
+
+import {
+  type AccountView,
+  listNodes,
+  type NodeId,
+  nodesRunning,
+  type Operation,
+} from '../../../src/kit/index.ts'
+import type { System } from '../system.ts'
+
+type View = AccountView<System>
+
+const CONFLICT_TOPICS = ['agreement', 'conflicts', 'lostWrites']
+
+export function resolution(operation: Operation, view: View): string | null {
+  const { key, value } = operation
+  const chosen = view.truth.registers[key]?.chosen ?? []
+  if (chosen.includes(Number(value))) return `took effect: the acceptors chose ${key}=${value}`
+  if (chosen.length > 0) return `never took effect: ${key}=${chosen[0]} was chosen instead`
+  return mayBeProposed(operation, view) ? null : 'never took effect: no acceptor or proposer had it'
+}
+
+/** True if the value is on a node or in a message, including one that may be queued at a paused or slow node. */
+function mayBeProposed({ key, value }: Operation, view: View): boolean {
+  return (
+    view.faults.some(({ command }) => ['pause', 'slow', 'hold'].includes(command.kind)) ||
+    view.inFlight?.().some(({ message }) => 'key' in message && message.key === key) === true ||
+    nodesRunning(view.nodes, 'proposer').some(({ memory }) => memory !== null && key in memory.attempts) ||
+    nodesRunning(view.nodes, 'acceptor').some(({ disk }) =>
+      disk.log.some((record) => record.key === key && record.value === value),
+    )
+  )
+}
+
+export function explainHarm(topic: string, row: number, view: View): string | null {
+  const key = CONFLICT_TOPICS.includes(topic) ? findConflictedKey(row, view) : undefined
+  if (key === undefined) return null
+  const { chosen } = view.truth.registers[key]!
+  const [first, second] = chosen.map((value) => acceptorsOf(key, value, view)) as [NodeId[], NodeId[]]
+  if (first.length === 0 || second.length === 0) return null
+  const votes = `${listNodes(first)} accepted ${key}=${chosen[0]}, and ${listNodes(second)} accepted ${key}=${chosen[1]}.`
+  const forgetful = first.filter((id) =>
+    view.truth.forgotten[id]?.some((record) => record.key === key && record.value === chosen[0]),
+  )
+  if (forgetful.length > 0)
+    return `${listNodes(forgetful)} had accepted ${key}=${chosen[0]} but lost that record in a crash, so the next proposer was free to propose ${key}=${chosen[1]}.`
+  return first.some((id) => second.includes(id)) ? votes : `${votes} The quorums did not overlap.`
+}
+
+function findConflictedKey(row: number, { truth, history }: View): string | undefined {
+  const keys = truth.keys.filter((key) => truth.registers[key]!.chosen.length > 1)
+  const lost = truth.wrong.find(({ incident }) => incident.row === row)
+  if (lost !== undefined) return keys.find((key) => key === history[lost.operation]!.key)
+  return keys.length === 1 ? keys[0] : undefined
+}
+
+function acceptorsOf(key: string, value: number, { truth }: View): NodeId[] {
+  const votes = Object.entries(truth.registers[key]!.votes)
+  return [...new Set(votes.flatMap(([proposal, ids]) => (proposal.endsWith(`:${value}`) ? ids : [])))].sort()
+}

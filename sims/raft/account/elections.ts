@@ -1,0 +1,38 @@
+// Describes why a leader stepped down.
+
+import { type AccountEvent, type AccountView, isCut, type NodeId, pluralize } from '../../../src/kit/index.ts'
+import type { RaftSystem } from '../system.ts'
+import { serversIn } from '../view/members.ts'
+
+type View = AccountView<RaftSystem>
+type Fields = RaftSystem['notes']['steppedDown']['fields']
+
+export function describeStepDown({ why, term }: Fields, node: NodeId, view: View): AccountEvent {
+  if (why === 'quorumLost')
+    return { topic: why, subject: node, text: 'stepped down because no majority answered (CheckQuorum)' }
+  if (why === 'removed') return { topic: why, text: `${node} stepped down because it was no longer a voter` }
+  const transfer = view.truth.fullDiskTransfer
+  if (transfer?.from === node && transfer.term === term - 1)
+    return { topic: 'fullLeader', subject: node, text: 'ran out of disk space and gave up leadership' }
+  return describeDisruption(term, node, view) ?? { subject: node, text: 'stepped down as leader' }
+}
+
+/** Describes a step-down that a candidate forced with its higher term, although no other leader had been elected. */
+function describeDisruption(term: number, node: NodeId, view: View): AccountEvent | null {
+  const { leaders, ledTerm } = view.truth
+  const candidates = serversIn(view.nodes).filter(
+    ({ id, disk, memory }) => disk.currentTerm === term && disk.votedFor === id && !memory?.isSuccessor,
+  )
+  if (leaders[`t${ledTerm}`] !== node || candidates.length === 0) return null
+  const { id } = candidates[0]!
+  if (isCut(view, node, id))
+    return {
+      topic: 'deafCandidate',
+      text: `${id} heard no heartbeats and started an election, whose higher term forced ${node} to step down`,
+      repeats: (count) => `The same disruption deposed a leader ${pluralize(count, 'more time')}`,
+      isRepeatImportant: true,
+    }
+  const cause =
+    term > ledTerm + 1 ? `${id} had raised its term in failed elections, which` : `${id}’s higher term`
+  return { topic: 'higherTerm', text: `${cause} forced ${node} to step down` }
+}

@@ -1,0 +1,60 @@
+// Explains which faults keep a leader from reaching a majority, or keep a client from finding the leader.
+
+import { haltText, isCut, isDisconnected, isSlow, listNodes, type NodeId } from '../../../../src/kit/index.ts'
+import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
+
+/** Why `id` cannot acknowledge the leader's messages, as a predicate in the singular. */
+function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolean): string | null {
+  if (id === leader) return null
+  const { memory, standing, isFull } = serverOf(scene, id)
+  if (memory === null) return 'is down'
+  if (haltText(scene.view, id) !== null) return 'is paused'
+  if (isDisconnected(scene.view, leader, id)) return 'is cut off from it'
+  if (standing === 'barred') return 'is excluded after disk loss'
+  if (needsSpace && isFull) return 'is out of disk space'
+  return isSlow(scene.view, id) ? 'is slow' : null
+}
+
+/**
+ * Describes the voters whose faults leave the leader short of a majority: "it needs 3 of 5 voters, but n1, n2 and n3
+ * are down". Null if enough voters have acknowledged or can.
+ */
+export function describeShortfall(
+  scene: Scene,
+  leader: Server,
+  hasAcknowledged: (id: NodeId) => boolean,
+  needsSpace: boolean,
+): string | null {
+  const obstacle = (id: NodeId) => (hasAcknowledged(id) ? null : obstacleOf(scene, leader.id, id, needsSpace))
+  const { holds, needed, voters, age, ids } = limitingTally(
+    talliesOf(scene, leader, (id) => obstacle(id) === null),
+  )
+  if (holds) return null
+  const absent = scene.servers.map(({ id }) => id).filter((id) => voters.includes(id) && !ids.includes(id))
+  const clauses = [...new Set(absent.map(obstacle))].map((text) => {
+    const group = absent.filter((id) => obstacle(id) === text)
+    return `${listNodes(group)} ${group.length > 1 ? text!.replace('is', 'are') : text}`
+  })
+  return `it needs ${needed} of ${voters.length} ${age}voters, but ${clauses.join(' and ')}`
+}
+
+/** Explains why a server that is not the leader cannot send the client to a working leader. Null if it can. */
+export function explainRefusal(scene: Scene, server: Server, client: NodeId): string | null {
+  const { leader, view } = scene
+  const { id, memory } = server
+  if (leader === null) {
+    const { holds, of, needed } = limitingTally(talliesOf(scene, server, (each) => !haltText(view, each)))
+    return holds
+      ? `No server is the leader, so each refuses ${client}’s request until one wins an election`
+      : `No leader can be elected with ${of} running; that takes ${needed} votes`
+  }
+  if (memory === null || memory.role === 'leader') return null
+  const halt = haltText(view, leader.id)
+  if (halt !== null) return `The leader, ${leader.id}, ${halt}, and no other server has won an election yet`
+  const shortfall = describeShortfall(scene, leader, () => false, false)
+  if (shortfall !== null) return `The leader, ${leader.id}, cannot serve ${client}: ${shortfall}`
+  if (memory.leader !== null) return null
+  return isCut(view, leader.id, id)
+    ? `${id} cannot hear the leader, ${leader.id}, so it can neither serve nor redirect ${client}`
+    : null
+}

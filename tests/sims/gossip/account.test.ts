@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { open, play } from '../../lab/explain/account/runs.ts'
+import { explained } from '../explained.ts'
+
+const run = (script: string, settings = {}) =>
+  explained(play(open('gossip', { seed: '1', settings }), script))
+
+test('a false positive says why the member did not answer, and when the client stopped and resumed using it', async () => {
+  const text = await run('2000 pause n3; 8000 resume n3; 13000')
+  expect(text).toContain('n3 was paused and could not answer probes')
+  expect(text).toMatch(/c1 refreshed its list from n\d and stopped using n3/)
+  expect(text).toMatch(/c1 refreshed its list from n\d and used n3 again/)
+})
+
+test('a long cache is reported as the reason why a dead instance is still used', async () => {
+  expect(await run('2000 crash n2; 7000', { cacheTtlUs: 10_000_000 })).toContain('n2 in its cached list')
+})
+
+test('a split that outlasts the heal is reported', async () => {
+  const text = await run('2000 cut n4,n5; 12000 heal; 14000', { syncEveryUs: 60_000_000 })
+  expect(text).toContain('split from n1, n2 and n3, because only a full sync contacts a dead member')
+})

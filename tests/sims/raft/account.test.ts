@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { open, play } from '../../lab/explain/account/runs.ts'
+import { explained } from '../explained.ts'
+
+const run = (script: string, settings = {}) => explained(play(open('raft', { seed: '1', settings }), script))
+
+test('a write that its client gave up on commits when the majority returns', async () => {
+  const text = await run('2000 crash n3,n4,n5; 2001 c1 write key=x value=88; 12000 restart n3; 15000')
+  expect(text).toContain('it needs 3 of 5 voters, but n3, n4 and n5 are down')
+  expect(text).toMatch(/took effect: n\d committed it after \w+ gave up/)
+})
+
+test('a write to a deposed leader never takes effect', async () => {
+  const text = await run('2000 cut n1,n2,c1; 2500 c1 write key=x value=77; 9000 heal; 11000')
+  expect(text).toContain('never took effect: n1 appended it, but a later leader did not have that entry')
+})
+
+test('a server that returns with a higher term is named as the cause of the step-down', async () => {
+  const text = await run('2000 cut n3; 6000 heal; 9000')
+  expect(text).toContain('n3 had raised its term in failed elections, which forced n1 to step down')
+  expect(text).toContain('n3 caught up with the leader’s log')
+})
+
+test('a stale read names the server that answered it', async () => {
+  const script = '2000 sever n3,n1,n2,n4,n5; 2500 c2 write key=x value=77; 4000 c1 read key=x to=n3; 6000'
+  expect(await run(script, { reads: 'local' })).toContain(
+    'n3 answered from its own state, but was cut off from the leader',
+  )
+})
+
+test('a server says what it lost with its disk', async () => {
+  expect(await run('2000 wipe n3; 3000 restart n3; 5000')).toContain('n3 rejoined with an empty log')
+})
