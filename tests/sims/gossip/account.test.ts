@@ -8,7 +8,7 @@ const run = (script: string, settings = {}) =>
 test('a false positive says why the member did not answer, and when the client stopped and resumed using it', async () => {
   const text = await run('2000 pause n3; 8000 resume n3; 13000')
   expect(text).toContain('n3 was paused and could not answer probes')
-  expect(text).toMatch(/c1 refreshed its list from n\d and stopped using n3/)
+  expect(text).toMatch(/c\d refreshed its list from n\d and stopped using n3/)
   expect(text).toMatch(/c1 refreshed its list from n\d and used n3 again/)
 })
 

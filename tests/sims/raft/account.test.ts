@@ -5,13 +5,13 @@ import { explained } from '../explained.ts'
 const run = (script: string, settings = {}) => explained(play(open('raft', { seed: '1', settings }), script))
 
 test('a write that its client gave up on commits when the majority returns', async () => {
-  const text = await run('2000 crash n3,n4,n5; 2001 c1 write key=x value=88; 12000 restart n3; 15000')
-  expect(text).toContain('it needs 3 of 5 voters, but n3, n4 and n5 are down')
+  const text = await run('2000 crash n2,n3; 2001 c1 write key=x value=88; 12000 restart n3; 15000')
+  expect(text).toContain('it needs 2 of 3 voters, but n2 and n3 are down')
   expect(text).toMatch(/took effect: n\d committed it after \w+ gave up/)
 })
 
 test('a write to a deposed leader never takes effect', async () => {
-  const text = await run('2000 cut n1,n2,c1; 2500 c1 write key=x value=77; 9000 heal; 11000')
+  const text = await run('2000 cut n1,c1; 2001 c1 write key=x value=77; 22000')
   expect(text).toContain('never took effect: n1 appended it, but a later leader did not have that entry')
 })
 
@@ -22,7 +22,7 @@ test('a server that returns with a higher term is named as the cause of the step
 })
 
 test('a stale read names the server that answered it', async () => {
-  const script = '2000 sever n3,n1,n2,n4,n5; 2500 c2 write key=x value=77; 4000 c1 read key=x to=n3; 6000'
+  const script = '2000 sever n3,n1,n2; 2500 c1 write key=x value=77; 4000 c1 read key=x to=n3; 6000'
   expect(await run(script, { reads: 'local' })).toContain(
     'n3 answered from its own state, but was cut off from the leader',
   )

@@ -250,7 +250,7 @@ describe('why has a client no answer', () => {
       ]),
       80,
     )
-    expect(answerTo(lost, ask).say).toBe('c1’s request to n1, or the answer, was lost in the network')
+    expect(answerTo(lost, ask).say).toBe('c1’s request to n1, or the answer, was dropped by an earlier crash or network fault')
   })
 
   test('a write that is not committed, a read that is not confirmed, a client that nobody helps', () => {
@@ -260,7 +260,7 @@ describe('why has a client no answer', () => {
     )
     const written = quiet({ servers: 5 }, plan(elect, [60, alone], write(70)), 90)
     expect(answerTo(written, ask).say).toBe(
-      'The write is entry 2 of n1, on 1 of 5 servers and not committed; 3 are needed to answer c1',
+      'n1 cannot commit the write yet: it needs 3 of 5 voters, but n2, n3, n4 and n5 are unreachable',
     )
     const read = quiet(
       { servers: 5 },
@@ -268,11 +268,11 @@ describe('why has a client no answer', () => {
       90,
     )
     expect(answerTo(read, ask).say).toBe(
-      'n1 must first confirm with a majority that it is still the leader: 1 of 3 so far, itself included',
+      'n1 cannot confirm its leadership yet: it needs 3 of 5 voters, but n2, n3, n4 and n5 are unreachable',
     )
     const helpless = quiet({ servers: 3 }, plan(write(10)), 25)
     expect(answerTo(helpless, ask).say).toBe(
-      'n1 is not the leader and refused, so c1 waits before it retries',
+      'No server is the leader, so each refuses c1’s request until one wins an election',
     )
   })
 

@@ -123,7 +123,7 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
       '§8',
     )
   if (isRefused)
-    return makeFinding(`${id} refused the request, so ${client} has to look for the leader`, '§8')
+    return makeFinding(`${id} refused, so ${client} has to look for the leader`, '§8')
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
     return makeFinding(`${id}’s reply is in flight`)
   const halt = haltText(view, id)
@@ -180,7 +180,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const other = scene.committed[index - 1]?.entry
   if (other !== undefined && !isSameEntry(entry, other))
     return makeFinding(
-      `${id} cannot commit the ${what}: it does not know that the leader of term ${other.term} has replaced it and committed another entry ${index}`,
+      `${id} has the ${what} as entry ${index}, but the leader of term ${other.term} has replaced ${id} and committed another entry there`,
       '§5.3',
     )
   if (other !== undefined && index > server.memory.commitIndex)
@@ -203,7 +203,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   const shortfall = describeShortfall(scene, server, (each) => (matchIndex[each] ?? 0) >= index, true)
   if (shortfall !== null)
     return makeFinding(
-      `${id} cannot commit the ${what}${shortfall.endsWith('slow') ? ' yet' : ''}: ${shortfall}`,
+      `${id} cannot commit the ${what} yet: ${shortfall}`,
       '§5.3, §8',
     )
   return makeFinding(
@@ -223,7 +223,7 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   const hasAcknowledged = (each: string) => (leader.memory.ackedRound[each] ?? 0) >= read.round
   const shortfall = describeShortfall(scene, server, hasAcknowledged, false)
   if (shortfall !== null)
-    return makeFinding(`${id} must confirm its leadership before a read: ${shortfall}`, '§8')
+    return makeFinding(`${id} cannot confirm its leadership yet: ${shortfall}`, '§8')
   if (read.readIndex < 0)
     return makeFinding(
       `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,

@@ -3,15 +3,18 @@
 import { haltText, isCut, isDisconnected, isSlow, listNodes, type NodeId } from '../../../../src/kit/index.ts'
 import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
 
+/** Longer lists of faults are summarized, so that the answer stays one short sentence. */
+const MAX_DETAIL_WORDS = 11
+
 /** Why `id` cannot acknowledge the leader's messages, as a predicate in the singular. */
 function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolean): string | null {
   if (id === leader) return null
   const { memory, standing, isFull } = serverOf(scene, id)
   if (memory === null) return 'is down'
   if (haltText(scene.view, id) !== null) return 'is paused'
-  if (isDisconnected(scene.view, leader, id)) return 'is cut off from it'
-  if (standing === 'barred') return 'is excluded after disk loss'
-  if (needsSpace && isFull) return 'is out of disk space'
+  if (isDisconnected(scene.view, leader, id)) return 'is unreachable'
+  if (standing === 'barred') return 'is barred from voting'
+  if (needsSpace && isFull) return 'is out of space'
   return isSlow(scene.view, id) ? 'is slow' : null
 }
 
@@ -35,7 +38,9 @@ export function describeShortfall(
     const group = absent.filter((id) => obstacle(id) === text)
     return `${listNodes(group)} ${group.length > 1 ? text!.replace('is', 'are') : text}`
   })
-  return `it needs ${needed} of ${voters.length} ${age}voters, but ${clauses.join(' and ')}`
+  const details = clauses.join(' and ')
+  const reason = details.split(' ').length > MAX_DETAIL_WORDS ? `${listNodes(absent)} are unavailable` : details
+  return `it needs ${needed} of ${voters.length} ${age}voters, but ${reason}`
 }
 
 /** Explains why a server that is not the leader cannot send the client to a working leader. Null if it can. */
@@ -52,7 +57,7 @@ export function explainRefusal(scene: Scene, server: Server, client: NodeId): st
   const halt = haltText(view, leader.id)
   if (halt !== null) return `The leader, ${leader.id}, ${halt}, and no other server has won an election yet`
   const shortfall = describeShortfall(scene, leader, () => false, false)
-  if (shortfall !== null) return `The leader, ${leader.id}, cannot serve ${client}: ${shortfall}`
+  if (shortfall !== null) return `The leader, ${leader.id}, is blocked: ${shortfall}`
   if (memory.leader !== null) return null
   return isCut(view, leader.id, id)
     ? `${id} cannot hear the leader, ${leader.id}, so it can neither serve nor redirect ${client}`
