@@ -2,11 +2,12 @@ import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { explained } from '../explained.ts'
 
-const run = (script: string) => explained(play(open('paxos', { seed: '1' }), script))
+const run = (script: string, settings = {}) => explained(play(open('paxos', { seed: '1', settings }), script))
 
 test('a write that its client gave up on is chosen when the majority returns', async () => {
-  const text = await run('2000 crash a1; 3000 cut a2; 3500 c1 write key=x value=55; 11000 restart a1; 14000')
-  expect(text).toContain('took effect: the acceptors chose')
+  const script = '2000 crash a1; 3000 cut a2; 3500 c1 write key=x value=55; 11000 restart a1; 14000'
+  const text = await run(script, { workloadEveryUs: 0 })
+  expect(text).toContain('It took effect: the acceptors chose x=55')
 })
 
 test('a write that reached no proposer never takes effect', async () => {

@@ -250,7 +250,9 @@ describe('why has a client no answer', () => {
       ]),
       80,
     )
-    expect(answerTo(lost, ask).say).toBe('c1’s request to n1, or the answer, was dropped by an earlier crash or network fault')
+    expect(answerTo(lost, ask).say).toBe(
+      'c1’s request to n1, or the answer, was dropped by an earlier crash or network fault',
+    )
   })
 
   test('a write that is not committed, a read that is not confirmed, a client that nobody helps', () => {

@@ -122,8 +122,7 @@ function diagnoseRequest(scene: Scene, request: Request): Finding {
       `${id} ${server.memory?.role === 'leader' ? '' : 'is not the leader and '}refused, so ${client} waits before it retries`,
       '§8',
     )
-  if (isRefused)
-    return makeFinding(`${id} refused, so ${client} has to look for the leader`, '§8')
+  if (isRefused) return makeFinding(`${id} refused, so ${client} has to look for the leader`, '§8')
   if (isMessageInFlight(view, id, client, (message) => isReplyTo(message, memory)))
     return makeFinding(`${id}’s reply is in flight`)
   const halt = haltText(view, id)
@@ -201,11 +200,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
     )
   const { matchIndex } = server.memory
   const shortfall = describeShortfall(scene, server, (each) => (matchIndex[each] ?? 0) >= index, true)
-  if (shortfall !== null)
-    return makeFinding(
-      `${id} cannot commit the ${what} yet: ${shortfall}`,
-      '§5.3, §8',
-    )
+  if (shortfall !== null) return makeFinding(`${id} cannot commit the ${what} yet: ${shortfall}`, '§5.3, §8')
   return makeFinding(
     `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${neededText(copies)} to answer ${client}`,
     '§5.3, §8',
@@ -222,8 +217,7 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   const leader = server as Leader
   const hasAcknowledged = (each: string) => (leader.memory.ackedRound[each] ?? 0) >= read.round
   const shortfall = describeShortfall(scene, server, hasAcknowledged, false)
-  if (shortfall !== null)
-    return makeFinding(`${id} cannot confirm its leadership yet: ${shortfall}`, '§8')
+  if (shortfall !== null) return makeFinding(`${id} cannot confirm its leadership yet: ${shortfall}`, '§8')
   if (read.readIndex < 0)
     return makeFinding(
       `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,

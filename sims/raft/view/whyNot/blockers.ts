@@ -1,6 +1,6 @@
 // Explains which faults keep a leader from reaching a majority, or keep a client from finding the leader.
 
-import { haltText, isCut, isDisconnected, isSlow, listNodes, type NodeId } from '../../../../src/kit/index.ts'
+import { haltText, isCut, isSlow, listNodes, type NodeId } from '../../../../src/kit/index.ts'
 import { limitingTally, type Scene, type Server, serverOf, talliesOf } from './scene.ts'
 
 /** Longer lists of faults are summarized, so that the answer stays one short sentence. */
@@ -12,7 +12,8 @@ function obstacleOf(scene: Scene, leader: NodeId, id: NodeId, needsSpace: boolea
   const { memory, standing, isFull } = serverOf(scene, id)
   if (memory === null) return 'is down'
   if (haltText(scene.view, id) !== null) return 'is paused'
-  if (isDisconnected(scene.view, leader, id)) return 'is unreachable'
+  if (isCut(scene.view, leader, id)) return 'is unreachable'
+  if (isCut(scene.view, id, leader)) return 'is unable to reach it'
   if (standing === 'barred') return 'is barred from voting'
   if (needsSpace && isFull) return 'is out of space'
   return isSlow(scene.view, id) ? 'is slow' : null
@@ -39,7 +40,8 @@ export function describeShortfall(
     return `${listNodes(group)} ${group.length > 1 ? text!.replace('is', 'are') : text}`
   })
   const details = clauses.join(' and ')
-  const reason = details.split(' ').length > MAX_DETAIL_WORDS ? `${listNodes(absent)} are unavailable` : details
+  const reason =
+    details.split(' ').length > MAX_DETAIL_WORDS ? `${listNodes(absent)} are unavailable` : details
   return `it needs ${needed} of ${voters.length} ${age}voters, but ${reason}`
 }
 

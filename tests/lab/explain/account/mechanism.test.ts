@@ -11,7 +11,7 @@ async function replay(name: string): Promise<string> {
 }
 
 test.each([
-  ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*too few acknowledgements can reach n1/],
+  ['deaf-leader-unexplained', /heartbeats prevent an election[\s\S]*are unable to reach it/],
   ['2pc-partition-blamed-on-lock', /c2\.2: c1\.2 held its lock while waiting for p2, which was unreachable/],
   [
     'mid-write-fate-untold',

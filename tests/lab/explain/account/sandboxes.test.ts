@@ -256,12 +256,12 @@ test('gossip: a crash is detected, a cut link is bypassed, and a paused member i
     '2000 crash n3; 2300 c1 lookup; 8000 restart n3; 12000 sever n1,n2; 16000 pause n4; 21000 resume n4; 24000'
   expect(await run('gossip', {}, script)).toMatchInlineSnapshot(`
     [
-      "You crashed n3 → n1 suspected n3 → No request failed → n1 declared n3 dead → All 4 remaining members listed n3 as dead",
+      "You crashed n3 → n1 suspected n3 → No request failed → n1 declared n3 dead → c1 refreshed its list from n1 and stopped using n3 → All 4 remaining members listed n3 as dead",
       "You looked up the instances → c1 got a list of 5 instances, including n3, which was down",
-      "You restarted n3 → n3 rejoined with a higher incarnation number → No request failed: every member listed all the others as alive",
+      "You restarted n3 → n3 rejoined with a higher incarnation number → c1 refreshed its list from n1 and used n3 again → No request failed: every member listed all the others as alive",
       "You cut the link between n1 and n2 → No request failed: indirect probes can bypass the cut → n2 reached n1 with an indirect probe through n3",
-      "You paused n4 → n5 suspected n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again",
-      "You resumed n4 → n4 rejoined with a higher incarnation number → No request failed: indirect probes can bypass the cut",
+      "You paused n4 → 1 false positive: a live member was declared dead → n5 declared n4 dead → 1 request ended with an unknown outcome → Requests succeeded again → c1 refreshed its list from n1 and stopped using n4",
+      "You resumed n4 → n4 rejoined with a higher incarnation number → c1 refreshed its list from n1 and used n4 again → No request failed: indirect probes can bypass the cut",
     ]
   `)
 })
