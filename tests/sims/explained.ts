@@ -1,3 +1,5 @@
+// Renders "What happened" as text, for the tests of each system's account.
+
 import { withoutFuture } from '../../src/lab/explain/account/picture.ts'
 import type { Session } from '../../src/lab/session/session.ts'
 

@@ -1,3 +1,5 @@
+// Checks the mechanisms that "What happened" reports for SWIM.
+
 import { expect, test } from 'vitest'
 import { open, play } from '../../lab/explain/account/runs.ts'
 import { explained } from '../explained.ts'
