@@ -9,22 +9,29 @@ interface Network {
   readonly settings: object
 }
 
-/** Describes a fault that slows the node down, such as "has a slow disk"; null if there is none. */
-export function slownessText({ faults }: Network, id: NodeId): string | null {
-  const has = (kind: string) =>
-    faults.some(({ command }) => command.kind === kind && 'node' in command && command.node === id)
-  if (has('slow')) return 'is slow'
-  return has('slowDisk') ? 'has a slow disk' : null
+export function isSlow({ faults }: Pick<Network, 'faults'>, id: NodeId): boolean {
+  return faults.some(({ command }) => command.kind === 'slow' && command.node === id)
 }
 
-/** True if a fault or a setting randomly drops messages between the two nodes. */
-export function isLossy({ faults, settings }: Network, a: NodeId, b: NodeId): boolean {
+/** Describes a fault that slows the node down, such as "has a slow disk"; null if there is none. */
+export function slownessText(view: Network, id: NodeId): string | null {
+  if (isSlow(view, id)) return 'is slow'
+  return view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === id) ? 'has a slow disk' : null
+}
+
+/** True if a fault or a setting randomly drops messages on a link that has all of `ends`. */
+export function isLossy({ faults, settings }: Network, ...ends: readonly NodeId[]): boolean {
   if ('lossProbability' in settings && Number(settings.lossProbability) > 0) return true
   return faults.some(
     ({ command }) =>
       command.kind === 'loss' &&
-      (command.links === 'all' || command.links.some((link) => link.includes(a) && link.includes(b))),
+      (command.links === 'all' || command.links.some((link) => ends.every((id) => link.includes(id)))),
   )
+}
+
+/** Explains a request that the server has not processed yet. Null unless the server is slow. */
+export function explainTransit(view: Network, client: NodeId, server: NodeId): string | null {
+  return isSlow(view, server) ? `${server} is slow and has not processed ${client}’s request yet` : null
 }
 
 /**
@@ -34,6 +41,7 @@ export function isLossy({ faults, settings }: Network, a: NodeId, b: NodeId): bo
 export function explainSilence(view: Network, client: NodeId, server: NodeId): string {
   const slowness = slownessText(view, server)
   if (slowness !== null) return `${client} waits for ${server}, which ${slowness}`
+  if (isSlow(view, client)) return `${client} is slow and has not processed the reply yet`
   return isLossy(view, client, server)
     ? `${client}’s request to ${server}, or the reply, was lost in the network`
     : `${server} is reachable now, but ${client}’s request or the reply was dropped earlier`
