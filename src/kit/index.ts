@@ -54,7 +54,14 @@ export { drawOperation, scheduleNextOperation, uniqueWriteValue } from './client
 export type { ClusterNode } from './cluster/cluster.ts'
 export { type ClusterProblem, ofKind, optionOf } from './cluster/nodes.ts'
 export { CLIENT_KIND, nodeKind, type OwnCluster, withOwn } from './cluster/own.ts'
-export { explainSilence, explainTransit, isLossy, isSlow, mayStillArrive, slownessText } from './explain/delivery.ts'
+export {
+  explainSilence,
+  explainTransit,
+  isLossy,
+  isSlow,
+  mayStillArrive,
+  slownessText,
+} from './explain/delivery.ts'
 export {
   haltText,
   isCut,

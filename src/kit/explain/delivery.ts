@@ -16,7 +16,9 @@ export function isSlow({ faults }: Pick<Network, 'faults'>, id: NodeId): boolean
 /** Describes a fault that slows the node down, such as "has a slow disk"; null if there is none. */
 export function slownessText(view: Network, id: NodeId): string | null {
   if (isSlow(view, id)) return 'is slow'
-  return view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === id) ? 'has a slow disk' : null
+  return view.faults.some(({ command }) => command.kind === 'slowDisk' && command.node === id)
+    ? 'has a slow disk'
+    : null
 }
 
 /** True if a fault or a setting randomly drops messages on a link that has all of `ends`. */

@@ -103,13 +103,16 @@ export class AccountBuilder {
     const listEffects = this.prepareEffects(harms, playhead, horizon)
     const resolutions = [...requestLines.values()].flat().filter(({ topic }) => topic === 'resolution')
     const isToldByRequest = ({ topic, row, text }: Consequence) =>
-      topic === 'fate' && resolutions.some((each) => each.row === row && text.endsWith(each.text.slice('It'.length)))
+      topic === 'fate' &&
+      resolutions.some((each) => each.row === row && text.endsWith(each.text.slice('It'.length)))
     const actions = this.actions.flatMap((action): ActionAccount[] => {
       const { id, isPlanned, interventions, ends } = action
       const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
       if (action.isSetup || occurrence === undefined || !isVisible(occurrence)) return []
       const { row, atUs } = occurrence
-      const consequences = (requestLines.get(id) ?? listEffects(action).filter((line) => !isToldByRequest(line)))
+      const consequences = (
+        requestLines.get(id) ?? listEffects(action).filter((line) => !isToldByRequest(line))
+      )
         .filter(isVisible)
         .map((line) => inTense(notBefore(line, row)))
       const ids = interventions.map((each) => each.id)
